@@ -19,6 +19,10 @@
             <source>../gateway/target/kafka-client-telemetry-gateway-${project.version}-bom.json</source>
             <outputDirectory>/</outputDirectory>
         </file>
+        <file>
+            <source>../examples/client-metrics.yaml</source>
+            <outputDirectory>config</outputDirectory>
+        </file>
     </files>
     <fileSets>
         <fileSet>

@@ -19,6 +19,10 @@
             <source>../plugin/target/kafka-client-telemetry-${project.version}-bom.json</source>
             <outputDirectory>/</outputDirectory>
         </file>
+        <file>
+            <source>../examples/client-metrics.yaml</source>
+            <outputDirectory>config</outputDirectory>
+        </file>
     </files>
     <fileSets>
         <fileSet>
