@@ -37,7 +37,10 @@
     <!-- testing comes first: the tests and the quickstarts use the same broker process and OTLP receiver. -->
     <modules>
         <module>testing</module>
+        <module>core</module>
         <module>plugin</module>
+        <module>cli</module>
+        <module>dashboards</module>
         <module>benchmarks</module>
         <module>examples</module>
         <module>gateway</module>
@@ -98,6 +101,10 @@
         <!-- The gateway's host. -->
         <kroxylicious.version>0.12.0</kroxylicious.version>
 
+        <!-- The newest Error Prone that runs on JDK 17. -->
+        <error-prone.version>2.42.0</error-prone.version>
+        <jspecify.version>1.0.1</jspecify.version>
+        <nullaway.version>0.14.4</nullaway.version>
         <checkstyle.version>12.3.1</checkstyle.version>
         <palantir-java-format.version>2.81.0</palantir-java-format.version>
     </properties>
@@ -230,6 +237,22 @@
         </dependencies>
     </dependencyManagement>
 
+    <dependencies>
+        <!-- Annotations for NullAway and Error Prone. -->
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <version>${jspecify.version}</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_annotations</artifactId>
+            <version>${error-prone.version}</version>
+            <scope>provided</scope>
+        </dependency>
+    </dependencies>
+
     <build>
         <pluginManagement>
             <plugins>
@@ -273,6 +296,8 @@
                                  the first would be a File, which is refused here. -->
                             <maven.settings>file:${session.request.userSettingsFile}</maven.settings>
                             <maven.repo.local>${settings.localRepository}</maven.repo.local>
+                            <plugin.jar>${maven.multiModuleProjectDirectory}/plugin/target/kafka-client-telemetry-${project.version}.jar</plugin.jar>
+                            <gateway.jar>${maven.multiModuleProjectDirectory}/gateway/target/kafka-client-telemetry-gateway-${project.version}.jar</gateway.jar>
                         </systemPropertyVariables>
                     </configuration>
                     <executions>
@@ -288,6 +313,8 @@
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.0</version>
                     <configuration>
+                        <!-- A jar that was shaded before must not be shaded again. -->
+                        <forceCreation>true</forceCreation>
                         <archive>
                             <manifest>
                                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>

@@ -28,6 +28,11 @@
             <artifactId>kafka-client-telemetry</artifactId>
             <version>${project.version}</version>
         </dependency>
+        <dependency>
+            <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry-cli</artifactId>
+            <version>${project.version}</version>
+        </dependency>
         <!-- Its OTLP receiver takes what the whole path sends. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
@@ -73,14 +78,6 @@
     </dependencies>
 
     <build>
-        <resources>
-            <resource>
-                <directory>../plugin/src/test/resources</directory>
-                <includes>
-                    <include>payloads/*.otlp</include>
-                </includes>
-            </resource>
-        </resources>
         <plugins>
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>

@@ -43,6 +43,12 @@
         </dependency>
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry-cli</artifactId>
+            <version>${project.version}</version>
+            <scope>provided</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry-testing</artifactId>
             <version>${project.version}</version>
             <scope>test</scope>

@@ -14,5 +14,5 @@ help_if_asked "$@"
 find_tools
 build_is_current || { build && build_is_current; } || fail "the build gave no jar; see $build_log"
 launch -Dquickstart.plugin="$module_jar" -Dquickstart.properties="$examples/server.properties" \
-    -Dquickstart.client-metrics="$root/plugin/src/main/dist/bin/client-metrics" \
+    -Dquickstart.client-metrics="$root/cli/src/main/dist/bin/client-metrics" \
     dev.clienttelemetry.examples.quickstart.Quickstart "$@"

@@ -256,9 +256,6 @@
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                    <systemPropertyVariables>
-                        <gateway.jar>${project.build.directory}/${project.build.finalName}.jar</gateway.jar>
-                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

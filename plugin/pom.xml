@@ -47,10 +47,6 @@
             <artifactId>okhttp-jvm</artifactId>
         </dependency>
         <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
-        </dependency>
-        <dependency>
             <groupId>io.prometheus</groupId>
             <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
         </dependency>
@@ -59,8 +55,9 @@
             <artifactId>prometheus-metrics-exposition-formats</artifactId>
         </dependency>
         <dependency>
-            <groupId>org.snakeyaml</groupId>
-            <artifactId>snakeyaml-engine</artifactId>
+            <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry-core</artifactId>
+            <version>${project.version}</version>
         </dependency>
 
         <!-- On the broker's class path already. -->
@@ -220,10 +217,6 @@
                                     <shadedPattern>dev.clienttelemetry.shaded.io.opentelemetry</shadedPattern>
                                 </relocation>
                                 <relocation>
-                                    <pattern>picocli</pattern>
-                                    <shadedPattern>dev.clienttelemetry.shaded.picocli</shadedPattern>
-                                </relocation>
-                                <relocation>
                                     <pattern>io.prometheus</pattern>
                                     <shadedPattern>dev.clienttelemetry.shaded.io.prometheus</shadedPattern>
                                 </relocation>
@@ -239,6 +232,13 @@
                                 </excludes>
                             </artifactSet>
                             <filters>
+                                <filter>
+                                    <!-- All of it, because the gateway uses classes that the plugin does not. -->
+                                    <artifact>dev.clienttelemetry:kafka-client-telemetry-core</artifact>
+                                    <includes>
+                                        <include>dev/**</include>
+                                    </includes>
+                                </filter>
                                 <filter>
                                     <artifact>io.opentelemetry:opentelemetry-exporter-common</artifact>
                                     <excludes>
@@ -330,15 +330,10 @@
                 <configuration>
                     <!-- The tests' own class path stays unrelocated; the brokers that they start get the packaged jar. -->
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-                    <excludes>
-                        <!-- It takes over a minute of both cores; the profile matrix runs it. -->
-                        <exclude>**/DoctorIT.java</exclude>
-                    </excludes>
                     <systemPropertyVariables>
                         <matrix>${matrix}</matrix>
                         <matrix.jdks>${matrix.jdks}</matrix.jdks>
                         <matrix.page>${matrix.page}</matrix.page>
-                        <plugin.jar>${project.build.directory}/${project.build.finalName}.jar</plugin.jar>
                     </systemPropertyVariables>
                 </configuration>
             </plugin>

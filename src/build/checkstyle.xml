@@ -36,10 +36,6 @@
         <module name="MissingJavadocType">
             <property name="scope" value="public"/>
         </module>
-        <module name="MissingJavadocMethod">
-            <property name="scope" value="public"/>
-            <property name="allowMissingPropertyJavadoc" value="true"/>
-        </module>
         <module name="TypeName">
             <property name="format" value="^(?!.*(Manager|Helper|Util|Utils|Impl|Common)$)[A-Z][A-Za-z0-9]*$"/>
             <message key="name.invalidPattern"

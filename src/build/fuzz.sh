@@ -13,7 +13,7 @@ cd "$(dirname "$0")/../.."
 
 target=PushFuzz
 kept=plugin/src/test/resources/fuzz/push-corpus.txt
-seeds=(plugin/src/test/resources/payloads)
+seeds=(testing/src/main/resources/payloads)
 if [ "$1" = sequences ]; then
     shift
     target=SequenceFuzz

@@ -20,7 +20,7 @@
                 <include>examples/grafana/**</include>
                 <include>examples/prometheus/**</include>
                 <include>examples/strimzi/**</include>
-                <include>plugin/src/main/resources/**/harmful-versions.txt</include>
+                <include>cli/src/main/resources/**/harmful-versions.txt</include>
                 <include>src/site/**</include>
             </includes>
         </fileSet>

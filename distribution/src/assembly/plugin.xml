@@ -26,7 +26,7 @@
     </files>
     <fileSets>
         <fileSet>
-            <directory>../plugin/src/main/dist/bin</directory>
+            <directory>../cli/src/main/dist/bin</directory>
             <outputDirectory>bin</outputDirectory>
             <fileMode>0755</fileMode>
         </fileSet>

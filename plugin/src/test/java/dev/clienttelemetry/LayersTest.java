@@ -30,20 +30,12 @@ class LayersTest {
 
     /** Each, with its subpackages, may use only those after it. */
     private static final List<String> LAYERS = List.of(
-            "reporter",
-            "cli",
-            "subscription",
-            "application",
-            "otlp",
-            "export",
-            "instance",
-            "metrics",
-            "connection",
-            "message");
+            "reporter", "subscription", "application", "otlp", "export", "instance", "metrics", "connection", "core");
 
     private static final JavaClasses PLUGIN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(LAYERS.stream().map(layer -> ROOT + "." + layer).toArray(String[]::new));
+            .importPackages(ROOT)
+            .that(not(resideInAPackage(within("testing"))));
 
     static Stream<String> eachLayerUsesOnlyThoseBelow() {
         return LAYERS.stream();

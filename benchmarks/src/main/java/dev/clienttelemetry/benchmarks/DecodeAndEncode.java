@@ -5,7 +5,7 @@
 package dev.clienttelemetry.benchmarks;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.MetricsData;

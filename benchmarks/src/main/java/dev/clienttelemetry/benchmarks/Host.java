@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.benchmarks;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.otlp.ConversionSettings;
 import dev.clienttelemetry.otlp.Label;
 import dev.clienttelemetry.otlp.Temporality;

@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.gateway;
 
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.gateway.exporter.TelemetryPlugin;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequestMetrics;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequests;
-import dev.clienttelemetry.message.RateLimitedLog;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

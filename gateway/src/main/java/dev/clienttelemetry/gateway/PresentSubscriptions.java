@@ -4,16 +4,16 @@
  */
 package dev.clienttelemetry.gateway;
 
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.subscription.ClientAttribute;
-import dev.clienttelemetry.subscription.InvalidSourceException;
-import dev.clienttelemetry.subscription.MatchSelector;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.ClientAttribute;
+import dev.clienttelemetry.core.subscription.InvalidSourceException;
+import dev.clienttelemetry.core.subscription.MatchSelector;
+import dev.clienttelemetry.core.subscription.Subscription;
+import dev.clienttelemetry.core.subscription.SubscriptionReview;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
+import dev.clienttelemetry.core.subscription.SubscriptionWarning;
 import dev.clienttelemetry.subscription.NamedConfigProvider;
-import dev.clienttelemetry.subscription.Subscription;
-import dev.clienttelemetry.subscription.SubscriptionReview;
-import dev.clienttelemetry.subscription.SubscriptionSet;
 import dev.clienttelemetry.subscription.SubscriptionSource;
-import dev.clienttelemetry.subscription.SubscriptionWarning;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.gateway;
 
-import dev.clienttelemetry.message.RateLimitedLog;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import dev.clienttelemetry.subscription.ClientMetricsConfigProvider;
-import dev.clienttelemetry.subscription.SubscriptionSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

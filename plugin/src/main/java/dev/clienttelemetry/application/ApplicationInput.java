@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.ApplicationDropReason;
 import dev.clienttelemetry.metrics.ReasonCounter;
 import dev.clienttelemetry.otlp.AttributeReader;

@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.message.Quoted;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.otlp.ConversionSettings;

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.message.RateLimitedLog;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.time.Duration;

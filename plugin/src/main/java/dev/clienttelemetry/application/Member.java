@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 
 /**
  * What is kept of a client instance from push to push. Attached to the instance rather than in a table, because there may be a

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import java.util.HashMap;
 import java.util.Map;
 

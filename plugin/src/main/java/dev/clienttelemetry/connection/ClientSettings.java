@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.connection;
 
-import dev.clienttelemetry.message.NearestName;
+import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.message.NearestName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export;
 
-import dev.clienttelemetry.message.Quoted;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.metrics.ErrorTypes;
 import java.util.concurrent.TimeUnit;
 

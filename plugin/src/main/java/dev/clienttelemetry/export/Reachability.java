@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export;
 
-import dev.clienttelemetry.message.StateLog;
+import dev.clienttelemetry.core.message.StateLog;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;

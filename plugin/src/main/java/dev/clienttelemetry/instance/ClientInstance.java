@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.instance;
 
+import dev.clienttelemetry.core.client.Client;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;

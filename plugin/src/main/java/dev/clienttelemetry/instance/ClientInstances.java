@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.instance;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.ArrayList;

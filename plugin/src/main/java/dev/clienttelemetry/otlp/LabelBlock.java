@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.otlp;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

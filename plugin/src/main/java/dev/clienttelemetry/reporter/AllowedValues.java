@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
-import dev.clienttelemetry.message.NearestName;
+import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.otlp.Label;
 import java.util.Arrays;
 import java.util.List;

@@ -6,10 +6,10 @@ package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.application.ApplicationSettings;
 import dev.clienttelemetry.application.InstanceExport;
+import dev.clienttelemetry.core.subscription.InvalidSubscriptionException;
+import dev.clienttelemetry.core.subscription.Subscription;
 import dev.clienttelemetry.otlp.Exclusion;
 import dev.clienttelemetry.otlp.Label;
-import dev.clienttelemetry.subscription.InvalidSubscriptionException;
-import dev.clienttelemetry.subscription.Subscription;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -4,13 +4,13 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.export.queue.SendQueues;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.otlp.ConvertedPush;
 import java.time.Duration;

@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.queue.Intake;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.time.Duration;

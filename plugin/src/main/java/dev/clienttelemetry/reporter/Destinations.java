@@ -5,7 +5,7 @@
 package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.connection.ListenerProbe;
+import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.export.Destination;
 import dev.clienttelemetry.export.otlp.OtelProperties;
 import dev.clienttelemetry.export.otlp.OtlpDestination;

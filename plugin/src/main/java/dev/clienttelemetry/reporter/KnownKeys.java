@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
-import dev.clienttelemetry.message.NearestName;
+import dev.clienttelemetry.core.message.NearestName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -5,9 +5,9 @@
 package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.application.InstanceExport;
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.subscription.Subscription;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.subscription.Subscription;
 import org.apache.kafka.common.Uuid;
 
 /**

@@ -5,9 +5,9 @@
 package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.application.ApplicationInput;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.otlp.ConvertedPush;
 import dev.clienttelemetry.otlp.PushConverter;
 import dev.clienttelemetry.otlp.PushExclusion;

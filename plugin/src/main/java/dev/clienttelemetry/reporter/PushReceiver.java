@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.queue.ReceivedPush;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;

@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.queue.ReceivedPush;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.Instrument;

@@ -4,8 +4,12 @@
  */
 package dev.clienttelemetry.subscription;
 
-import dev.clienttelemetry.message.NearestName;
-import dev.clienttelemetry.message.Quoted;
+import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.AllowedPaths;
+import dev.clienttelemetry.core.subscription.InvalidSourceException;
+import dev.clienttelemetry.core.subscription.SubscriptionData;
+import dev.clienttelemetry.core.subscription.SubscriptionFiles;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.subscription;
 
 import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.message.Causes;
+import dev.clienttelemetry.core.message.Causes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

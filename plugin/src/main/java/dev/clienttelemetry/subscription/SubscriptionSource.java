@@ -4,6 +4,10 @@
  */
 package dev.clienttelemetry.subscription;
 
+import dev.clienttelemetry.core.subscription.InvalidSourceException;
+import dev.clienttelemetry.core.subscription.SubscriptionData;
+import dev.clienttelemetry.core.subscription.SubscriptionFiles;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;

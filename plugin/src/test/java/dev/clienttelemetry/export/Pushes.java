@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.export;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.export.queue.ReceivedPush;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import java.nio.charset.StandardCharsets;

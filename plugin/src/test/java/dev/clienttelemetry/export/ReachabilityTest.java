@@ -12,7 +12,7 @@ import static dev.clienttelemetry.export.Answer.Outcome.STALE_CONNECTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Reachability.State;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;

@@ -7,6 +7,7 @@ package dev.clienttelemetry.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.lang.management.ManagementFactory;

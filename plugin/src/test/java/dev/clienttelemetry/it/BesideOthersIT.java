@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.MavenArtifacts;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import java.io.IOException;
 import java.io.InputStream;

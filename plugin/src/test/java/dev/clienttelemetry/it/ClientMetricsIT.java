@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.ProducerCounts;
 import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

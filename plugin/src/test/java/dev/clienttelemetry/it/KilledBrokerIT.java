@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.broker.ProducerCounts;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -8,6 +8,7 @@ import static io.opentelemetry.proto.metrics.v1.AggregationTemporality.AGGREGATI
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class OldBrokerIT {
     private static final byte GZIP = 1;
     private static final byte SNAPPY = 2;
-    private static final Path FRANZ_GO = Path.of("src/test/resources/payloads/franz-go-raw-snappy.bin");
+    private static final Path FRANZ_GO = Path.of("../testing/src/main/resources/payloads/franz-go-raw-snappy.bin");
 
     @Test
     void newClientsPushThroughKafka37() throws Exception {

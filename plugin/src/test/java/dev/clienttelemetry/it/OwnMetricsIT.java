@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.metrics.MetricsPage;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -52,7 +53,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnMetricsIT {
-    private static final Path PAYLOADS = Path.of("src", "test", "resources", "payloads");
+    private static final Path PAYLOADS = Path.of("../testing/src/main/resources/payloads");
     /** An OTLP MetricsData that ends within its first message. */
     private static final byte[] TRUNCATED = {0x0a, 0x05, 0x01};
 

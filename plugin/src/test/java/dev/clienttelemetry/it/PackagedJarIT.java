@@ -6,6 +6,7 @@ package dev.clienttelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import io.opentelemetry.api.OpenTelemetry;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.File;
@@ -71,7 +72,6 @@ class PackagedJarIT {
                 .contains("OkHttp " + versionOf(okhttp3.OkHttpClient.class))
                 .contains("Okio " + versionOf(okio.Buffer.class))
                 .contains("Kotlin Standard Library " + versionOf(kotlin.Unit.class))
-                .contains("picocli " + versionOf(picocli.CommandLine.class))
                 .contains("Prometheus Java Client " + versionOf(PrometheusTextFormatWriter.class))
                 .contains("Protocol Buffers " + bundledProtobuf())
                 .contains("SnakeYAML Engine " + versionOf(org.snakeyaml.engine.v2.api.Load.class));

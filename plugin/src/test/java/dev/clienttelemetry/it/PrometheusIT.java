@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.broker.FreePorts;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

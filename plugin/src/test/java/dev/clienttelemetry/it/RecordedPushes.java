@@ -6,6 +6,7 @@ package dev.clienttelemetry.it;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Metric;

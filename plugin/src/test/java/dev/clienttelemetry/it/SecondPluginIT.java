@@ -6,6 +6,7 @@ package dev.clienttelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;

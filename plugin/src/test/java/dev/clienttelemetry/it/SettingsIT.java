@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.it;
 
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;

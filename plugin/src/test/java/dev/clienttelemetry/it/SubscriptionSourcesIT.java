@@ -7,10 +7,11 @@ package dev.clienttelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.connection.ConnectionFailure;
-import dev.clienttelemetry.connection.ListenerProbe;
-import dev.clienttelemetry.subscription.AdminClusterSubscriptions;
-import dev.clienttelemetry.subscription.ClusterException;
+import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
+import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,6 +6,7 @@ package dev.clienttelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import dev.clienttelemetry.testing.receiver.Transport;

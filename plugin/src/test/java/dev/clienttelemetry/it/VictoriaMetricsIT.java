@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
 import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

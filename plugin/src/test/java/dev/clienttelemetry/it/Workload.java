@@ -7,6 +7,7 @@ package dev.clienttelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

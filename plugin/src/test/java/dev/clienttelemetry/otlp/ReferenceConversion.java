@@ -6,7 +6,7 @@ package dev.clienttelemetry.otlp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.SequenceRestart;

@@ -15,7 +15,7 @@ import static dev.clienttelemetry.otlp.ConverterFixture.sum;
 import static dev.clienttelemetry.otlp.ConverterFixture.sums;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;

@@ -7,15 +7,16 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.budget.MemoryBudget;
 import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.export.queue.SendQueues;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.otlp.ConvertedPush;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

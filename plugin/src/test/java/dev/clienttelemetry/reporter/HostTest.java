@@ -7,6 +7,7 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -6,12 +6,13 @@ package dev.clienttelemetry.reporter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.queue.ReceivedPush;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.RefusalReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;

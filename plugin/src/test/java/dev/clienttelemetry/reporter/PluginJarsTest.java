@@ -6,6 +6,7 @@ package dev.clienttelemetry.reporter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.io.OutputStream;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -6,7 +6,7 @@ package dev.clienttelemetry.reporter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.testing.broker.FreePorts;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import java.io.IOException;

@@ -8,6 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.connection.ClientSettings;
 import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
+import dev.clienttelemetry.core.subscription.Refusals;
+import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashMap;

@@ -7,7 +7,8 @@ package dev.clienttelemetry.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
+import dev.clienttelemetry.testing.junit.ConfigMapMount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

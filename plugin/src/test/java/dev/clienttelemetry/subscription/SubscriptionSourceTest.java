@@ -7,7 +7,9 @@ package dev.clienttelemetry.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.core.subscription.InvalidSourceException;
+import dev.clienttelemetry.core.subscription.SubscriptionData;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -7,10 +7,13 @@ package dev.clienttelemetry.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
+import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.gateway.kroxylicious;
 
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.gateway.Gateway;
 import dev.clienttelemetry.gateway.PendingPayloads;
 import dev.clienttelemetry.gateway.Workers;
@@ -12,8 +14,6 @@ import dev.clienttelemetry.gateway.protocol.ConnectionClientInstanceId;
 import dev.clienttelemetry.gateway.protocol.ConnectionInstances;
 import dev.clienttelemetry.gateway.protocol.InvalidHeaderException;
 import dev.clienttelemetry.gateway.protocol.OfferedApis;
-import dev.clienttelemetry.instance.Client;
-import dev.clienttelemetry.message.Quoted;
 import io.kroxylicious.proxy.filter.FilterContext;
 import io.kroxylicious.proxy.filter.FilterDispatchExecutor;
 import io.kroxylicious.proxy.filter.RequestFilter;

@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
-import dev.clienttelemetry.instance.Client;
-import dev.clienttelemetry.subscription.CompiledSubscription;
-import dev.clienttelemetry.subscription.SubscriptionSet;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.subscription.CompiledSubscription;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import org.apache.kafka.common.protocol.Errors;
 
 /**

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import org.apache.kafka.common.Uuid;
 
 /**

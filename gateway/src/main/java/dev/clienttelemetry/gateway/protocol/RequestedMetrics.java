@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import java.util.List;
 
 /** Writes the requested metrics in a form that the client understands. */

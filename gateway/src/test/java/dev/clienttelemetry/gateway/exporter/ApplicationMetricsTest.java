@@ -7,8 +7,8 @@ package dev.clienttelemetry.gateway.exporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.gateway.protocol.PushedMetrics;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;

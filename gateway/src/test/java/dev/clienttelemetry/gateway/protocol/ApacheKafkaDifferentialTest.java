@@ -7,9 +7,9 @@ package dev.clienttelemetry.gateway.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.clienttelemetry.instance.Client;
-import dev.clienttelemetry.subscription.Subscription;
-import dev.clienttelemetry.subscription.SubscriptionSet;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.subscription.Subscription;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;

@@ -8,7 +8,7 @@ import static dev.clienttelemetry.gateway.protocol.TestBroker.CLIENT;
 import static dev.clienttelemetry.gateway.protocol.TestBroker.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
-import dev.clienttelemetry.instance.Client;
-import dev.clienttelemetry.subscription.CompiledSubscription;
-import dev.clienttelemetry.subscription.Subscription;
-import dev.clienttelemetry.subscription.SubscriptionSet;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.subscription.CompiledSubscription;
+import dev.clienttelemetry.core.subscription.Subscription;
+import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.export.delivery;
 
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.export.BackOff;
 import dev.clienttelemetry.export.DeliverySettings;
@@ -12,8 +14,6 @@ import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.SendQueue;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.delivery;
 
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.export.BackOff;
 import dev.clienttelemetry.export.DeliverySettings;
@@ -12,7 +13,6 @@ import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.BatchLimit;
 import dev.clienttelemetry.export.queue.SendQueue;
 import dev.clienttelemetry.export.queue.SendQueues;
-import dev.clienttelemetry.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;

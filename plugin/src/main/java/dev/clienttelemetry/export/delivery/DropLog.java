@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import dev.clienttelemetry.message.StateLog;
+import dev.clienttelemetry.core.message.StateLog;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ReasonCounter;
 import java.util.concurrent.TimeUnit;

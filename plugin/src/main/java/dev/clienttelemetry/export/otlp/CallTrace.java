@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.message.Quoted;
 import dev.clienttelemetry.metrics.ErrorTypes;
 import java.io.EOFException;
 import java.io.IOException;

@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.message.Quoted;
 import io.opentelemetry.sdk.common.export.Compressor;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.clienttelemetry.message.Quoted;
+import dev.clienttelemetry.core.message.Quoted;
 import java.io.IOException;
 
 /**

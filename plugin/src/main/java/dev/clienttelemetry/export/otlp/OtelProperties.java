@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.message.NearestName;
-import dev.clienttelemetry.message.Quoted;
+import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import java.time.Duration;

@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.export.Destination;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.queue.Batch;
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.message.RateLimitedLog;
 import io.opentelemetry.common.ComponentLoader;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;

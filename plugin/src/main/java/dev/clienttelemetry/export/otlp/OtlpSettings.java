@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.message.Quoted;
+import dev.clienttelemetry.core.message.Quoted;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.message.RateLimitedLog;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.common.export.GrpcResponse;
 import io.opentelemetry.sdk.common.export.GrpcSender;

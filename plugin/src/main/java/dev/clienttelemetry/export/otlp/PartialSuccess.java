@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.message.Quoted;
 
 /**
  * The content of an {@code ExportMetricsServiceResponse}: {@code partial_success} (field 1) with {@code

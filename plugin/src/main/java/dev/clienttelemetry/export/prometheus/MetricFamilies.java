@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
-import dev.clienttelemetry.message.Quoted;
-import dev.clienttelemetry.message.RateLimitedLog;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.metrics.data.DoublePointData;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;

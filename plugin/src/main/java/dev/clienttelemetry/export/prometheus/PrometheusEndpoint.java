@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
-import dev.clienttelemetry.message.RateLimitedLog;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.queue;
 
-import dev.clienttelemetry.instance.Client;
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 
 /**

@@ -5,9 +5,9 @@
 package dev.clienttelemetry.export.topic;
 
 import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.export.Answer.Outcome;
-import dev.clienttelemetry.message.Quoted;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.producer.BufferExhaustedException;

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

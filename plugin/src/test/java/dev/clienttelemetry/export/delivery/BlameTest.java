@@ -11,13 +11,13 @@ import static dev.clienttelemetry.export.Answer.Outcome.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.Pushes;
-import dev.clienttelemetry.instance.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;

@@ -12,7 +12,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;

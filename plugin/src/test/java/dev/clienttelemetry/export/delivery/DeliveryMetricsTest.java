@@ -14,7 +14,7 @@ import dev.clienttelemetry.export.Answer;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

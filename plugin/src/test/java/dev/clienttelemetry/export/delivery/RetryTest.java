@@ -16,7 +16,7 @@ import dev.clienttelemetry.export.BackOff;
 import dev.clienttelemetry.export.DeliverySettings;
 import dev.clienttelemetry.export.queue.OneExporter;
 import dev.clienttelemetry.metrics.PushDropReason;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import io.opentelemetry.sdk.common.export.RetryPolicy;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

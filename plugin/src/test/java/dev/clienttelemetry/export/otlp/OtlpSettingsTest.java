@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.otlp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.message.RateLimitedLog;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;

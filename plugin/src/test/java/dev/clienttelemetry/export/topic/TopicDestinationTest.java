@@ -20,7 +20,7 @@ import dev.clienttelemetry.export.queue.SendQueue;
 import dev.clienttelemetry.export.queue.SendQueues;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.reporter.CapturedLog;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;

@@ -1,0 +1,208 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command;
+
+import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
+import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+
+/** The options that say how to connect to a cluster. */
+final class ClusterOptions {
+    /** The Admin client's timeout, unless --command-config sets one. */
+    private static final int API_TIMEOUT_MS = 6_000;
+
+    /** Bounds the memory of a consumer. */
+    private static final int FETCH_BYTES = 16 << 20;
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+    /** The process that writes to the pipe may ask the user for a password. */
+    private static final Duration CONFIG_PATIENCE = Duration.ofMinutes(2);
+
+    private static final String API_TIMEOUT = "default.api.timeout.ms";
+    private static final String REQUEST_TIMEOUT = "request.timeout.ms";
+    private static final String BOOTSTRAP = "bootstrap.servers";
+
+    @Spec(Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            description = "Brokers of the cluster, separated by commas.")
+    private String bootstrapServer;
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A properties file with settings of the Admin client, such as security.protocol.")
+    private Path commandConfig;
+
+    /** The script that starts Java configures the logging accordingly. */
+    @Option(
+            names = "--verbose",
+            description = "Show the warnings and errors that Kafka's client logs, on standard error.")
+    private boolean verbose;
+
+    boolean isGiven() {
+        return bootstrapServer != null || commandConfig != null;
+    }
+
+    ClusterSubscriptions open() throws ClusterException {
+        Map<String, Object> settings = settings();
+        AdminClientConfig effective = validated(settings);
+        ConnectionFailure failure = failure(effective, PluginClient.ADMIN.permission());
+        try {
+            return new AdminClusterSubscriptions(Admin.create(settings), failure);
+        } catch (KafkaException e) {
+            throw notCreated(e, failure);
+        }
+    }
+
+    /**
+     * Opens a consumer that reads a topic without a group.
+     *
+     * @param topic the topic's name
+     * @throws ClusterException if no broker can be reached
+     */
+    TopicAccess openTopic(String topic) throws ClusterException {
+        Map<String, Object> settings = settings();
+        settings.keySet().removeAll(List.of(ConsumerConfig.GROUP_ID_CONFIG, "group.protocol"));
+        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
+        // Retention may delete records before they are read.
+        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, Integer.toString(FETCH_BYTES));
+        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "2000");
+        ConnectionFailure failure = failure(validated(settings), "READ on the topic " + Quoted.text(topic));
+        try {
+            return new TopicAccess(
+                    topic,
+                    new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()),
+                    failure);
+        } catch (KafkaException e) {
+            throw notCreated(e, failure);
+        }
+    }
+
+    private Map<String, Object> settings() {
+        Map<String, Object> settings = new HashMap<>();
+        settings.put("client.id", "client-metrics");
+        settings.put("metric.reporters", List.of());
+        Map<String, String> given = commandConfig();
+        if (!given.containsKey(API_TIMEOUT) && !given.containsKey(REQUEST_TIMEOUT)) {
+            settings.put(API_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
+            // May not be longer.
+            settings.put(REQUEST_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
+        }
+        settings.putAll(given);
+        if (AdminClientConfig.configNames().contains("enable.metrics.push")) {
+            // Else the command would show itself among the clients.
+            settings.put("enable.metrics.push", "false");
+        }
+        if (bootstrapServer != null) {
+            settings.put(BOOTSTRAP, bootstrapServer);
+        }
+        if (settings.getOrDefault(BOOTSTRAP, "").toString().isBlank()) {
+            throw usage("--bootstrap-server is missing");
+        }
+        return settings;
+    }
+
+    private AdminClientConfig validated(Map<String, Object> settings) {
+        String bootstrap = settings.get(BOOTSTRAP).toString();
+        ConnectionFailure failure = failure(bootstrap, null, "");
+        String withoutPort = ListenerProbe.addressWithoutPort(bootstrap);
+        if (withoutPort != null) {
+            throw new SettingsException(failure.invalidAddress(withoutPort));
+        }
+        try {
+            return new AdminClientConfig(settings);
+        } catch (KafkaException e) {
+            throw new SettingsException(failure.text(e));
+        }
+    }
+
+    private ConnectionFailure failure(AdminClientConfig effective, String permission) throws ClusterException {
+        String bootstrap = String.join(",", effective.getList(BOOTSTRAP));
+        String protocol = effective.getString("security.protocol");
+        ConnectionFailure failure = failure(bootstrap, protocol, permission);
+        boolean plaintext = protocol.toUpperCase(Locale.ROOT).endsWith("PLAINTEXT");
+        if (plaintext && new ListenerProbe(PROBE_TIMEOUT).answersInTls(bootstrap)) {
+            throw new ClusterException(failure.speaksTls(bootstrap.split(",")[0]), null);
+        }
+        return failure;
+    }
+
+    private ConnectionFailure failure(String bootstrap, String protocol, String permission) {
+        return new ConnectionFailure(
+                bootstrap, protocol, this::settingName, permission, new ListenerProbe(PROBE_TIMEOUT));
+    }
+
+    private String settingName(String key) {
+        return key.equals(BOOTSTRAP) && bootstrapServer != null ? "--bootstrap-server" : key + " in --command-config";
+    }
+
+    /**
+     * Returns the failure for an unknown host, which may be resolved later. Every other failure is an invalid setting.
+     */
+    private static ClusterException notCreated(KafkaException e, ConnectionFailure failure) {
+        String text = failure.text(e);
+        if (ConnectionFailure.isUnknownHost(e)) {
+            return new ClusterException(text, e);
+        }
+        throw new SettingsException("Invalid settings of Kafka's client: " + text);
+    }
+
+    private Map<String, String> commandConfig() {
+        if (commandConfig == null) {
+            return Map.of();
+        }
+        Map<String, String> given = new CommandConfig(commandConfig, CONFIG_PATIENCE).read();
+        given.keySet().stream().sorted().forEach(this::refuseMisspelt);
+        return given;
+    }
+
+    /**
+     * Refuses a misspelt key. Kafka's client ignores unknown keys, so a misspelt security.protocol would connect in
+     * plaintext. Accepts the keys of producers and consumers, which may share the file, and keys that resemble none,
+     * which a configured class may read.
+     */
+    private void refuseMisspelt(String key) {
+        boolean ofAnotherClient = ProducerConfig.configNames().contains(key)
+                || ConsumerConfig.configNames().contains(key);
+        String meant = ofAnotherClient ? null : NearestName.correctionOf(key, AdminClientConfig.configNames());
+        if (meant != null) {
+            throw new SettingsException("--command-config " + Quoted.text(commandConfig.toString()) + ": unknown key "
+                    + Quoted.text(key) + "; did you mean " + meant + "?");
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

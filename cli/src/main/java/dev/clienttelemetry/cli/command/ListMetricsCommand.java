@@ -1,0 +1,118 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command;
+
+import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.ClientMetricNames;
+import dev.clienttelemetry.core.subscription.ClientMetricNames.ClientType;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** {@code client-metrics list-metrics}. */
+@Command(
+        name = "list-metrics",
+        sortOptions = false,
+        usageHelpAutoWidth = true,
+        mixinStandardHelpOptions = true,
+        description = {
+            "List the metrics that clients offer, by the names and prefixes that subscriptions use: those of the Java"
+                    + " clients of Kafka 4.4.0 and of librdkafka.",
+            "Each line ends with the clients that have the metric."
+        })
+final class ListMetricsCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(
+            paramLabel = "PREFIX",
+            arity = "0..1",
+            defaultValue = "*",
+            description = "Only names that begin with it.")
+    private String prefix;
+
+    @Option(
+            names = "--client",
+            paramLabel = "TYPE",
+            converter = TypeName.class,
+            description = "Only metrics of clients of this type: producer, consumer, share-consumer, admin, streams,"
+                    + " librdkafka-producer or librdkafka-consumer. May be given several times.")
+    private List<ClientType> types;
+
+    @Mixin
+    private OutputOptions output;
+
+    /** Reads a type by its key. */
+    static final class TypeName implements ITypeConverter<ClientType> {
+        @Override
+        public ClientType convert(String value) {
+            for (ClientType type : ClientType.values()) {
+                if (type.key().equals(value)) {
+                    return type;
+                }
+            }
+            throw new TypeConversionException("'" + value + "' must be one of " + List.of(ClientType.values()));
+        }
+    }
+
+    @Override
+    public Integer call() {
+        Map<String, List<String>> typesByName = new TreeMap<>();
+        for (Map.Entry<ClientType, NavigableSet<String>> asked :
+                ClientMetricNames.load().askedFor(prefix).entrySet()) {
+            if (types == null || types.contains(asked.getKey())) {
+                for (String name : asked.getValue()) {
+                    typesByName
+                            .computeIfAbsent(name, key -> new ArrayList<>())
+                            .add(asked.getKey().key());
+                }
+            }
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        if (output.inJson()) {
+            out.println(Json.indented(typesByName));
+        } else {
+            typesByName.forEach((name, clients) -> out.println(name + "  (" + String.join(", ", clients) + ")"));
+        }
+        if (typesByName.isEmpty()) {
+            String nearest = NearestName.of(prefix, prefixesOfAll());
+            spec.commandLine()
+                    .getErr()
+                    .println("No such metric is known"
+                            + (nearest == null ? "" : "; did you mean '" + Quoted.text(nearest) + "'?"));
+            return ExitCode.DIFFERENT_OR_INVALID;
+        }
+        return ExitCode.OK;
+    }
+
+    /** Returns every name and every beginning of a name that ends with a dot. */
+    private static Set<String> prefixesOfAll() {
+        Set<String> all = new TreeSet<>();
+        for (NavigableSet<String> names : ClientMetricNames.load().askedFor("*").values()) {
+            for (String name : names) {
+                all.add(name);
+                for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+                    all.add(name.substring(0, dot + 1));
+                }
+            }
+        }
+        return all;
+    }
+}

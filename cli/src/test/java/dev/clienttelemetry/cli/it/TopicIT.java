@@ -1,0 +1,285 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.clienttelemetry.cli.fleet.SkippedRecords;
+import dev.clienttelemetry.cli.fleet.TelemetryTopic;
+import dev.clienttelemetry.cli.fleet.TopicRecord;
+import dev.clienttelemetry.otlp.Label;
+import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.receiver.ReceivedPoint;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Test;
+
+/** The telemetry topic of real clusters, read by the command line's reader. */
+class TopicIT {
+    private static final String TOPIC = "client-telemetry";
+
+    @Test
+    void bothExportersHaveEveryPointAndNoAcknowledgedRecordIsLostWithABroker() throws Exception {
+        try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
+                .property("client.telemetry.exporters", "otlp,topic")
+                .property("client.telemetry.topic.partitions", "3")
+                .cluster(cluster -> cluster.combined(3))
+                .start()) {
+            Set<Uuid> first = pushFor(brokers, 3, () -> {});
+            awaitEqual(brokers, point -> true);
+            Set<String> acknowledged = keysAndTimes(brokers);
+            assertThat(clients(brokers)).containsAll(texts(first));
+
+            KafkaNode killed;
+            try (Admin admin = brokers.admin()) {
+                TopicDescription topic = describe(admin);
+                assertThat(topic.partitions()).hasSize(3).allSatisfy(partition -> assertThat(partition.replicas())
+                        .hasSize(3));
+                killed = brokers.cluster()
+                        .node(topic.partitions().get(0).leader().id());
+            }
+            Set<Uuid> second = pushFor(brokers, 3, () -> {
+                killed.kill();
+                awaitAnotherLeader(brokers, killed);
+            });
+
+            String gone = String.valueOf(killed.id());
+            awaitEqual(brokers, point -> !gone.equals(point.resource().get("broker_id")));
+            assertThat(keysAndTimes(brokers)).containsAll(acknowledged);
+            assertThat(clients(brokers)).containsAll(texts(second));
+        }
+    }
+
+    @Test
+    void aBrokerOf39WritesToItsOwnTopicAndStopsAtOnce() throws Exception {
+        try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
+                .version("3.9.2")
+                .property("client.telemetry.exporters", "topic")
+                .property("client.telemetry.topic.replication.factor", "1")
+                .property("otel.metric.export.interval", "1000")
+                .start()) {
+            Set<Uuid> ids = pushFor(broker, 1, () -> {});
+
+            await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
+                List<TopicRecord> records = records(broker);
+                assertThat(records).anyMatch(record -> isOf(record, ids) && !record.isEnd());
+                assertThat(records)
+                        .anyMatch(record -> record.isOfBroker() && record.key().equals("broker-1"));
+            });
+            TopicRecord record = records(broker).stream()
+                    .filter(one -> isOf(one, ids) && !one.isEnd())
+                    .findFirst()
+                    .orElseThrow();
+            assertThat(record.labels().get(Label.CLIENT_ID)).startsWith("producer-");
+            assertThat(record.labels().get(Label.CLIENT_SOFTWARE_NAME)).isEqualTo("apache-kafka-java");
+            assertThat(record.labels().get(Label.CLUSTER_ID))
+                    .as("no label of the payload")
+                    .isEqualTo(broker.clusterId());
+            assertThat(record.labels().get(Label.LISTENER_NAME)).isEqualTo(KafkaCluster.DEFAULT_LISTENER);
+            assertThat(record.nodeId()).isEqualTo(1);
+            assertThat(broker.node().log())
+                    .contains("Created the topic client-telemetry with 6 partitions and 1 replicas")
+                    .contains("because the cluster has no authorizer");
+            broker.node().stop();
+            assertThat(broker.node().log()).contains("Client telemetry has stopped");
+        }
+    }
+
+    /** Also after the topic was deleted, and after a limit that no push keeps. */
+    @Test
+    void pushesWaitWhileTheTopicCannotBeWrittenTo() throws Exception {
+        try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
+                        .property("client.telemetry.exporters", "topic")
+                        .property("client.telemetry.topic.replication.factor", "1")
+                        .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .property("allow.everyone.if.no.acl.found", "true")
+                        .start();
+                Admin admin = broker.admin();
+                KafkaProducer<String, String> producer = broker.producer("producer")) {
+            String client = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL).toString();
+            awaitPush(broker, client, 0, Long.MAX_VALUE);
+
+            // Whoever is in no ACL may do nothing as soon as there is one.
+            AclBinding readOnly = new AclBinding(
+                    new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL),
+                    new AccessControlEntry("User:*", "*", AclOperation.READ, AclPermissionType.ALLOW));
+            admin.createAcls(List.of(readOnly)).all().get();
+            long since = System.currentTimeMillis();
+            awaitLine(broker, "Topic client-telemetry: TOPIC_AUTHORIZATION_FAILED");
+            long until = System.currentTimeMillis();
+            admin.deleteAcls(List.of(readOnly.toFilter())).all().get();
+            awaitPush(broker, client, since, until);
+            awaitLine(broker, "Topic client-telemetry is reachable again");
+
+            admin.deleteTopics(List.of(TOPIC)).all().get();
+            awaitPush(broker, client, System.currentTimeMillis(), Long.MAX_VALUE);
+
+            configure(admin, "max.message.bytes", "100");
+            awaitLine(broker, "Raise client.telemetry.producer.max.request.size, and the topic's max.message.bytes");
+            configure(admin, "max.message.bytes", "1000000");
+            awaitPush(broker, client, System.currentTimeMillis(), Long.MAX_VALUE);
+        }
+    }
+
+    private static void configure(Admin admin, String key, String value) throws Exception {
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.TOPIC, TOPIC),
+                        List.of(new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+    }
+
+    private static void awaitPush(BrokerWithPlugin broker, String client, long sinceMs, long untilMs) {
+        await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> records(broker).stream()
+                .anyMatch(record -> record.key().equals(client)
+                        && record.receivedMs() >= sinceMs
+                        && record.receivedMs() <= untilMs));
+    }
+
+    private static void awaitLine(BrokerWithPlugin broker, String text) {
+        await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> broker.node().log().contains(text));
+    }
+
+    /** Has clients push until the event, and another one after it, then closes them. */
+    private static Set<Uuid> pushFor(BrokerWithPlugin brokers, int clients, Event event) throws Exception {
+        List<KafkaProducer<String, String>> producers = new ArrayList<>();
+        Set<Uuid> ids = new HashSet<>();
+        try {
+            for (int i = 0; i < clients; i++) {
+                ids.add(start(brokers, producers));
+            }
+            awaitPushes(brokers, ids);
+            event.happens();
+            // If a broker dies before it has answered a push, the client is silent for minutes.
+            ids.add(start(brokers, producers));
+            awaitPushes(brokers, ids);
+        } finally {
+            producers.forEach(producer -> producer.close(Duration.ofSeconds(10)));
+        }
+        return ids;
+    }
+
+    private static Uuid start(BrokerWithPlugin brokers, List<KafkaProducer<String, String>> producers) {
+        KafkaProducer<String, String> producer = brokers.producer("producer-" + producers.size());
+        producers.add(producer);
+        return producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
+    }
+
+    private static void awaitPushes(BrokerWithPlugin brokers, Set<Uuid> ids) {
+        await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> clients(brokers).containsAll(texts(ids)));
+    }
+
+    private interface Event {
+        void happens() throws Exception;
+    }
+
+    private static void awaitAnotherLeader(BrokerWithPlugin brokers, KafkaNode killed) {
+        await().atMost(BrokerWithPlugin.ARRIVAL).ignoreExceptions().until(() -> {
+            try (Admin admin = brokers.admin()) {
+                return describe(admin).partitions().stream()
+                        .allMatch(partition ->
+                                partition.leader() != null && partition.leader().id() != killed.id());
+            }
+        });
+    }
+
+    private static TopicDescription describe(Admin admin) throws Exception {
+        return admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC);
+    }
+
+    private static void awaitEqual(BrokerWithPlugin brokers, Predicate<ReceivedPoint> which) {
+        await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
+            Set<ReceivedPoint> inTopic = new HashSet<>();
+            for (TopicRecord record : records(brokers)) {
+                inTopic.addAll(ReceivedPoint.of(ExportMetricsServiceRequest.parseFrom(record.value())));
+            }
+            inTopic.removeIf(which.and(TopicIT::isOfClient).negate());
+            Set<ReceivedPoint> received = new HashSet<>(brokers.points(which.and(TopicIT::isOfClient)));
+            assertThat(received).isNotEmpty();
+            assertThat(inTopic.size()).isEqualTo(received.size());
+            assertThat(inTopic.equals(received)).isTrue();
+        });
+    }
+
+    private static boolean isOfClient(ReceivedPoint point) {
+        return !point.resource().containsKey("kafka.node.id");
+    }
+
+    private static boolean isOf(TopicRecord record, Set<Uuid> ids) {
+        return texts(ids).contains(record.key());
+    }
+
+    private static Set<String> texts(Set<Uuid> ids) {
+        return ids.stream().map(Uuid::toString).collect(Collectors.toSet());
+    }
+
+    private static Set<String> clients(BrokerWithPlugin brokers) {
+        return records(brokers).stream().map(TopicRecord::key).collect(Collectors.toSet());
+    }
+
+    private static Set<String> keysAndTimes(BrokerWithPlugin brokers) {
+        return records(brokers).stream()
+                .map(record -> record.key() + " " + record.receivedMs())
+                .collect(Collectors.toSet());
+    }
+
+    /** Reads the whole topic; it is empty as long as it does not exist. */
+    private static List<TopicRecord> records(BrokerWithPlugin brokers) {
+        List<TopicRecord> records = new ArrayList<>();
+        SkippedRecords skipped = new SkippedRecords();
+        String alive = brokers.cluster().nodes().stream()
+                .filter(KafkaNode::isAlive)
+                .map(node -> node.bootstrapServer(KafkaCluster.DEFAULT_LISTENER))
+                .collect(Collectors.joining(","));
+        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                Map.of(
+                        "bootstrap.servers", alive,
+                        "enable.metrics.push", "false",
+                        "allow.auto.create.topics", "false"),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+        try (consumer) {
+            if (Stream.ofNullable(consumer.partitionsFor(TOPIC))
+                            .mapToInt(List::size)
+                            .sum()
+                    == 0) {
+                return List.of();
+            }
+            TelemetryTopic topic = new TelemetryTopic(consumer, TOPIC, Clock.systemUTC(), skipped);
+            topic.seekBack(Duration.ofHours(1));
+            topic.readToEnd(records::add);
+        }
+        assertThat(skipped.invalid()).as("records that the reader passes over").isZero();
+        return records;
+    }
+}

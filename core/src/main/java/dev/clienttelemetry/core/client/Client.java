@@ -1,0 +1,69 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.client;
+
+/**
+ * Describes a client by the facts that the host has about a request. A component is null if the host does not provide
+ * it; the label is then omitted. Components are cut to 1,024 characters, because a client chooses a client id and a
+ * software name of up to 32 KiB and the plugin keeps them for each client instance.
+ *
+ * @param clientId the request header's client id
+ * @param softwareName {@code client.software.name} of ApiVersions
+ * @param softwareVersion {@code client.software.version} of ApiVersions
+ * @param sourceAddress the client's address as {@code InetAddress.getHostAddress()} writes it
+ * @param sourcePort the client's port, decimal
+ * @param principal the authenticated principal, for example {@code User:alice}
+ * @param listenerName the listener that the client is connected to
+ * @param securityProtocol the listener's security protocol, for example {@code SASL_SSL}
+ */
+public record Client(
+        String clientId,
+        String softwareName,
+        String softwareVersion,
+        String sourceAddress,
+        String sourcePort,
+        String principal,
+        String listenerName,
+        String securityProtocol) {
+    private static final int MAX_LENGTH = 1024;
+
+    /** Cuts components that are too long. */
+    public Client {
+        clientId = cut(clientId);
+        softwareName = cut(softwareName);
+        softwareVersion = cut(softwareVersion);
+        sourceAddress = cut(sourceAddress);
+        sourcePort = cut(sourcePort);
+        principal = cut(principal);
+        listenerName = cut(listenerName);
+        securityProtocol = cut(securityProtocol);
+    }
+
+    /** Creates the client of a host that sees neither the client's address nor the listener. */
+    public static Client of(String clientId, String softwareName, String softwareVersion) {
+        return new Client(clientId, softwareName, softwareVersion, null, null, null, null, null);
+    }
+
+    /**
+     * Returns this client with a principal.
+     *
+     * @param principal type and name, {@code User:alice}, or null if it is not known
+     */
+    public Client withPrincipal(String principal) {
+        return new Client(
+                clientId,
+                softwareName,
+                softwareVersion,
+                sourceAddress,
+                sourcePort,
+                principal,
+                listenerName,
+                securityProtocol);
+    }
+
+    private static String cut(String value) {
+        return value == null || value.length() <= MAX_LENGTH ? value : value.substring(0, MAX_LENGTH);
+    }
+}

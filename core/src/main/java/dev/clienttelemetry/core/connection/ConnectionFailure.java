@@ -1,0 +1,185 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.connection;
+
+import dev.clienttelemetry.core.connection.ListenerProbe.Found;
+import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
+import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.Secrets;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+
+/**
+ * Explains in one line why a client of Kafka failed and what to do about it. The line contains no secret. If the client
+ * only reports a timeout, {@link #text} connects to the addresses to find the reason, so it may block for as long as
+ * the probe allows. Thread-safe.
+ */
+public final class ConnectionFailure {
+    private static final String BOOTSTRAP = "bootstrap.servers";
+    /** How Kafka's ConfigException names a setting. */
+    private static final Pattern CONFIGURATION = Pattern.compile("(?<= )configuration \"?([a-z.]+)\"?");
+
+    private static final Pattern INVALID_ADDRESS = Pattern.compile("Invalid (?:url|port) in bootstrap\\.servers: (.*)");
+
+    private final String bootstrapServers;
+    private final String securityProtocol;
+    private final UnaryOperator<String> settingName;
+    private final String permission;
+    private final ListenerProbe probe;
+
+    /**
+     * Creates the explanation of failures of one client.
+     *
+     * @param bootstrapServers the addresses that the client was given
+     * @param securityProtocol the client's security protocol; null for Kafka's default
+     * @param settingName returns how the operator writes a setting of the client, for example
+     *     {@code client.telemetry.admin.sasl.jaas.config} for {@code sasl.jaas.config}
+     * @param permission the permissions that the principal needs, for example {@code WRITE on the topic}
+     * @param probe connects to the addresses
+     */
+    public ConnectionFailure(
+            String bootstrapServers,
+            String securityProtocol,
+            UnaryOperator<String> settingName,
+            String permission,
+            ListenerProbe probe) {
+        this.bootstrapServers = bootstrapServers;
+        this.securityProtocol = securityProtocol == null ? "PLAINTEXT" : securityProtocol.toUpperCase(Locale.ROOT);
+        this.settingName = settingName;
+        this.permission = permission;
+        this.probe = probe;
+    }
+
+    /** Returns the addresses that the client was given. */
+    public String bootstrapServers() {
+        return bootstrapServers;
+    }
+
+    /** Returns why the client could not be created or did not get an answer, and what to do about it. */
+    public String text(Throwable failure) {
+        for (Throwable at = failure; at != null; at = at.getCause()) {
+            if (at instanceof AuthorizationException) {
+                return "The cluster does not allow it: " + Causes.text(at) + ". The principal needs " + permission
+                        + ".";
+            }
+            if (at instanceof AuthenticationException
+                    || at instanceof java.util.concurrent.TimeoutException
+                    || at instanceof org.apache.kafka.common.errors.TimeoutException
+                    || at instanceof DisconnectException) {
+                return unreachable(at);
+            }
+            if (at instanceof ConfigException) {
+                return invalid((ConfigException) at);
+            }
+        }
+        return Causes.text(failure);
+    }
+
+    /** Returns whether a client could not be created because none of the hosts can be resolved. */
+    public static boolean isUnknownHost(KafkaException failure) {
+        for (Throwable at = failure; at != null; at = at.getCause()) {
+            if (at instanceof ConfigException && isUnknownHost(at.getMessage())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isUnknownHost(String message) {
+        return message.startsWith("No resolvable bootstrap urls");
+    }
+
+    private String invalid(ConfigException e) {
+        if (isUnknownHost(e.getMessage())) {
+            return cannotReach() + "unknown host. Check the name in " + settingName.apply(BOOTSTRAP) + ", and DNS.";
+        }
+        Matcher address = INVALID_ADDRESS.matcher(e.getMessage());
+        if (address.matches()) {
+            return invalidAddress(address.group(1));
+        }
+        String text = Causes.text(e);
+        return CONFIGURATION
+                .matcher(text)
+                .replaceAll(match -> Matcher.quoteReplacement(settingName.apply(match.group(1))));
+    }
+
+    /**
+     * Returns the error of an address.
+     *
+     * @param address an address without a valid port
+     */
+    public String invalidAddress(String address) {
+        return "Invalid address " + Quoted.text(Secrets.hidden(address)) + " in " + settingName.apply(BOOTSTRAP)
+                + ": a port from 1 to 65535 is missing. Write host:port, for example broker1:9092.";
+    }
+
+    /** Returns that an address speaks TLS and the client does not. */
+    public String speaksTls(String address) {
+        return cannotReach() + address + " speaks TLS, and the security protocol is " + securityProtocol + ". Set "
+                + settingName.apply("security.protocol") + " to SSL or SASL_SSL.";
+    }
+
+    private String unreachable(Throwable cause) {
+        List<Found> found = probe.look(bootstrapServers);
+        boolean tls = securityProtocol.endsWith("SSL");
+        for (Found one : found) {
+            if (!tls && one.listener() == Listener.TLS) {
+                return speaksTls(one.address());
+            }
+            if (tls && one.listener() == Listener.NO_TLS) {
+                return cannotReach() + one.address() + " does not speak TLS, and the security protocol is "
+                        + securityProtocol + ". Set " + settingName.apply("security.protocol")
+                        + " to PLAINTEXT or SASL_PLAINTEXT.";
+            }
+        }
+        if (cause instanceof SslAuthenticationException) {
+            return "The TLS handshake with " + bootstrapServers + " failed: "
+                    + reason(cause, "SSL handshake failed: ") + ". Check "
+                    + settingName.apply("ssl.truststore.location")
+                    + ", the client's certificate if brokers require one, and that the address is a name in the broker's"
+                    + " certificate.";
+        }
+        if (cause instanceof AuthenticationException) {
+            boolean mechanism = cause instanceof UnsupportedSaslMechanismException;
+            return "Authentication failed at " + bootstrapServers + ": " + reason(cause, "Authentication failed: ")
+                    + ". Check " + settingName.apply(mechanism ? "sasl.mechanism" : "sasl.jaas.config") + ".";
+        }
+        if (found.stream().anyMatch(one -> one.problem().isEmpty())) {
+            return cannotReach() + "it accepts connections but did not answer in time (" + Causes.text(cause)
+                    + "). The security protocol is " + securityProtocol + ": check that it is the listener's "
+                    + settingName.apply("security.protocol") + ".";
+        }
+        return found.isEmpty() ? cannotReach() + Causes.text(cause) : cannotReach() + problems(found);
+    }
+
+    private static String problems(List<Found> found) {
+        boolean onlyUnknown = found.stream().allMatch(one -> one.listener() == Listener.UNKNOWN_HOST);
+        return found.stream()
+                        .map(one -> (found.size() > 1 ? one.address() + " " : "") + one.problem())
+                        .collect(Collectors.joining("; "))
+                + (onlyUnknown ? ". Check the name, and DNS." : ". Check that a broker listens there.");
+    }
+
+    private static String reason(Throwable cause, String alreadySaid) {
+        String text = Causes.text(cause);
+        return text.startsWith(alreadySaid) ? text.substring(alreadySaid.length()) : text;
+    }
+
+    private String cannotReach() {
+        return "Cannot reach the cluster at " + bootstrapServers + ": ";
+    }
+}

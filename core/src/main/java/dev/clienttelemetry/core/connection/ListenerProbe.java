@@ -1,0 +1,224 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.connection;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.utils.Utils;
+
+/**
+ * Connects to the first addresses of {@code bootstrap.servers} and finds out what listens there. Kafka's clients report
+ * only a timeout if a connection is refused or if the listener has another security protocol. Thread-safe.
+ */
+public final class ListenerProbe {
+    private static final int MAX_ADDRESSES = 3;
+    /** A TLS record begins with its type, here an alert or the handshake's next message, and the version, always 3. */
+    private static final byte TLS_ALERT = 0x15;
+
+    private static final byte TLS_HANDSHAKE = 0x16;
+    private static final byte TLS_MAJOR = 3;
+
+    private final Duration timeout;
+
+    /** What listens at an address. */
+    enum Listener {
+        /** It answers a TLS handshake. */
+        TLS,
+        /** It accepts the connection, then closes it or answers otherwise: it does not speak TLS. */
+        NO_TLS,
+        /** It accepts the connection and sends nothing. */
+        SILENT,
+        /** It accepts no connection. */
+        NONE,
+        /** The host's name cannot be resolved. */
+        UNKNOWN_HOST
+    }
+
+    /**
+     * The result for one address.
+     *
+     * @param address the address as it was configured
+     * @param listener what listens there
+     * @param problem why there is no connection; empty if there is one
+     */
+    record Found(String address, Listener listener, String problem) {}
+
+    /**
+     * Creates a probe.
+     *
+     * @param timeout for each address: to connect, and to answer
+     */
+    public ListenerProbe(Duration timeout) {
+        this.timeout = timeout;
+    }
+
+    /**
+     * Returns the first address without a port from 1 to 65535, or null if all have one.
+     *
+     * @param bootstrapServers addresses separated by commas
+     */
+    public static String addressWithoutPort(String bootstrapServers) {
+        List<String> addresses = addresses(bootstrapServers);
+        return addresses.isEmpty()
+                ? bootstrapServers
+                : addresses.stream()
+                        .filter(address -> !hasPort(address))
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /**
+     * Returns whether the first address answers a request in plaintext by TLS. To be called before a client is created
+     * that speaks plaintext: Kafka's client takes the answer for the length of a response and allocates hundreds of
+     * megabytes.
+     *
+     * @param bootstrapServers addresses separated by commas
+     */
+    public boolean answersInTls(String bootstrapServers) {
+        String first = addresses(bootstrapServers).get(0);
+        return hasPort(first) && look(first, apiVersionsRequest()).listener() == Listener.TLS;
+    }
+
+    /**
+     * Connects to the addresses and closes the connection without sending anything, so that no broker logs it.
+     *
+     * @param bootstrapServers addresses separated by commas
+     * @return why none of them accepts a connection; null if one does, and also if no host can be resolved, which
+     *     Kafka's client reports itself
+     */
+    public String refusal(String bootstrapServers) {
+        List<String> refused = new ArrayList<>();
+        for (String address : addresses(bootstrapServers)) {
+            Found found = hasPort(address) ? look(address, new byte[0]) : null;
+            if (found != null && found.problem().isEmpty()) {
+                return null;
+            }
+            if (found != null && found.listener() == Listener.NONE) {
+                refused.add(address + ": " + found.problem());
+            }
+        }
+        return refused.isEmpty() ? null : String.join("; ", refused);
+    }
+
+    /** Finds out by a TLS handshake what listens at the first addresses. Omits those without a port. */
+    List<Found> look(String bootstrapServers) {
+        List<Found> found = new ArrayList<>();
+        for (String address : addresses(bootstrapServers)) {
+            if (found.size() < MAX_ADDRESSES && hasPort(address)) {
+                found.add(look(address, clientHello(address)));
+            }
+        }
+        return found;
+    }
+
+    private Found look(String address, byte[] greeting) {
+        try (Socket socket = connected(Utils.getHost(address), port(address))) {
+            socket.setSoTimeout((int) timeout.toMillis());
+            return new Found(address, greeting.length == 0 ? Listener.SILENT : answer(socket, greeting), "");
+        } catch (UnknownHostException e) {
+            return new Found(address, Listener.UNKNOWN_HOST, "unknown host");
+        } catch (IOException e) {
+            return new Found(address, Listener.NONE, problem(e));
+        }
+    }
+
+    private Socket connected(String host, int port) throws IOException {
+        IOException last = null;
+        for (InetAddress ip : InetAddress.getAllByName(host)) {
+            Socket socket = new Socket();
+            try {
+                socket.connect(new InetSocketAddress(ip, port), (int) timeout.toMillis());
+                return socket;
+            } catch (IOException e) {
+                socket.close();
+                last = e;
+            }
+        }
+        throw last == null ? new UnknownHostException(host) : last;
+    }
+
+    /** The JDK begins with a capital letter: Connection refused, Connect timed out, No route to host. */
+    private static String problem(Exception e) {
+        String message = e.getMessage();
+        return message == null || message.isEmpty()
+                ? e.getClass().getSimpleName()
+                : Character.toLowerCase(message.charAt(0)) + message.substring(1);
+    }
+
+    private static Listener answer(Socket socket, byte[] greeting) {
+        try {
+            socket.getOutputStream().write(greeting);
+            byte[] begin = socket.getInputStream().readNBytes(2);
+            boolean tls =
+                    begin.length == 2 && (begin[0] == TLS_ALERT || begin[0] == TLS_HANDSHAKE) && begin[1] == TLS_MAJOR;
+            return tls ? Listener.TLS : Listener.NO_TLS;
+        } catch (SocketTimeoutException e) {
+            return Listener.SILENT;
+        } catch (IOException e) {
+            // A broker without TLS takes the bytes for a request that is far too large, and closes the connection.
+            return Listener.NO_TLS;
+        }
+    }
+
+    private static List<String> addresses(String bootstrapServers) {
+        return List.of(bootstrapServers.trim().split("\\s*,\\s*"));
+    }
+
+    private static boolean hasPort(String address) {
+        return Utils.getHost(address) != null && port(address) != 0;
+    }
+
+    private static int port(String address) {
+        try {
+            Integer port = Utils.getPort(address);
+            return port == null || port < 1 || port > 65_535 ? 0 : port;
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    /**
+     * Every client begins with this request, here in its first version: length, key, version, correlation id, client
+     * id.
+     */
+    private static byte[] apiVersionsRequest() {
+        byte[] clientId = "client-metrics".getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.allocate(14 + clientId.length)
+                .putInt(10 + clientId.length)
+                .putShort(ApiKeys.API_VERSIONS.id)
+                .putShort((short) 0)
+                .putInt(0)
+                .putShort((short) clientId.length)
+                .put(clientId)
+                .array();
+    }
+
+    private static byte[] clientHello(String address) {
+        try {
+            SSLEngine engine = SSLContext.getDefault().createSSLEngine(Utils.getHost(address), port(address));
+            engine.setUseClientMode(true);
+            ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+            engine.wrap(ByteBuffer.allocate(0), hello);
+            return Arrays.copyOf(hello.array(), hello.position());
+        } catch (NoSuchAlgorithmException | SSLException e) {
+            throw new IllegalStateException("This JVM has no TLS", e);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.message;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.KafkaException;
+
+/** Formats an exception with its causes as one line without secrets. */
+public final class Causes {
+    private static final int MAX_DEPTH = 10;
+    /** Kafka says this of every failure to create a client. */
+    private static final Pattern NO_REASON = Pattern.compile("Failed (to )?create new .*");
+    /** A message of the JDK often repeats its cause, with the name of the cause's class. */
+    private static final Pattern CLASS_NAME =
+            Pattern.compile("\\b(?:[a-z]\\w*\\.)+[A-Z][\\w$]*(?:Exception|Error)(?:: |$)");
+
+    private Causes() {}
+
+    /**
+     * Returns the messages of an exception and its causes, outermost first. Omits a message that another one contains
+     * or that names only the cause's class.
+     */
+    public static String text(Throwable thrown) {
+        List<String> messages = new ArrayList<>();
+        Throwable at = thrown;
+        for (int depth = 0; at != null && depth < MAX_DEPTH; depth++, at = at.getCause()) {
+            String text = message(at);
+            if (text.isEmpty() || NO_REASON.matcher(text).matches()) {
+                if (at.getCause() != null || !messages.isEmpty()) {
+                    continue;
+                }
+                text = at.getClass().getSimpleName();
+            }
+            String added = text;
+            if (messages.stream().noneMatch(earlier -> earlier.contains(added))) {
+                messages.removeIf(added::contains);
+                messages.add(added);
+            }
+        }
+        return messages.stream()
+                .map(Quoted::line)
+                .reduce((a, b) -> a + ": " + b)
+                .orElse("");
+    }
+
+    private static String message(Throwable at) {
+        if (at.getMessage() == null) {
+            return "";
+        }
+        String message = CLASS_NAME.matcher(at.getMessage()).replaceAll("").strip();
+        // Before the message is cut, because a secret may be recognizable only by its end.
+        message = Secrets.hidden(message);
+        String text = message.endsWith(".") && !message.endsWith("...")
+                ? message.substring(0, message.length() - 1)
+                : message;
+        // Some exceptions of the JDK have only a name as message: NoSuchFileException: /etc/keys.
+        boolean sentence = text.isEmpty() || at instanceof KafkaException || text.indexOf(' ') > 0;
+        return sentence ? text : at.getClass().getSimpleName() + ": " + text;
+    }
+}

@@ -1,0 +1,120 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.message;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Logs a condition that lasts: when it begins, when its cause changes and when it ends. If it changes more than four
+ * times within a minute, further changes are counted and {@link #tick} logs the current state later, so the last line
+ * always describes the state. Exceptions of the logging system are swallowed. Thread-safe.
+ */
+public final class StateLog {
+    private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A failure and its end are two. */
+    private static final int CHANGES_PER_MINUTE = 4;
+
+    private final Logger log;
+    private final LongSupplier nanoClock;
+
+    /** The cause of the current failure; null if there is none. */
+    private String cause;
+    /** The line that describes the current state. */
+    private String line;
+
+    private long failingSinceNanos;
+    private long changesNotLogged;
+    private long minuteBeganNanos;
+    private int changesInMinute;
+
+    /**
+     * Creates a log without a failure.
+     *
+     * @param log receives the lines
+     * @param nanoClock a monotonic clock in nanoseconds
+     */
+    public StateLog(Logger log, LongSupplier nanoClock) {
+        this.log = log;
+        this.nanoClock = nanoClock;
+        this.minuteBeganNanos = nanoClock.getAsLong();
+    }
+
+    /**
+     * Notes a failure. Logs a warning if it is the first one or its message is another one than before.
+     *
+     * @param message what failed and what to do
+     */
+    public void failed(String message) {
+        failed(message, message);
+    }
+
+    /**
+     * Notes a failure. Logs a warning if it is the first one or has another cause than before.
+     *
+     * @param cause the part of the message that does not vary while the state is the same
+     * @param message what failed and what to do
+     */
+    public synchronized void failed(String cause, String message) {
+        long now = nanoClock.getAsLong();
+        if (this.cause == null) {
+            failingSinceNanos = now;
+        }
+        line = message;
+        if (!cause.equals(this.cause)) {
+            this.cause = cause;
+            changesNotLogged++;
+            logChange(now);
+        }
+    }
+
+    /**
+     * Notes a success. Logs it if there was a failure before, with how long the failure lasted.
+     *
+     * @param message what works again
+     */
+    public synchronized void recovered(String message) {
+        if (cause != null) {
+            long now = nanoClock.getAsLong();
+            cause = null;
+            line = message + " (after " + TimeUnit.NANOSECONDS.toSeconds(now - failingSinceNanos) + " s)";
+            changesNotLogged++;
+            logChange(now);
+        }
+    }
+
+    /**
+     * Logs the current state if its last change was suppressed and may be logged now. To be called about once a second.
+     */
+    public synchronized void tick() {
+        if (changesNotLogged > 0) {
+            logChange(nanoClock.getAsLong());
+        }
+    }
+
+    private void logChange(long now) {
+        if (now - minuteBeganNanos >= CALM_NANOS) {
+            minuteBeganNanos = now;
+            changesInMinute = 0;
+        }
+        if (changesInMinute >= CHANGES_PER_MINUTE) {
+            return;
+        }
+        changesInMinute++;
+        long more = changesNotLogged - 1;
+        changesNotLogged = 0;
+        String text = more == 0 ? line : line + " (the state changed " + more + " more times in between)";
+        try {
+            if (cause != null) {
+                log.warn("{}", text);
+            } else {
+                log.info("{}", text);
+            }
+        } catch (Throwable logging) {
+            // There is nowhere to report it.
+        }
+    }
+}

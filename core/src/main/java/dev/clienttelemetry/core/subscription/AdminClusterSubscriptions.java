@@ -1,0 +1,156 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.subscription;
+
+import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.message.Causes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/** The subscriptions of a cluster that is reached by Kafka's Admin client, 3.7 to 4.4. For one thread. */
+public final class AdminClusterSubscriptions implements ClusterSubscriptions {
+    /**
+     * The controller refuses a request as a whole if it needs more than 10,000 records; a subscription needs up to
+     * three.
+     */
+    private static final int MAX_CHANGES_AT_ONCE = 1_000;
+
+    private final Admin admin;
+    private final ConnectionFailure failure;
+
+    /**
+     * Creates the access; closes the Admin client with itself.
+     *
+     * @param admin a client of the cluster
+     * @param failure explains the client's failures
+     */
+    public AdminClusterSubscriptions(Admin admin, ConnectionFailure failure) {
+        this.admin = admin;
+        this.failure = failure;
+    }
+
+    @Override
+    public SortedSet<Integer> liveBrokers() throws ClusterException {
+        SortedSet<Integer> ids = new TreeSet<>();
+        for (Node node : answer(admin.describeCluster().nodes())) {
+            ids.add(node.id());
+        }
+        return ids;
+    }
+
+    @Override
+    public Map<String, Map<String, String>> read() throws ClusterException {
+        List<ConfigResource> resources = resources();
+        Map<String, Map<String, String>> subscriptions = new TreeMap<>();
+        if (resources.isEmpty()) {
+            return subscriptions;
+        }
+        answer(admin.describeConfigs(resources).all())
+                .forEach((resource, config) -> subscriptions.put(resource.name(), dynamicEntries(config)));
+        return subscriptions;
+    }
+
+    private static Map<String, String> dynamicEntries(Config config) {
+        Map<String, String> entries = new TreeMap<>();
+        for (ConfigEntry entry : config.entries()) {
+            if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_CLIENT_METRICS_CONFIG) {
+                entries.put(entry.name(), entry.value());
+            }
+        }
+        return entries;
+    }
+
+    /** Uses a method that is deprecated since 4.1, because the one that replaces it is missing before. */
+    @SuppressWarnings({"deprecation", "removal"})
+    private List<ConfigResource> resources() throws ClusterException {
+        return answer(admin.listClientMetricsResources().all()).stream()
+                .map(listing -> resource(listing.name()))
+                .toList();
+    }
+
+    @Override
+    public Map<String, String> apply(List<SubscriptionChange> changes) throws ClusterException {
+        Map<String, String> refused = new TreeMap<>();
+        for (int from = 0; from < changes.size(); from += MAX_CHANGES_AT_ONCE) {
+            int to = Math.min(from + MAX_CHANGES_AT_ONCE, changes.size());
+            applyAtOnce(changes.subList(from, to), refused);
+        }
+        return refused;
+    }
+
+    private void applyAtOnce(List<SubscriptionChange> changes, Map<String, String> refused) throws ClusterException {
+        Map<ConfigResource, Collection<AlterConfigOp>> operations = new LinkedHashMap<>();
+        for (SubscriptionChange change : changes) {
+            List<AlterConfigOp> ops = new ArrayList<>();
+            for (SubscriptionChange.Field field : change.fields()) {
+                ops.add(new AlterConfigOp(
+                        new ConfigEntry(field.key(), field.to()),
+                        field.to() == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET));
+            }
+            operations.put(resource(change.name()), ops);
+        }
+        Map<ConfigResource, KafkaFuture<Void>> answers =
+                admin.incrementalAlterConfigs(operations).values();
+        for (Map.Entry<ConfigResource, KafkaFuture<Void>> answer : answers.entrySet()) {
+            try {
+                answer(answer.getValue());
+            } catch (ClusterException e) {
+                if (e.getCause() instanceof RetriableException || e.getCause() instanceof InterruptedException) {
+                    throw e;
+                }
+                refused.put(answer.getKey().name(), e.getMessage());
+            }
+        }
+    }
+
+    private static ConfigResource resource(String name) {
+        return new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name);
+    }
+
+    private <T> T answer(KafkaFuture<T> future) throws ClusterException {
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw failed(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ClusterException("Interrupted during a request to the cluster", e);
+        }
+    }
+
+    private ClusterException failed(Throwable cause) {
+        return new ClusterException(
+                cause instanceof UnsupportedVersionException
+                        ? "The cluster has no client metrics subscriptions, which Kafka 3.7 and later have in KRaft mode; or "
+                                + failure.bootstrapServers()
+                                + " is a controller's listener, and only a broker's answers ("
+                                + Causes.text(cause) + ")."
+                        : failure.text(cause),
+                cause);
+    }
+
+    @Override
+    public void close() {
+        // Does not wait for requests in flight: the next comparison repeats changes that were not made.
+        admin.close(Duration.ZERO);
+    }
+}

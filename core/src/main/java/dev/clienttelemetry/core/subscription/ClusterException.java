@@ -1,0 +1,20 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.subscription;
+
+/** Thrown when a cluster does not answer, or does not allow a request. The message is one line for the operator. */
+public final class ClusterException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    /**
+     * Creates the exception.
+     *
+     * @param message what failed and what to do about it
+     * @param cause the exception of Kafka's client, or null
+     */
+    public ClusterException(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

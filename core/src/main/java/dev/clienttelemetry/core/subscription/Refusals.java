@@ -1,0 +1,28 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.subscription;
+
+import dev.clienttelemetry.core.message.Quoted;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The changes that a cluster refused. Changes with the same reason, such as a missing permission, share one line. */
+public final class Refusals {
+    private Refusals() {}
+
+    /**
+     * Returns a line for each reason, with the names of the subscriptions.
+     *
+     * @param refused the reasons by name, as {@link ClusterSubscriptions#apply} returns them
+     */
+    public static List<String> lines(Map<String, String> refused) {
+        Map<String, String> namesByReason = new TreeMap<>();
+        refused.forEach((name, reason) -> namesByReason.merge(reason, Quoted.text(name), (a, b) -> a + ", " + b));
+        return namesByReason.entrySet().stream()
+                .map(reason -> reason.getValue() + ": " + reason.getKey())
+                .toList();
+    }
+}

@@ -1,0 +1,160 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.subscription;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Reads subscriptions from a YAML file or a directory of YAML files. A directory's files are those that end in
+ * {@code .yaml} or {@code .yml} and do not start with a dot; together they are one set.
+ *
+ * <p>A properties file is an error: if it were ignored, its subscriptions would be deleted with {@code prune}.
+ */
+public final class SubscriptionFiles {
+    /** The largest file, in bytes. */
+    static final int MAX_FILE_BYTES = 1 << 20;
+
+    private static final String PROPERTIES = ".properties";
+
+    private SubscriptionFiles() {}
+
+    /**
+     * Reads a file or a directory.
+     *
+     * @param path the file or directory
+     * @param unterminated receives a file that does not end with a newline, which may be incomplete
+     * @return the subscriptions of all files together
+     * @throws InvalidSourceException with all errors of all files
+     */
+    public static SubscriptionSet read(Path path, Consumer<Path> unterminated) throws InvalidSourceException {
+        Map<Path, ByteBuffer> files = bytes(path, AllowedPaths.ALL);
+        unterminated(files).ifPresent(unterminated);
+        return parse(files);
+    }
+
+    /**
+     * Writes a set as YAML that {@link #read} takes for the same set.
+     *
+     * @param set the subscriptions; each has metrics, an interval or selectors
+     */
+    public static String toYaml(SubscriptionSet set) {
+        return SubscriptionYaml.write(set);
+    }
+
+    /**
+     * Returns why a subscription that Kafka accepts cannot be written to a file, null if it can.
+     *
+     * @param subscription the subscription
+     */
+    public static String problemOfFile(Subscription subscription) {
+        String problem = SubscriptionData.problemOfName(subscription.name());
+        if (problem != null) {
+            return "a file needs " + problem;
+        }
+        return subscription.toConfig().isEmpty() ? "it has only empty values" : null;
+    }
+
+    public static SubscriptionSet parse(Map<Path, ByteBuffer> files) throws InvalidSourceException {
+        SubscriptionYaml yaml = new SubscriptionYaml();
+        files.forEach((file, bytes) -> yaml.read(file.toString(), bytes.array()));
+        return yaml.subscriptions();
+    }
+
+    /** Returns a file that does not end with a newline: it may be incomplete. */
+    public static Optional<Path> unterminated(Map<Path, ByteBuffer> files) {
+        return files.entrySet().stream()
+                .filter(file -> {
+                    ByteBuffer bytes = file.getValue();
+                    return bytes.limit() == 0 || bytes.get(bytes.limit() - 1) != '\n';
+                })
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    /**
+     * Reads the bytes of a file, or of the files of a directory, by path.
+     *
+     * @param path the file or directory
+     * @param allowed the paths that may be read; a directory's link that leads out of them is an error
+     */
+    public static Map<Path, ByteBuffer> bytes(Path path, AllowedPaths allowed) throws InvalidSourceException {
+        List<SourceError> errors = new ArrayList<>();
+        Map<Path, ByteBuffer> files = new TreeMap<>();
+        try {
+            for (Path file : Files.isDirectory(path) ? filesOf(path) : List.of(path)) {
+                SourceError error = error(file, allowed);
+                if (error == null) {
+                    files.put(file, ByteBuffer.wrap(Files.readAllBytes(file)));
+                } else {
+                    errors.add(error);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException e) {
+            errors.add(new SourceError(path, "an unreadable file (" + e + ")", "a readable YAML file"));
+        }
+        if (files.isEmpty() && errors.isEmpty()) {
+            // Most often a wrong mount. Taken as "no subscriptions", it would delete all of the cluster's with prune.
+            errors.add(new SourceError(
+                    path,
+                    "no .yaml or .yml file in the directory",
+                    "at least one; 'subscriptions: []' says that there are none"));
+        }
+        InvalidSourceException.throwIfAny(errors);
+        return files;
+    }
+
+    private static Set<Path> filesOf(Path directory) throws IOException {
+        Set<Path> files = new TreeSet<>();
+        try (DirectoryStream<Path> entries =
+                Files.newDirectoryStream(directory, SubscriptionFiles::isSubscriptionFile)) {
+            entries.forEach(files::add);
+        }
+        return files;
+    }
+
+    private static boolean isSubscriptionFile(Path file) {
+        String name = file.getFileName().toString();
+        return !name.startsWith(".") && (name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(PROPERTIES));
+    }
+
+    /**
+     * Returns why a file may not be read, or null. An entry of a directory is never ignored: prune would delete its
+     * subscriptions.
+     */
+    private static SourceError error(Path file, AllowedPaths allowed) throws IOException {
+        if (file.toString().endsWith(PROPERTIES)) {
+            return new SourceError(
+                    file,
+                    "a properties file",
+                    "YAML; org.apache.kafka.common.config.provider.FileConfigProvider reads properties files");
+        }
+        if (!Files.exists(file)) {
+            return new SourceError(file, "no file or directory", "a readable YAML file, or a directory of them");
+        }
+        if (!allowed.contain(file)) {
+            return new SourceError(file, "a link that leads out of allowed.paths", "a file within the allowed paths");
+        }
+        if (!Files.isRegularFile(file)) {
+            // Reading a pipe without a writer would block forever.
+            return new SourceError(file, "something other than a regular file", "a file");
+        }
+        return Files.size(file) <= MAX_FILE_BYTES
+                ? null
+                : new SourceError(file, "more than " + MAX_FILE_BYTES + " bytes", "a smaller file, or several");
+    }
+}

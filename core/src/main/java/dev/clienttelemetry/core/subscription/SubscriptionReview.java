@@ -1,0 +1,268 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.subscription;
+
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.ClientMetricNames.ClientType;
+import dev.clienttelemetry.core.subscription.SubscriptionWarning.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns of subscriptions that Kafka accepts and that hurt clients or brokers. Reviews the whole set, as it would be
+ * active.
+ */
+public final class SubscriptionReview {
+    /** Pushes per second, of all brokers together, above which an interval is too short. */
+    static final int MAX_PUSHES_PER_SECOND = 200;
+    /** How many clients are assumed if the number is unknown. */
+    static final int ASSUMED_CLIENTS = 1_000;
+
+    /**
+     * The software names and versions that are tried are short, so a match that takes more steps counts as no match.
+     */
+    private static final int MAX_STEPS = 10_000;
+
+    private static final String STREAMS_PREFIX = "org.apache.kafka.stream.";
+    private static final List<String> JAVA_NAME = List.of("apache-kafka-java");
+    private static final List<String> JAVA_VERSIONS = List.of("3.7.0", "3.9.2", "4.0.0", "4.2.2", "4.4.0");
+    /** Clients that take {@code *} for a prefix. */
+    private static final List<String> NAMES_WITHOUT_STAR = List.of("kgo", "dekaf");
+
+    private static final List<String> LIBRDKAFKA_NAMES = List.of(
+            "librdkafka",
+            "confluent-kafka-python",
+            "confluent-kafka-go",
+            "confluent-kafka-dotnet",
+            "confluent-kafka-javascript");
+    /** Clients asked for metrics that they do not have, or for several prefixes, fail in these versions. */
+    private static final List<String> LIBRDKAFKA_VERSIONS = Stream.of(
+                    "2.5.0", "2.5.1", "2.5.2", "2.5.3", "2.6.0", "2.6.1", "2.7.0", "2.8.0", "2.9.0", "2.10.0")
+            .flatMap(version -> Stream.of(version, "1.0.0-librdkafka-" + version))
+            .toList();
+
+    private static final String JAVA_ONLY = "Add the selector 'client_software_name: apache-kafka-java'";
+
+    private final long clients;
+    private final ClientMetricNames names = ClientMetricNames.load();
+    private final List<SubscriptionWarning> warnings = new ArrayList<>();
+    /**
+     * The prefixes that old librdkafka clients are asked for, by the selectors on other attributes than the software.
+     */
+    private final Map<Set<MatchSelector>, Set<String>> librdkafkaPrefixes = new HashMap<>();
+
+    private SubscriptionReview(SubscriptionSet set, long clients) {
+        this.clients = clients;
+        for (Subscription subscription : set.subscriptions()) {
+            if (matchesOldLibrdkafka(subscription)) {
+                librdkafkaPrefixes
+                        .computeIfAbsent(otherSelectors(subscription), selectors -> new HashSet<>())
+                        .addAll(subscription.metrics());
+            }
+        }
+    }
+
+    /**
+     * Reviews a set.
+     *
+     * @param set all subscriptions that would be active together
+     * @param clients how many clients the cluster has, 0 if unknown
+     * @return the warnings, by subscription name
+     */
+    public static List<SubscriptionWarning> of(SubscriptionSet set, long clients) {
+        SubscriptionReview review = new SubscriptionReview(set, clients);
+        set.subscriptions().forEach(review::review);
+        return review.warnings;
+    }
+
+    private void review(Subscription subscription) {
+        patterns(subscription);
+        interval(subscription);
+        metrics(subscription);
+        allMetrics(subscription);
+        librdkafka(subscription);
+        streams(subscription);
+        load(subscription);
+    }
+
+    private void warn(Subscription subscription, Kind kind, String reason, String remedy) {
+        warnings.add(new SubscriptionWarning(subscription.name(), kind, reason, remedy));
+    }
+
+    private void patterns(Subscription subscription) {
+        for (MatchSelector selector : subscription.match()) {
+            boolean clientChoosesTheLength =
+                    switch (selector.attribute()) {
+                        case CLIENT_ID, CLIENT_SOFTWARE_NAME, CLIENT_SOFTWARE_VERSION -> true;
+                        case CLIENT_INSTANCE_ID, CLIENT_SOURCE_ADDRESS, CLIENT_SOURCE_PORT -> false;
+                    };
+            if (clientChoosesTheLength && UnboundedQuantifiers.areTooMany(selector.regex())) {
+                warn(
+                        subscription,
+                        Kind.OPEN_PATTERN,
+                        "'" + Quoted.text(selector.regex()) + "' has more than two unbounded quantifiers (*, +), or one"
+                                + " inside another, so a client can keep a broker's thread busy with a long "
+                                + selector.attribute().key(),
+                        "Use fewer of them, or possessive ones (*+, ++).");
+            }
+        }
+    }
+
+    private void interval(Subscription subscription) {
+        if (subscription.intervalMs().orElse(0) > Subscription.DEFAULT_INTERVAL_MS) {
+            warn(
+                    subscription,
+                    Kind.LONG_INTERVAL,
+                    "an interval of " + subscription.intervalMs().getAsInt() + " ms never takes effect",
+                    "Brokers ask for " + Subscription.DEFAULT_INTERVAL_MS + " ms (5m) at most.");
+        }
+    }
+
+    private void metrics(Subscription subscription) {
+        if (subscription.metrics().isEmpty()) {
+            warn(
+                    subscription,
+                    Kind.NO_METRICS,
+                    "it asks for no metrics, but its interval applies to every client that it matches",
+                    "Add metrics, or remove it.");
+        }
+        for (String prefix : subscription.metrics()) {
+            if (!names.has(prefix)) {
+                String nearest = names.nearest(prefix);
+                warn(
+                        subscription,
+                        Kind.UNKNOWN_METRIC,
+                        "no known client has a metric that begins with '" + Quoted.text(prefix) + "'",
+                        (nearest == null ? "" : "Did you mean '" + nearest + "'? ")
+                                + "'client-metrics list-metrics' shows the known names. Metrics that an application"
+                                + " registers are not among them.");
+            }
+        }
+    }
+
+    private void allMetrics(Subscription subscription) {
+        if (subscription.metrics().contains(Subscription.ALL_METRICS)
+                && matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_NAME, NAMES_WITHOUT_STAR)) {
+            warn(
+                    subscription,
+                    Kind.ALL_METRICS,
+                    "clients such as franz-go and Dekaf take '*' for a prefix and push nothing, not even the metrics of"
+                            + " other subscriptions that match them",
+                    "Ask for 'org.apache.kafka.' instead.");
+        }
+    }
+
+    private void librdkafka(Subscription subscription) {
+        if (subscription.metrics().isEmpty() || !matchesOldLibrdkafka(subscription)) {
+            return;
+        }
+        List<String> without = new ArrayList<>();
+        if (subscription.metrics().stream().noneMatch(p -> names.has(ClientType.LIBRDKAFKA_CONSUMER, p))) {
+            without.add("consumers");
+        }
+        if (subscription.metrics().stream().noneMatch(p -> names.has(ClientType.LIBRDKAFKA_PRODUCER, p))) {
+            without.add("producers");
+        }
+        if (!without.isEmpty()) {
+            warn(
+                    subscription,
+                    Kind.LIBRDKAFKA,
+                    "it asks librdkafka's " + String.join(" and ", without)
+                            + " only for metrics that they do not have, which aborts the process of librdkafka 2.5.0 to 2.5.2"
+                            + " and makes librdkafka 2.5.3 to 2.10.0 lose its connection at every push",
+                    JAVA_ONLY + ", or ask for the one prefix 'org.apache.kafka.'.");
+        }
+        // Subscriptions with other selectors may match other clients, those without any match the same.
+        Set<String> prefixes = new HashSet<>(librdkafkaPrefixes.get(otherSelectors(subscription)));
+        prefixes.addAll(librdkafkaPrefixes.getOrDefault(Set.of(), Set.of()));
+        // A broker asks for '*' alone if that is one of the prefixes.
+        if (prefixes.size() > 1 && !prefixes.contains(Subscription.ALL_METRICS)) {
+            warn(
+                    subscription,
+                    Kind.SEVERAL_PREFIXES,
+                    "librdkafka 2.5.0 to 2.10.0 that it matches is asked for several prefixes in all, and sees only the"
+                            + " last of them",
+                    JAVA_ONLY + ", or ask for one prefix that covers all, such as 'org.apache.kafka.'.");
+        }
+    }
+
+    private static Set<MatchSelector> otherSelectors(Subscription subscription) {
+        return subscription.match().stream()
+                .filter(selector -> !isOnSoftware(selector) && !matchesEverything(selector))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isOnSoftware(MatchSelector selector) {
+        return selector.attribute() == ClientAttribute.CLIENT_SOFTWARE_NAME
+                || selector.attribute() == ClientAttribute.CLIENT_SOFTWARE_VERSION;
+    }
+
+    private static boolean matchesEverything(MatchSelector selector) {
+        return selector.regex().equals(".*") || selector.regex().equals(".+");
+    }
+
+    private static boolean matchesOldLibrdkafka(Subscription subscription) {
+        return matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_NAME, LIBRDKAFKA_NAMES)
+                && matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, LIBRDKAFKA_VERSIONS);
+    }
+
+    /** Returns whether the selectors on an attribute match at least one of some values. */
+    private static boolean matchesAny(Subscription subscription, ClientAttribute attribute, List<String> values) {
+        return values.stream().anyMatch(value -> subscription.match().stream()
+                .filter(selector -> selector.attribute() == attribute)
+                .allMatch(selector -> selector.test(value, MAX_STEPS) == MatchSelector.Outcome.MATCH));
+    }
+
+    private void streams(Subscription subscription) {
+        if (!matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_NAME, JAVA_NAME)
+                || !matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, JAVA_VERSIONS)) {
+            return;
+        }
+        for (String prefix : subscription.metrics()) {
+            if (prefix.equals(Subscription.ALL_METRICS) || STREAMS_PREFIX.startsWith(prefix)) {
+                warn(
+                        subscription,
+                        Kind.BROAD,
+                        "'" + Quoted.text(prefix)
+                                + "' asks Kafka Streams for all of its metrics. A client whose decompressed push is larger"
+                                + " than telemetry.max.bytes (1 MiB by default) never pushes again on Kafka 4.2.2, 4.3.1,"
+                                + " 4.4.0 and later",
+                        "Ask for the groups that you need, such as org.apache.kafka.consumer., or increase"
+                                + " telemetry.max.bytes.");
+                return;
+            }
+        }
+    }
+
+    private void load(Subscription subscription) {
+        if (!otherSelectors(subscription).isEmpty()) {
+            return;
+        }
+        long pushing = clients > 0 ? clients : ASSUMED_CLIENTS;
+        double pushes = pushing * 1000.0 / subscription.effectiveIntervalMs();
+        if (pushes > MAX_PUSHES_PER_SECOND) {
+            long bearable = (long) Math.ceil(pushing * 1000.0 / MAX_PUSHES_PER_SECOND);
+            warn(
+                    subscription,
+                    Kind.LOAD,
+                    String.format(
+                            Locale.ROOT,
+                            "%d clients%s that push every %d ms cause %.0f pushes per second",
+                            pushing,
+                            clients > 0 ? "" : " (assumed)",
+                            subscription.effectiveIntervalMs(),
+                            pushes),
+                    "Use an interval of at least " + Math.min(bearable, Subscription.DEFAULT_INTERVAL_MS)
+                            + " ms, or a selector for fewer clients.");
+        }
+    }
+}

@@ -1,0 +1,52 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.subscription;
+
+import dev.clienttelemetry.core.message.Quoted;
+
+/**
+ * A problem that a set of subscriptions is likely to cause, although Kafka accepts it.
+ *
+ * @param subscription the subscription's name
+ * @param kind the kind of problem
+ * @param reason what is wrong
+ * @param remedy what can be done
+ */
+public record SubscriptionWarning(String subscription, Kind kind, String reason, String remedy) {
+
+    /** What a warning is about. */
+    public enum Kind {
+        /** librdkafka clients of some versions abort or lose their connection. */
+        LIBRDKAFKA,
+        /** librdkafka clients of some versions see only one of several prefixes. */
+        SEVERAL_PREFIXES,
+        /** Some clients take {@code *} for a prefix and push nothing. */
+        ALL_METRICS,
+        /** Pushes of Kafka Streams may exceed {@code telemetry.max.bytes}. */
+        BROAD,
+        /** Too many pushes. */
+        LOAD,
+        /** No known client has such a metric. */
+        UNKNOWN_METRIC,
+        /** The interval never takes effect. */
+        LONG_INTERVAL,
+        /** No metrics are requested. */
+        NO_METRICS,
+        /** A client can make the broker's match of a pattern very slow. */
+        OPEN_PATTERN
+    }
+
+    /** Returns whether another warning is about the same problem. The numbers in a warning of the load vary. */
+    public boolean isSameProblem(SubscriptionWarning other) {
+        return subscription.equals(other.subscription)
+                && kind == other.kind
+                && (kind == Kind.LOAD || reason.equals(other.reason));
+    }
+
+    @Override
+    public String toString() {
+        return "Subscription " + Quoted.text(subscription) + ": " + reason + ". " + remedy;
+    }
+}

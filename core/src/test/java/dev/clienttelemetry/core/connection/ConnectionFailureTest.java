@@ -1,0 +1,231 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ConnectionFailureTest {
+    private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
+    /** No address, so that nothing is connected to. */
+    private static final String SERVERS = "b1";
+
+    private static final String CANNOT_REACH = "Cannot reach the cluster at b1: ";
+
+    @TempDir
+    private Path dir;
+
+    private static ConnectionFailure failure(String servers, String protocol) {
+        return new ConnectionFailure(
+                servers, protocol, key -> "my." + key, "READ on it", new ListenerProbe(Duration.ofSeconds(20)));
+    }
+
+    static Stream<Arguments> failures() {
+        return Stream.of(
+                Arguments.of(
+                        new ClusterAuthorizationException("Cluster authorization failed."),
+                        "The cluster does not allow it: Cluster authorization failed. The principal needs READ on it."),
+                Arguments.of(
+                        new SslAuthenticationException("SSL handshake failed", new IOException("no such name")),
+                        "The TLS handshake with b1 failed: no such name. Check my.ssl.truststore.location, the client's"
+                                + " certificate if brokers require one, and that the address is a name in the broker's"
+                                + " certificate."),
+                Arguments.of(
+                        new SaslAuthenticationException("Authentication failed: Invalid username or password"),
+                        "Authentication failed at b1: Invalid username or password. Check" + " my.sasl.jaas.config."),
+                Arguments.of(
+                        new UnsupportedSaslMechanismException("SCRAM-SHA-256 is not enabled"),
+                        "Authentication failed at b1: SCRAM-SHA-256 is not enabled. Check my.sasl.mechanism."),
+                Arguments.of(new TimeoutException("No node"), CANNOT_REACH + "No node"),
+                Arguments.of(new java.util.concurrent.TimeoutException("too late"), CANNOT_REACH + "too late"),
+                Arguments.of(new DisconnectException("gone"), CANNOT_REACH + "gone"),
+                Arguments.of(
+                        new KafkaException(
+                                "Failed to create new KafkaAdminClient",
+                                new ConfigException("No resolvable" + " bootstrap urls given in bootstrap.servers")),
+                        CANNOT_REACH + "unknown host. Check the name in my.bootstrap.servers, and DNS."),
+                Arguments.of(
+                        new ConfigException("Invalid url in bootstrap.servers: a"),
+                        "Invalid address a in my.bootstrap.servers: a port from 1 to 65535 is missing. Write host:port, for"
+                                + " example broker1:9092."),
+                Arguments.of(
+                        new ConfigException("retries", -1, "Value must be at least 0"),
+                        "Invalid value -1 for my.retries: Value must be at least 0"),
+                Arguments.of(
+                        new KafkaException("outer", new IllegalStateException("the real one")), "outer: the real one"),
+                Arguments.of(new InvalidRequestException("no"), "no"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failures")
+    void saysWhatFailedAndWhatToDo(Exception cause, String text) {
+        assertThat(failure(SERVERS, "SASL_PLAINTEXT").text(cause)).isEqualTo(text);
+    }
+
+    @Test
+    void theReasonForATimeoutIsFoundByConnecting() {
+        TimeoutException timeout = new TimeoutException("No node");
+
+        assertThat(failure("localhost:1", "PLAINTEXT").text(timeout))
+                .isEqualTo(
+                        "Cannot reach the cluster at localhost:1: connection refused. Check that a broker listens there.");
+        assertThat(failure("localhost:1,no-such-host.invalid:2", null).text(timeout))
+                .isEqualTo(
+                        "Cannot reach the cluster at localhost:1,no-such-host.invalid:2: localhost:1 connection refused;"
+                                + " no-such-host.invalid:2 unknown host. Check that a broker listens there.");
+        assertThat(failure("no-such-host.invalid:2", null).text(timeout))
+                .isEqualTo(
+                        "Cannot reach the cluster at no-such-host.invalid:2: unknown host. Check the name, and DNS.");
+    }
+
+    @Test
+    void aListenerThatSpeaksTlsIsReportedOnlyToAClientThatDoesNot() throws IOException {
+        try (ServerSocket server = new ServerSocket(0)) {
+            Thread listener = new Thread(() -> answerInTls(server));
+            listener.setDaemon(true);
+            listener.start();
+            String address = "localhost:" + server.getLocalPort();
+
+            assertThat(failure(address, "sasl_plaintext").text(new TimeoutException("No node")))
+                    .isEqualTo(
+                            "Cannot reach the cluster at " + address + ": " + address + " speaks TLS, and the security"
+                                    + " protocol is SASL_PLAINTEXT. Set my.security.protocol to SSL or SASL_SSL.");
+            assertThat(failure(address, "SASL_SSL").text(new SslAuthenticationException("unknown authority")))
+                    .startsWith("The TLS handshake with " + address + " failed: unknown authority. ");
+        }
+    }
+
+    private static void answerInTls(ServerSocket server) {
+        while (true) {
+            try (Socket socket = server.accept()) {
+                socket.getInputStream().readNBytes(5);
+                socket.getOutputStream().write(new byte[] {0x16, 3, 3, 0, 1});
+            } catch (IOException e) {
+                if (server.isClosed()) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** What Kafka's own client says of settings with which it cannot be created. */
+    private String textOfKafka(Map<String, String> own) {
+        Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", "localhost:1"));
+        settings.putAll(own);
+        Throwable thrown = catchThrowable(() -> Admin.create(settings).close(Duration.ZERO));
+        assertThat(thrown).as("Kafka accepts it").isInstanceOf(KafkaException.class);
+        String text = failure("localhost:1", own.get("security.protocol")).text(thrown);
+        assertThat(text).doesNotContain("s3cret", "\n", "Failed to create new", "Failed create new");
+        return text;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                PLAIN + " required username=\"u\" password=\"s3cret\"",
+                PLAIN + " username=\"u\" password=\"s3cret\";",
+                PLAIN + " required username=\"u\" password=un s3cret;",
+                PLAIN + " required username=\"u\" password=\"p\"s3cret;",
+                PLAIN + " s3cret username=\"u\" password=\"p\";",
+                PLAIN + " required username=\"u\" password=\"s3cret\"; " + PLAIN + " required;",
+                "s3cret",
+                "no.such.Module required password=\"s3cret\";",
+                "org.apache.kafka.common.security.plain.PlainLoginModul required password=\"s3cret\";",
+            })
+    void anInvalidLoginIsNotShown(String jaas) {
+        assertThat(textOfKafka(Map.of(
+                        "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", jaas)))
+                .isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ssl.truststore.location",
+                "ssl.keystore.location",
+                "ssl.truststore.certificates",
+                "ssl.keystore.key",
+                "ssl.keystore.certificate.chain",
+                "ssl.protocol",
+                "security.protocol",
+                "bootstrap.servers",
+                "request.timeout.ms",
+                "ssl.engine.factory.class"
+            })
+    void aPrivateKeyInTheWrongPlaceIsNotShown(String key) {
+        for (String pem : new String[] {
+            "-----BEGIN PRIVATE KEY-----\ns3cret\n-----END PRIVATE KEY-----",
+            "-----BEGIN ENCRYPTED PRIVATE KEY----- s3cret"
+        }) {
+            Map<String, String> own = new HashMap<>(
+                    Map.of("security.protocol", "SSL", "ssl.truststore.type", "PEM", "ssl.keystore.type", "PEM"));
+            own.put(key, pem);
+            assertThat(textOfKafka(own)).isNotEmpty();
+        }
+    }
+
+    @Test
+    void aStoreThatIsMissingInvalidOrOfAnotherPasswordIsNamed() throws Exception {
+        Path store = dir.resolve("right.p12");
+        KeyStore empty = KeyStore.getInstance("PKCS12");
+        empty.load(null, null);
+        try (OutputStream out = Files.newOutputStream(store)) {
+            empty.store(out, "s3cret".toCharArray());
+        }
+        Path text = Files.writeString(dir.resolve("text.p12"), "no store");
+        Path missing = dir.resolve("missing.p12");
+        for (Path file : new Path[] {store, text, missing}) {
+            assertThat(textOfKafka(Map.of(
+                            "security.protocol", "SSL",
+                            "ssl.truststore.location", file.toString(),
+                            "ssl.truststore.type", "PKCS12",
+                            "ssl.truststore.password", "other-s3cret")))
+                    .contains(file.toString());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            request.timeout.ms | abc | Not a number
+            request.timeout.ms | -1 | at least 0
+            client.dns.lookup | all | must be one of
+            security.protocol | SASL | must be one of
+            ssl.engine.factory.class | no.such.Factory | could not be found
+            """)
+    void anInvalidValueIsReportedByTheKeyThatTheOperatorWrote(String key, String value, String reason) {
+        assertThat(textOfKafka(Map.of(key, value)))
+                .startsWith("Invalid value " + value + " for my." + key + ": ")
+                .containsIgnoringCase(reason);
+    }
+}

@@ -1,0 +1,73 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.message;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.CertPathBuilderException;
+import javax.net.ssl.SSLHandshakeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CausesTest {
+    @Test
+    void joinsTheMessagesWithoutWhatSaysOnlyThatSomethingFailed() {
+        assertThat(Causes.text(new KafkaException(
+                        "Failed to create new KafkaAdminClient",
+                        new KafkaException("Failed to load it.", new NoSuchFileException("/no/such.jks")))))
+                .isEqualTo("Failed to load it: NoSuchFileException: /no/such.jks");
+        assertThat(Causes.text(new KafkaException("Failed create new KafkaAdminClient")))
+                .isEqualTo("KafkaException");
+        assertThat(Causes.text(new IllegalStateException())).isEqualTo("IllegalStateException");
+        assertThat(Causes.text(new IllegalStateException(new IOException()))).isEqualTo("IOException");
+    }
+
+    @Test
+    void saysNothingTwice() {
+        String noPath = "unable to find valid certification path to requested target";
+        String twice =
+                "PKIX path building failed: sun.security.provider.certpath.SunCertPathBuilderException: " + noPath;
+        Exception validator = new Exception(twice, new CertPathBuilderException(noPath));
+        SSLHandshakeException handshake = new SSLHandshakeException(twice);
+        handshake.initCause(validator);
+
+        assertThat(Causes.text(new SslAuthenticationException("SSL handshake failed", handshake)))
+                .isEqualTo("SSL handshake failed: PKIX path building failed: " + noPath);
+        assertThat(Causes.text(new RuntimeException(new IOException("the disk is full"))))
+                .isEqualTo("the disk is full");
+        assertThat(Causes.text(new IOException("no login", new IOException("no login for a"))))
+                .isEqualTo("no login for a");
+        assertThat(Causes.text(new IOException(
+                        "keystore password was incorrect",
+                        new UnrecoverableKeyException("failed to decrypt safe contents entry:"
+                                + " javax.crypto.BadPaddingException: Given final block not properly padded"))))
+                .isEqualTo(
+                        "keystore password was incorrect: failed to decrypt safe contents entry: Given final block not"
+                                + " properly padded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Failed to load PEM SSL keystore -----BEGIN PRIVATE KEY-----\ns3cret\n-----END PRIVATE KEY-----",
+                "Unable to read file -----BEGIN ENCRYPTED PRIVATE KEY----- s3cret",
+                "Invalid value a required password=\"b\\\"s3cret\"; for configuration x",
+                "Invalid value a required user=b password='s3cret c",
+                "Invalid value clientSecret = s3cret;",
+                "Invalid control flag 's3cret' in JAAS config",
+                "Value not specified for key 'it's3cret' in JAAS config",
+            })
+    void containsNoSecret(String message) {
+        assertThat(Causes.text(new KafkaException("It failed", new IllegalArgumentException(message))))
+                .startsWith("It failed: ")
+                .doesNotContain("s3cret");
+    }
+}

@@ -1,0 +1,146 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.dashboards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class GeneratedFilesTest {
+    private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath();
+
+    /** Names that a Java consumer pushes with a topic and without, see data.md. */
+    private static final Pattern TWO_FORMS = Pattern.compile("@consumer\\.fetch\\.manager\\."
+            + "(bytes\\.consumed|fetch\\.size|records\\.consumed|records\\.per\\.request|records\\.lag\\.max|records\\.lead\\.min)"
+            + "[a-z.]*(?!\\{[^}]*topic!?=\"\")[{\\[)]");
+
+    private static final String APPLICATION = "kafka.application.";
+
+    @Test
+    void theCommittedFilesAreCurrent() throws IOException {
+        Map<String, String> committed = new TreeMap<>();
+        for (String directory : List.of("grafana", "prometheus")) {
+            try (Stream<Path> files = Files.walk(EXAMPLES.resolve(directory))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    committed.put(
+                            EXAMPLES.relativize(file).toString().replace('\\', '/'),
+                            Files.readString(file).replace("\r\n", "\n"));
+                }
+            }
+        }
+
+        assertThat(committed)
+                .as("run %s, see examples/README.md", GeneratedFiles.class.getName())
+                .isEqualTo(GeneratedFiles.all());
+    }
+
+    @Test
+    void utf8NamesAreThoseOfVictoriaMetricsInPromql() {
+        expressions().forEach(expression -> {
+            String metricsQl = Naming.VICTORIAMETRICS.translate(expression);
+            String promQl = Naming.UTF8.translate(expression);
+
+            assertThat(metricsQl.replace("\\.", ".").replaceAll("\"([a-z_.]+)\"", "$1"))
+                    .isEqualTo(promQl.replaceAll("\"([a-z_.]+)\"", "$1"));
+        });
+    }
+
+    @Test
+    void prometheusNamesAreUtf8NamesWithUnderscoresAndSuffixes() {
+        assertThat(Naming.PROMETHEUS.translate(
+                        "sum by (error.type) (rate(@client_telemetry.push.size{error.type!=\"\"}[5m]))"))
+                .isEqualTo("sum by (error_type) (rate(client_telemetry_push_size_bytes_total{error_type!=\"\"}[5m]))");
+        assertThat(Naming.UTF8.translate(
+                        "sum by (error.type) (rate(@client_telemetry.push.size{error.type!=\"\"}[5m]))"))
+                .isEqualTo("sum by (\"error.type\") (rate({\"client_telemetry.push.size\",\"error.type\"!=\"\"}[5m]))");
+        assertThat(Naming.PROMETHEUS.translate("@client_telemetry.request.duration#count"))
+                .isEqualTo("client_telemetry_request_duration_seconds_count");
+        assertThat(Naming.PROMETHEUS.translate("@producer.record.send.total"))
+                .isEqualTo("org_apache_kafka_producer_record_send_total");
+    }
+
+    @Test
+    void eachQueryUsesOneFormOfNamesThatConsumersPushTwice() {
+        assertThat("sum(@consumer.fetch.manager.records.consumed.total)").containsPattern(TWO_FORMS);
+        assertThat(expressions())
+                .noneMatch(expression -> TWO_FORMS.matcher(expression).find());
+    }
+
+    @Test
+    void eachQueryNamesMetricsThatClientsPushOrThePluginDocuments() throws IOException {
+        String known = Files.readString(EXAMPLES.resolve(
+                "../plugin/src/main/resources/dev/clienttelemetry/subscription/client-metric-names.txt"));
+        String documented = Files.readString(EXAMPLES.resolve("../src/site/markdown/metrics.md"));
+        String gateway = Files.readString(EXAMPLES.resolve("../src/site/markdown/gateway.md"));
+        Map<String, String> suffixes = Map.of("By", "_bytes", "s", "_seconds", "1", "_ratio");
+
+        expressions()
+                .flatMap(expression -> matches("@([a-z0-9_.]+)", expression))
+                .forEach(name -> {
+                    if (name.startsWith("client_telemetry.")) {
+                        assertThat(documented).as(name).contains("`" + name + "`");
+                        // A histogram has a line for its count too.
+                        Stream<String> names = matches("`" + Pattern.quote(name) + "`[^|]*[|] `([^`]*)`", documented)
+                                .map(unit -> name.replace('.', '_') + suffixes.getOrDefault(unit, ""));
+                        assertThat(names)
+                                .contains(
+                                        Naming.PROMETHEUS.translate("@" + name).replaceAll("_total$", ""));
+                    } else if (name.startsWith(APPLICATION)) {
+                        String offered = name.substring(APPLICATION.length());
+                        assertThat(List.of(offered, offered.replaceAll("[.](min|max|avg|samples)$", "")))
+                                .as(name)
+                                .anyMatch(each -> each.equals("instances") || known.contains(" " + each + "\n"));
+                    } else {
+                        assertThat(known).contains(" org.apache.kafka." + name + "\n");
+                    }
+                });
+        expressions()
+                .flatMap(expression -> matches("(client_telemetry_gateway_[a-z_]+?)(?:_sum|_count)?[{]", expression))
+                .forEach(name -> assertThat(gateway).contains("`" + name + "`"));
+    }
+
+    @Test
+    void eachPanelHasAUnitAndASentence() {
+        GeneratedFiles.dashboards().stream()
+                .flatMap(dashboard -> dashboard.rows().stream())
+                .flatMap(row -> row.panels().stream())
+                .forEach(panel -> {
+                    assertThat(panel.unit()).as(panel.title()).isNotEmpty();
+                    assertThat(panel.description()).as(panel.title()).endsWith(".");
+                    assertThat(panel.targets()).as(panel.title()).isNotEmpty();
+                });
+    }
+
+    @Test
+    void eachAlertHasARunbook() throws IOException {
+        List<String> lines = Files.readAllLines(EXAMPLES.resolve("../src/site/markdown/operations.md"));
+
+        assertThat(Stream.concat(Rules.PLUGIN.stream(), Rules.CLIENTS.stream()).map(rule -> "### " + rule.name()))
+                .isSubsetOf(lines);
+    }
+
+    private static Stream<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
+    }
+
+    private static Stream<String> expressions() {
+        Stream<String> panels = GeneratedFiles.dashboards().stream()
+                .flatMap(dashboard -> dashboard.rows().stream())
+                .flatMap(row -> row.panels().stream())
+                .flatMap(panel -> panel.targets().stream())
+                .map(Panel.Target::expression);
+        Stream<String> rules =
+                Rules.groups().stream().flatMap(group -> group.rules().stream()).map(Rule::expression);
+        return Stream.concat(panels, rules);
+    }
+}

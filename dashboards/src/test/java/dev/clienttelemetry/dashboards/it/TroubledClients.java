@@ -1,0 +1,209 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.dashboards.it;
+
+import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.client.RecordedPush;
+import dev.clienttelemetry.testing.client.SimulatedClient;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import io.opentelemetry.proto.metrics.v1.Gauge;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+
+/**
+ * Clients of one cluster: a producer, a consumer and a Streams application without faults, and for each alert one that
+ * has the fault. Versions and libraries that cannot run here are simulated by recorded pushes.
+ */
+final class TroubledClients implements AutoCloseable {
+    private static final String ORDERS = "orders";
+    private static final String SMALL_RECORDS = "small-records";
+    private static final int PERIOD_MILLIS = 100;
+    private static final int BURST_PERIOD_MILLIS = 25_000;
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final String LARGE = "x".repeat(10_000);
+
+    private final BrokerWithPlugin broker;
+    private final Threads threads = new Threads();
+    private final Deque<Closeable> clients = new ArrayDeque<>();
+
+    TroubledClients(BrokerWithPlugin broker) {
+        this.broker = broker;
+    }
+
+    /** Starts all of them. */
+    void start(Path directory) throws Exception {
+        prepareCluster();
+        startProducers();
+        startConsumers();
+        startStreams(directory);
+        startSimulated();
+    }
+
+    private void prepareCluster() throws Exception {
+        try (Admin admin = broker.admin()) {
+            admin.createTopics(List.of(
+                            new NewTopic(ORDERS, 2, (short) 1),
+                            new NewTopic("totals", 1, (short) 1),
+                            new NewTopic(SMALL_RECORDS, 1, (short) 1).configs(Map.of("max.message.bytes", "200"))))
+                    .all()
+                    .get();
+            // Its bursts are a little more than that in ten seconds. A client that is always delayed hardly pushes.
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "throttled-writer")),
+                            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 20_000.0)))))
+                    .all()
+                    .get();
+        }
+    }
+
+    private void startProducers() {
+        sends("orders-writer", Map.of(), ORDERS, 50, "an order");
+        sends("failing-writer", Map.of(), SMALL_RECORDS, 1, LARGE);
+        sends("throttled-writer", Map.of(), ORDERS, 22, LARGE, BURST_PERIOD_MILLIS);
+        sends("full-writer", Map.of("buffer.memory", 20_000, "max.block.ms", 1), ORDERS, 20, LARGE);
+    }
+
+    private void startConsumers() {
+        KafkaConsumer<String, String> reader = reads("orders-reader", Map.of());
+        threads.repeat(1, () -> reader.poll(POLL));
+        KafkaConsumer<String, String> slow = reads(
+                "slow-reader", Map.of("fetch.max.bytes", 1, "max.partition.fetch.bytes", 1, "max.poll.records", 2));
+        threads.repeat(PERIOD_MILLIS, () -> slow.poll(POLL));
+        KafkaConsumer<String, String> restless = reads("restless-reader", Map.of());
+        threads.repeat(PERIOD_MILLIS, () -> {
+            restless.poll(POLL);
+            if (!restless.assignment().isEmpty()) {
+                restless.enforceRebalance();
+            }
+            return restless;
+        });
+    }
+
+    private void startStreams(Path directory) {
+        StreamsBuilder topology = new StreamsBuilder();
+        topology.<String, String>stream(ORDERS)
+                .filter((key, order) -> order.length() < 100)
+                .to("totals");
+        Properties settings = new Properties();
+        settings.put("application.id", "totals");
+        settings.put("bootstrap.servers", broker.cluster().bootstrapServers());
+        settings.put("state.dir", directory.toString());
+        settings.put("default.key.serde", Serdes.StringSerde.class);
+        settings.put("default.value.serde", Serdes.StringSerde.class);
+        KafkaStreams streams = new KafkaStreams(topology.build(), settings);
+        clients.push(() -> streams.close(Duration.ofSeconds(5)));
+        streams.start();
+    }
+
+    private void startSimulated() throws IOException {
+        RecordedPush producer = new RecordedPush("java-4.4.0-producer-1");
+        pushes("old-writer", "apache-kafka-java", "3.9.1", producer);
+        pushes("old-rdkafka-writer", "librdkafka", "2.6.1", new RecordedPush("librdkafka-2.15-producer-1"));
+        pushes("old-rdkafka-reader", "librdkafka", "2.10.0", librdkafkaConsumer());
+        pushes("old-streams", "apache-kafka-java", "4.2.0", streamsThread());
+    }
+
+    private void pushes(String clientId, String software, String version, RecordedPush recorded) throws IOException {
+        SimulatedClient client = new SimulatedClient(
+                new RawClient(broker.cluster().bootstrapServers(), clientId, software, version), recorded);
+        clients.push(client::close);
+        threads.repeat(client.pushIntervalMillis() + PERIOD_MILLIS, client::push);
+    }
+
+    private void sends(String clientId, Map<String, Object> settings, String topic, int records, String value) {
+        sends(clientId, settings, topic, records, value, PERIOD_MILLIS);
+    }
+
+    private void sends(
+            String clientId, Map<String, Object> settings, String topic, int records, String value, int pauseMillis) {
+        KafkaProducer<String, String> producer = broker.producer(clientId, settings);
+        clients.push(() -> producer.close(Duration.ZERO));
+        threads.repeat(pauseMillis, () -> {
+            for (int i = 0; i < records; i++) {
+                producer.send(new ProducerRecord<>(topic, value));
+            }
+            return producer;
+        });
+    }
+
+    private KafkaConsumer<String, String> reads(String clientId, Map<String, Object> more) {
+        Map<String, Object> settings = new HashMap<>(more);
+        settings.put("auto.offset.reset", "latest");
+        KafkaConsumer<String, String> consumer = broker.consumer(clientId, settings);
+        clients.push(consumer);
+        consumer.subscribe(List.of(ORDERS));
+        return consumer;
+    }
+
+    /** Of the push of a Java consumer, the metrics that librdkafka's consumers have. */
+    private static RecordedPush librdkafkaConsumer() throws IOException {
+        String known = new String(
+                resource("/dev/clienttelemetry/subscription/client-metric-names.txt"), StandardCharsets.UTF_8);
+        MetricsData java = MetricsData.parseFrom(resource("/payloads/java-4.4.0-consumer-2.otlp"));
+        MetricsData.Builder rest = MetricsData.newBuilder();
+        for (ResourceMetrics resource : java.getResourceMetricsList()) {
+            ResourceMetrics.Builder metrics = rest.addResourceMetricsBuilder();
+            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
+                List<Metric> present = scope.getMetricsList().stream()
+                        .filter(metric -> known.contains("librdkafka-consumer " + metric.getName() + "\n"))
+                        .toList();
+                metrics.addScopeMetrics(ScopeMetrics.newBuilder().addAllMetrics(present));
+            }
+        }
+        return new RecordedPush(rest.build().toByteArray());
+    }
+
+    private static RecordedPush streamsThread() {
+        Metric state = Metric.newBuilder()
+                .setName("org.apache.kafka.stream.thread.thread.state")
+                .setGauge(Gauge.newBuilder()
+                        .addDataPoints(
+                                NumberDataPoint.newBuilder().setTimeUnixNano(1).setAsDouble(4)))
+                .build();
+        return new RecordedPush(TroubledBroker.pushOf(state));
+    }
+
+    private static byte[] resource(String name) throws IOException {
+        try (InputStream in = TroubledClients.class.getResourceAsStream(name)) {
+            return in.readAllBytes();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            threads.close();
+        } finally {
+            for (Closeable client : clients) {
+                client.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.testing.backend;
+
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.clienttelemetry.testing.broker.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** A Prometheus process with a database of its own, which scrapes one target each second. */
+public final class Prometheus implements AutoCloseable {
+    private final Process process;
+    private final URI address;
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    private Prometheus(Process process, URI address) {
+        this.process = process;
+        this.address = address;
+    }
+
+    /** Returns the directory with {@code prometheus} and {@code promtool} that the environment names, or null. */
+    public static Path binaries() {
+        String named = System.getenv("PROMETHEUS");
+        return named == null || named.isEmpty() ? null : Path.of(named);
+    }
+
+    /** Starts Prometheus with the features that make it ask for protobuf. */
+    public static Prometheus start(Path binaries, Path directory, String target) throws IOException {
+        Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
+                global:
+                  scrape_interval: 1s
+                scrape_configs:
+                  - job_name: kafka-client-telemetry
+                    static_configs:
+                      - targets: ['%s']
+                """.formatted(target));
+        URI address = URI.create("http://127.0.0.1:" + FreePorts.next());
+        Process process = new ProcessBuilder(
+                        binaries.resolve("prometheus").toString(),
+                        "--config.file=" + configuration,
+                        "--storage.tsdb.path=" + directory.resolve("prometheus-data"),
+                        "--web.listen-address=" + address.getAuthority(),
+                        "--enable-feature=created-timestamp-zero-ingestion,native-histograms")
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("prometheus.log").toFile())
+                .start();
+        Prometheus started = new Prometheus(process, address);
+        try {
+            await().atMost(Duration.ofSeconds(60)).ignoreExceptions().until(() -> started.get("/-/ready")
+                    .contains("Ready"));
+            return started;
+        } catch (RuntimeException e) {
+            started.close();
+            throw e;
+        }
+    }
+
+    /** Returns the value of each series that an instant query finds, by its labels with the name among them. */
+    public Map<Map<String, String>, Double> query(String expression) throws IOException, InterruptedException {
+        return PromqlAnswer.of(get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)))
+                .values();
+    }
+
+    /** Returns what Prometheus says of its target: {@code up}, or the error of the last scrape. */
+    public String target() throws IOException, InterruptedException {
+        JsonNode target = new ObjectMapper()
+                .readTree(get("/api/v1/targets"))
+                .get("data")
+                .get("activeTargets")
+                .get(0);
+        String error = target.get("lastError").asText();
+        return error.isEmpty() ? target.get("health").asText() : error;
+    }
+
+    private String get(String path) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(
+                HttpRequest.newBuilder(address.resolve(path))
+                        .timeout(Duration.ofSeconds(30))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200) {
+            throw new IOException(path + ": " + response.statusCode() + " " + response.body());
+        }
+        return response.body();
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        try {
+            if (!process.waitFor(20, TimeUnit.SECONDS)) {
+                process.destroyForcibly();
+            }
+        } catch (InterruptedException e) {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,70 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.testing.product;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** The script {@code client-metrics}, run in a directory with the packaged jar. */
+public record ClientMetricsScript(Path script, Path directory) {
+    /** The script of the source tree, which finds the jar in {@code target}. */
+    public static final Path SCRIPT =
+            Path.of("../cli/src/main/dist/bin/client-metrics").toAbsolutePath();
+
+    /** How a run ended. */
+    public record Run(int exitCode, String out, String err) {}
+
+    public static ClientMetricsScript in(Path directory) {
+        return new ClientMetricsScript(SCRIPT, directory);
+    }
+
+    /** Runs the script and waits for its end. */
+    public Run run(String... arguments) throws Exception {
+        return run(Map.of(), arguments);
+    }
+
+    /** Runs the script with more environment variables. */
+    public Run run(Map<String, String> environment, String... arguments) throws Exception {
+        Path out = Files.createTempFile("cli", ".out");
+        Path err = Files.createTempFile("cli", ".err");
+        Process process = builder(environment, arguments)
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start();
+        try {
+            if (!process.waitFor(2, TimeUnit.MINUTES)) {
+                throw new IOException(List.of(arguments) + " does not end");
+            }
+            return new Run(process.exitValue(), Files.readString(out), Files.readString(err));
+        } finally {
+            process.destroyForcibly();
+            Files.delete(out);
+            Files.delete(err);
+        }
+    }
+
+    /** Starts the script, which writes its standard output to a file. */
+    public Process start(Path out, String... arguments) throws IOException {
+        return builder(Map.of(), arguments)
+                .redirectOutput(out.toFile())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    private ProcessBuilder builder(Map<String, String> environment, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(script.toString()));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+        builder.environment().remove("KAFKA_HOME");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().putAll(environment);
+        return builder;
+    }
+}
