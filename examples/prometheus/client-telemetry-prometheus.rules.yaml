@@ -19,7 +19,7 @@ groups:
           sum by (cluster_id, group_id) (org_apache_kafka_consumer_fetch_manager_records_lag)
       - record: client_telemetry:pushing_share:ratio
         expr: |-
-          sum by (kafka_cluster_id) (client_telemetry_active_instance_count) / (sum by (kafka_cluster_id) (client_telemetry_instance_count) > 0)
+          sum by (kafka_cluster_id) (client_telemetry_active_instances) / (sum by (kafka_cluster_id) (client_telemetry_instances) > 0)
   - name: client_telemetry_plugin
     rules:
       - alert: ClientTelemetryPushesDropped

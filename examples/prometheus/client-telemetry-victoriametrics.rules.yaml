@@ -19,7 +19,7 @@ groups:
           sum by (cluster_id, group_id) ({"org.apache.kafka.consumer.fetch.manager.records.lag"})
       - record: client_telemetry:pushing_share:ratio
         expr: |-
-          sum by (kafka\.cluster\.id) ({"client_telemetry.active_instance.count"}) / (sum by (kafka\.cluster\.id) ({"client_telemetry.instance.count"}) > 0)
+          sum by (kafka\.cluster\.id) ({"client_telemetry.active_instances"}) / (sum by (kafka\.cluster\.id) ({"client_telemetry.instances"}) > 0)
   - name: client_telemetry_plugin
     rules:
       - alert: ClientTelemetryPushesDropped

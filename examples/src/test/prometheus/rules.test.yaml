@@ -232,13 +232,13 @@ tests:
   - name: ClientTelemetryClientsSilent
     interval: 1m
     input_series:
-      - series: 'client_telemetry_instance_count{kafka_cluster_id="c",kafka_node_id="1"}'
+      - series: 'client_telemetry_instances{kafka_cluster_id="c",kafka_node_id="1"}'
         values: '100x200'
-      - series: 'client_telemetry_active_instance_count{kafka_cluster_id="c",kafka_node_id="1"}'
+      - series: 'client_telemetry_active_instances{kafka_cluster_id="c",kafka_node_id="1"}'
         values: '90x80 50x120'
-      - series: 'client_telemetry_instance_count{kafka_cluster_id="d",kafka_node_id="1"}'
+      - series: 'client_telemetry_instances{kafka_cluster_id="d",kafka_node_id="1"}'
         values: '100x80 50x120'
-      - series: 'client_telemetry_active_instance_count{kafka_cluster_id="d",kafka_node_id="1"}'
+      - series: 'client_telemetry_active_instances{kafka_cluster_id="d",kafka_node_id="1"}'
         values: '90x80 45x120'
     alert_rule_test:
       - eval_time: 94m

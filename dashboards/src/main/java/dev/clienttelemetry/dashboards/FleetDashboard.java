@@ -24,12 +24,12 @@ final class FleetDashboard {
                                         "Connected",
                                         "none",
                                         "Client instances that the brokers know, with or without a subscription; Kafka 3.7 does not count them.")
-                                .query("", "sum(@client_telemetry.instance.count{PLUGIN})"),
+                                .query("", "sum(@client_telemetry.instances{PLUGIN})"),
                         stat(
                                         "Pushing",
                                         "none",
                                         "Client instances that push to a broker; fewer than connected ones if no subscription matches or clients fell silent.")
-                                .query("", "sum(@client_telemetry.active_instance.count{PLUGIN})"),
+                                .query("", "sum(@client_telemetry.active_instances{PLUGIN})"),
                         stat(
                                         "In this backend",
                                         "none",

@@ -20,9 +20,9 @@ final class GatewayDashboard {
                 .row(
                         "Does it work?",
                         stat("Known instances", "none", "Client instances that the gateway manages.")
-                                .query("", "sum(client_telemetry_instance_count{gateway=~\"$gateway\"})"),
+                                .query("", "sum(client_telemetry_instances{gateway=~\"$gateway\"})"),
                         stat("Pushing", "none", "Client instances that push.")
-                                .query("", "sum(client_telemetry_active_instance_count{gateway=~\"$gateway\"})"),
+                                .query("", "sum(client_telemetry_active_instances{gateway=~\"$gateway\"})"),
                         stat("Late answers", "none", "Requests within the window that were answered after 5 seconds.")
                                 .query(
                                         "",

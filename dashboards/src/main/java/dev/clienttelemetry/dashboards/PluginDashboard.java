@@ -32,7 +32,7 @@ final class PluginDashboard {
                                         "1 if the backend of every broker accepts requests; metrics sent to an unreachable backend do not arrive, so alert on JMX too.")
                                 .query("", "min(@client_telemetry.backend.reachable{PLUGIN})"),
                         stat("Clients that push", "none", "Client instances seen within three push intervals.")
-                                .query("", "sum(@client_telemetry.active_instance.count{PLUGIN})"),
+                                .query("", "sum(@client_telemetry.active_instances{PLUGIN})"),
                         stat(
                                         "Pushes dropped",
                                         "none",

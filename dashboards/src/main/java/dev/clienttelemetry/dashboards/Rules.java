@@ -35,7 +35,7 @@ final class Rules {
                     "sum by (cluster_id, group_id) (@consumer.fetch.manager.records.lag)"),
             Rule.record(
                     "client_telemetry:pushing_share:ratio",
-                    "sum by (kafka.cluster.id) (@client_telemetry.active_instance.count) / (sum by (kafka.cluster.id) (@client_telemetry.instance.count) > 0)"));
+                    "sum by (kafka.cluster.id) (@client_telemetry.active_instances) / (sum by (kafka.cluster.id) (@client_telemetry.instances) > 0)"));
 
     /** Whether the metrics of clients arrive. */
     static final List<Rule> PLUGIN = List.of(

@@ -36,7 +36,7 @@ final class Variables {
     static final List<Dashboard.Variable> GATEWAYS = List.of(new Dashboard.Variable(
             "gateway",
             "Gateway",
-            "count by (gateway) (last_over_time(client_telemetry_active_instance_count[$window]))"));
+            "count by (gateway) (last_over_time(client_telemetry_active_instances[$window]))"));
 
     private Variables() {}
 

@@ -27,26 +27,22 @@ public final class BrokerClientMetrics {
     private static final String THROTTLES = "throttle-count";
 
     private final TelemetryMetrics metrics;
+    private final BrokerNetworkMetrics network;
     private final ConcurrentMap<MetricName, KafkaMetric> throttles = new ConcurrentHashMap<>();
     private final LongAdder removedThrottles = new LongAdder();
     private final AtomicLong highestThrottled = new AtomicLong();
     private volatile boolean hasGroup;
 
-    /**
-     * Creates the view of a broker that has shown no metric yet.
-     *
-     * @param metrics provides the numbers
-     */
+    /** Must be called before the pipeline starts to export {@code metrics}. */
     public BrokerClientMetrics(TelemetryMetrics metrics) {
         this.metrics = metrics;
+        this.network = new BrokerNetworkMetrics(metrics);
+        metrics.addHostInstruments(network::register);
     }
 
-    /**
-     * Notes a metric of the broker that is new or has changed.
-     *
-     * @param metric any metric; those of other groups are ignored
-     */
+    /** Tracks a new or changed metric of the broker, if it is relevant. */
     public void changed(KafkaMetric metric) {
+        network.changed(metric);
         MetricName name = metric.metricName();
         if (!GROUP.equals(name.group())) {
             return;
@@ -66,12 +62,9 @@ public final class BrokerClientMetrics {
         }
     }
 
-    /**
-     * Notes a metric of the broker that was removed.
-     *
-     * @param metric any metric; those of other groups are ignored
-     */
+    /** Stops tracking a metric that the broker removed. */
     public void removed(KafkaMetric metric) {
+        network.removed(metric);
         MetricName name = metric.metricName();
         if (!GROUP.equals(name.group())) {
             return;
@@ -102,7 +95,7 @@ public final class BrokerClientMetrics {
         return highestThrottled.accumulateAndGet(total, Math::max);
     }
 
-    private static long value(KafkaMetric metric) {
+    static long value(KafkaMetric metric) {
         return metric.metricValue() instanceof Number number ? number.longValue() : 0;
     }
 }

@@ -37,22 +37,22 @@ public final class ExporterMetrics {
         this.onNewSeries = onNewSeries;
         this.requestErrors =
                 new ByErrorType<>(ExporterMetrics::newRequestTime, Distribution::count, (errorType, times) -> {
-                    appeared(Series.tagged(Instrument.REQUEST_ERRORS, errorType, times::count));
-                    appeared(Series.of(Instrument.REQUEST_TIME, errorType, times));
+                    register(Series.tagged(Instrument.REQUEST_ERRORS, errorType, times::count));
+                    register(Series.of(Instrument.REQUEST_TIME, errorType, times));
                 });
         this.deliveryErrors = new ByErrorType<>(
                 ExporterMetrics::newDeliveryTime,
                 Distribution::count,
-                (errorType, times) -> appeared(Series.of(Instrument.DELIVERY_TIME, errorType, times)));
+                (errorType, times) -> register(Series.of(Instrument.DELIVERY_TIME, errorType, times)));
         this.pointsFailed = new ByErrorType<>(
                 Counter::new,
                 Counter::total,
-                (errorType, points) -> appeared(Series.tagged(Instrument.POINTS_FAILED, errorType, points::total)));
-        counters.series().forEach(this::appeared);
-        appeared(Series.sum(Instrument.REQUEST_ERRORS, requestErrors::total));
-        appeared(Series.of(Instrument.REQUEST_TIME, null, requestTime));
-        appeared(Series.of(Instrument.DELIVERY_TIME, null, deliveryTime));
-        appeared(Series.sum(Instrument.POINTS_FAILED, pointsFailed::total));
+                (errorType, points) -> register(Series.tagged(Instrument.POINTS_FAILED, errorType, points::total)));
+        counters.series().forEach(this::register);
+        register(Series.sum(Instrument.REQUEST_ERRORS, requestErrors::total));
+        register(Series.of(Instrument.REQUEST_TIME, null, requestTime));
+        register(Series.of(Instrument.DELIVERY_TIME, null, deliveryTime));
+        register(Series.sum(Instrument.POINTS_FAILED, pointsFailed::total));
     }
 
     /** Returns the exporter's name. */
@@ -60,7 +60,7 @@ public final class ExporterMetrics {
         return name;
     }
 
-    private void appeared(Series series) {
+    private void register(Series series) {
         onNewSeries.accept(series.ofExporter(name));
     }
 
@@ -85,7 +85,7 @@ public final class ExporterMetrics {
         if (instrument.source() != Instrument.Source.PROVIDED_BY_EXPORTER) {
             throw new IllegalArgumentException(instrument + " is not provided by exporters");
         }
-        appeared(Series.of(instrument, reading));
+        register(Series.of(instrument, reading));
     }
 
     /**

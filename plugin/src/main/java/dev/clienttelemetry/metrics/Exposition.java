@@ -10,8 +10,8 @@ package dev.clienttelemetry.metrics;
  */
 public interface Exposition {
     /** A series can be read from now on. */
-    void appeared(Series series);
+    void register(Series series);
 
     /** A series must not be read any more. It is the same object that {@linkplain #appeared appeared}. */
-    void vanished(Series series);
+    void unregister(Series series);
 }

@@ -13,14 +13,14 @@ package dev.clienttelemetry.metrics;
 public enum Instrument {
     INSTANCES(
             "ClientMetricsInstanceCount",
-            "client_telemetry.instance.count",
+            "client_telemetry.instances",
             Kind.UP_DOWN_COUNTER,
             Source.PROVIDED,
             "{client}",
             "Client instances that the host manages, with or without a subscription"),
     ACTIVE_INSTANCES(
             "ClientMetricsActiveInstanceCount",
-            "client_telemetry.active_instance.count",
+            "client_telemetry.active_instances",
             Kind.UP_DOWN_COUNTER,
             Source.PROVIDED,
             "{client}",

@@ -51,7 +51,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void appeared(Series series) {
+    public synchronized void register(Series series) {
         List<MetricName> names = new ArrayList<>();
         gaugesOf(series).forEach((name, value) -> {
             Gauge<Object> gauge = new Gauge<>() {
@@ -70,7 +70,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void vanished(Series series) {
+    public synchronized void unregister(Series series) {
         List<MetricName> names = shown.remove(series);
         if (names != null) {
             names.forEach(registry::removeMetric);
@@ -82,7 +82,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     public void close() {
         metrics.hide(this);
         synchronized (this) {
-            List.copyOf(shown.keySet()).forEach(this::vanished);
+            List.copyOf(shown.keySet()).forEach(this::unregister);
         }
     }
 

@@ -91,11 +91,12 @@ public final class OpenTelemetryExposition implements Exposition {
         this.meter = provider.meterBuilder(SCOPE)
                 .setInstrumentationVersion(identity.version())
                 .build();
+        metrics.registerHostInstruments(meter);
         metrics.show(this);
     }
 
     @Override
-    public synchronized void appeared(Series series) {
+    public synchronized void register(Series series) {
         Instrument instrument = series.instrument();
         String name = instrument.otelName();
         if (name == null || series.sum()) {
@@ -113,7 +114,7 @@ public final class OpenTelemetryExposition implements Exposition {
     }
 
     @Override
-    public synchronized void vanished(Series series) {
+    public synchronized void unregister(Series series) {
         String name = series.instrument().otelName();
         List<Series> readings = observed.get(name);
         if (readings != null && readings.remove(series) && readings.isEmpty()) {

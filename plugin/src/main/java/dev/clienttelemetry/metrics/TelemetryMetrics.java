@@ -4,11 +4,13 @@
  */
 package dev.clienttelemetry.metrics;
 
+import io.opentelemetry.api.metrics.Meter;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,6 +35,7 @@ public final class TelemetryMetrics {
             counters.counter(Instrument.INSTANCES_ENDED, InstanceEnd.class);
 
     private final List<ExporterMetrics> exporters = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Meter>> hostInstruments = new CopyOnWriteArrayList<>();
     private final List<Series> series = new ArrayList<>();
     private final Map<Instrument, Series> provided = new EnumMap<>(Instrument.class);
     private final List<Exposition> expositions = new ArrayList<>();
@@ -141,16 +144,25 @@ public final class TelemetryMetrics {
         if (removed != null) {
             series.remove(removed);
             for (Exposition exposition : expositions) {
-                exposition.vanished(removed);
+                exposition.unregister(removed);
             }
         }
+    }
+
+    /** Adds OpenTelemetry instruments of the host to each {@link OpenTelemetryExposition} that is created afterwards. */
+    void addHostInstruments(Consumer<Meter> registration) {
+        hostInstruments.add(registration);
+    }
+
+    void registerHostInstruments(Meter meter) {
+        hostInstruments.forEach(registration -> registration.accept(meter));
     }
 
     /** Shows all series in an exposition, and from now on also those that appear later. */
     public synchronized void show(Exposition exposition) {
         expositions.add(exposition);
         for (Series existing : series) {
-            exposition.appeared(existing);
+            exposition.register(existing);
         }
     }
 
@@ -162,7 +174,7 @@ public final class TelemetryMetrics {
     private synchronized void add(Series added) {
         series.add(added);
         for (Exposition exposition : expositions) {
-            exposition.appeared(added);
+            exposition.register(added);
         }
     }
 }

@@ -277,6 +277,11 @@ class OwnMetricsIT {
                                 .toList());
             }
         }
+        for (List<String> row : MetricsPage.rows("## Clients that do not push")) {
+            documentedOtel.put(
+                    MetricsPage.codes(row.get(0)).get(0) + " in " + MetricsPage.codes(row.get(2)).get(0),
+                    new TreeSet<>(MetricsPage.codes(row.get(1))));
+        }
         Map<String, Set<String>> exposed = new TreeMap<>();
         for (Metric metric : own().values().stream().flatMap(List::stream).toList()) {
             exposed.computeIfAbsent(metric.getName() + " in " + metric.getUnit(), name -> new TreeSet<>())

@@ -258,7 +258,7 @@ class OpenTelemetryExpositionTest {
         collect();
 
         assertThat(exporter.named("client_telemetry.backend.reachable")).isEmpty();
-        assertThat(exporter.named("client_telemetry.instance.count")).isEmpty();
+        assertThat(exporter.named("client_telemetry.instances")).isEmpty();
         assertThat(exporter.named("client_telemetry.throttled.requests")).isEmpty();
     }
 
@@ -272,7 +272,7 @@ class OpenTelemetryExpositionTest {
         otlp.requestErrors().of("timeout").record(1);
         exposition.close(SOON);
 
-        assertThat(exporter.value("client_telemetry.instance.count", Attributes.empty()))
+        assertThat(exporter.value("client_telemetry.instances", Attributes.empty()))
                 .isEqualTo(2);
         assertThat(exporter.metric("client_telemetry.oldest_push.age")
                         .getDoubleGaugeData()

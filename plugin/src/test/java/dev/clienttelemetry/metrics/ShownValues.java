@@ -21,14 +21,14 @@ public final class ShownValues implements Exposition {
     }
 
     @Override
-    public void appeared(Series series) {
+    public void register(Series series) {
         if (series.tag() == null) {
             shown.put(Key.of(series), series);
         }
     }
 
     @Override
-    public void vanished(Series series) {
+    public void unregister(Series series) {
         shown.remove(Key.of(series), series);
     }
 

@@ -29,12 +29,12 @@ class TelemetryMetricsTest {
         private final List<Series> shown = new ArrayList<>();
 
         @Override
-        public void appeared(Series series) {
+        public void register(Series series) {
             shown.add(series);
         }
 
         @Override
-        public void vanished(Series series) {
+        public void unregister(Series series) {
             assertThat(shown.remove(series)).isTrue();
         }
 

@@ -45,7 +45,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void appeared(Series series) {
+    public synchronized void register(Series series) {
         if (series.sum() || series.instrument().otelName() == null) {
             // Prometheus adds up the parts of a sum. An instrument without a name is a part of another one.
             return;
@@ -54,7 +54,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void vanished(Series series) {
+    public synchronized void unregister(Series series) {
         Meter meter = shown.remove(series);
         if (meter != null) {
             registry.remove(meter);

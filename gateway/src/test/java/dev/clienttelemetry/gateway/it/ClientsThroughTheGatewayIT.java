@@ -103,8 +103,8 @@ class ClientsThroughTheGatewayIT {
 
     private static void theEightMetricsShow(RunningGateway gateway) throws Exception {
         // The clients have ended; how many there are while they live is ClientTelemetryFilterTest's.
-        assertThat(gateway.prometheus("client_telemetry_instance_count")).isNotNegative();
-        assertThat(gateway.prometheus("client_telemetry_active_instance_count")).isNotNegative();
+        assertThat(gateway.prometheus("client_telemetry_instances")).isNotNegative();
+        assertThat(gateway.prometheus("client_telemetry_active_instances")).isNotNegative();
         assertThat(gateway.prometheus("client_telemetry_new_instance_requests_total"))
                 .isGreaterThanOrEqualTo(2);
         assertThat(gateway.prometheus("client_telemetry_unknown_instance_requests_total"))
@@ -119,8 +119,8 @@ class ClientsThroughTheGatewayIT {
                         .filter(point -> point.scope().equals("dev.clienttelemetry"))
                         .map(ReceivedPoint::name))
                 .contains(
-                        "client_telemetry.instance.count",
-                        "client_telemetry.active_instance.count",
+                        "client_telemetry.instances",
+                        "client_telemetry.active_instances",
                         "client_telemetry.new_instance.requests",
                         "client_telemetry.unknown_instance.requests",
                         "client_telemetry.throttled.requests"));

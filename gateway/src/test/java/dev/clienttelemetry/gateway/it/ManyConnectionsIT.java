@@ -73,7 +73,7 @@ class ManyConnectionsIT {
 
             assertThat(accepted).isEqualTo(CONNECTIONS * ROUNDS);
             assertThat(gateway.proxy.isAlive()).isTrue();
-            assertThat(gateway.prometheus("client_telemetry_instance_count")).isEqualTo(CONNECTIONS);
+            assertThat(gateway.prometheus("client_telemetry_instances")).isEqualTo(CONNECTIONS);
             // A push that was answered too late may have been exported all the same, and came again.
             assertThat(gateway.prometheus("client_telemetry_plugin_exports_total"))
                     .isBetween(

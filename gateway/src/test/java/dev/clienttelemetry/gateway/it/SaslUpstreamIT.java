@@ -190,7 +190,7 @@ class SaslUpstreamIT {
             }
             assertThat(gateway.points())
                     .noneMatch(point -> "hostile".equals(point.resource().get("client_id")));
-            assertThat(gateway.prometheus("client_telemetry_instance_count")).isEqualTo(1);
+            assertThat(gateway.prometheus("client_telemetry_instances")).isEqualTo(1);
         } finally {
             flooding.set(false);
             threads.shutdownNow();

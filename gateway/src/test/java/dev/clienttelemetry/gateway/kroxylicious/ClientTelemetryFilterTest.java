@@ -625,12 +625,12 @@ class ClientTelemetryFilterTest {
                     .isEqualTo(Errors.INVALID_RECORD.code());
 
             assertThat(host.registry
-                            .get("client_telemetry.instance.count")
+                            .get("client_telemetry.instances")
                             .gauge()
                             .value())
                     .isEqualTo(3);
             assertThat(host.registry
-                            .get("client_telemetry.active_instance.count")
+                            .get("client_telemetry.active_instances")
                             .gauge()
                             .value())
                     .isEqualTo(3);

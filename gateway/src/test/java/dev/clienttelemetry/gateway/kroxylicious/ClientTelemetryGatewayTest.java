@@ -174,7 +174,7 @@ class ClientTelemetryGatewayTest {
                 "client_telemetry.gateway.header.violations",
                 "client_telemetry.gateway.waiting",
                 "client_telemetry.gateway.refused.requests",
-                "client_telemetry.instance.count",
+                "client_telemetry.instances",
             })
     void nothingIsLeftWhereAMeterIsRefusedAndTheNextStartSucceeds(String meter) {
         RefusingRegistry registry = new RefusingRegistry(meter);

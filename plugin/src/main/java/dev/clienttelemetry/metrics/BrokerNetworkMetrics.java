@@ -1,0 +1,147 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.metrics;
+
+import com.yammer.metrics.core.Metered;
+import dev.clienttelemetry.core.message.RateLimitedLog;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.server.metrics.KafkaYammerMetrics;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Exports the broker's evidence of clients that do not push: connections by software, request counts and refused pushes. They go
+ * to OpenTelemetry only, because Kafka has them in JMX. Thread-safe.
+ */
+final class BrokerNetworkMetrics {
+    static final int MAX_SOFTWARE_VERSIONS = 200;
+    static final int MAX_VALUE_LENGTH = 128;
+
+    private static final String GROUP = "socket-server-metrics";
+    private static final String NAME_TAG = "clientSoftwareName";
+    private static final String VERSION_TAG = "clientSoftwareVersion";
+    private static final AttributeKey<String> NAME = AttributeKey.stringKey("client_software_name");
+    private static final AttributeKey<String> VERSION = AttributeKey.stringKey("client_software_version");
+    private static final AttributeKey<String> REQUEST = AttributeKey.stringKey("client_telemetry.request");
+    private static final AttributeKey<String> ERROR = AttributeKey.stringKey(Instrument.ERROR_TYPE);
+    /** No client can claim this name, because Kafka allows no underscore in it. */
+    private static final Attributes OVERFLOW = Attributes.of(NAME, "_OTHER", VERSION, "_OTHER");
+
+    private static final List<String> REQUESTS = List.of("InitProducerId", "GetTelemetrySubscriptions");
+    private static final String PUSH = "PushTelemetry";
+    private static final List<String> PUSH_ERRORS = List.of(
+            "INVALID_RECORD",
+            "TELEMETRY_TOO_LARGE",
+            "INVALID_REQUEST",
+            "UNSUPPORTED_COMPRESSION_TYPE",
+            "THROTTLING_QUOTA_EXCEEDED",
+            "UNKNOWN_SUBSCRIPTION_ID");
+
+    private final TelemetryMetrics metrics;
+    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(BrokerNetworkMetrics.class), System::nanoTime);
+    /** Kafka's own objects. It keeps at most 100 for each network thread. */
+    private final Map<MetricName, KafkaMetric> connections = new ConcurrentHashMap<>();
+
+    private final AtomicLong loggedRefusals = new AtomicLong();
+    /** A host without a socket server is no broker, and may lack Yammer's classes. */
+    private volatile boolean hasSocketServer;
+
+    BrokerNetworkMetrics(TelemetryMetrics metrics) {
+        this.metrics = metrics;
+    }
+
+    void changed(KafkaMetric metric) {
+        MetricName name = metric.metricName();
+        if (GROUP.equals(name.group())) {
+            hasSocketServer = true;
+            if (name.name().equals("connections") && name.tags().containsKey(NAME_TAG)) {
+                connections.put(name, metric);
+            }
+        }
+    }
+
+    void removed(KafkaMetric metric) {
+        connections.remove(metric.metricName(), metric);
+    }
+
+    void register(Meter meter) {
+        meter.upDownCounterBuilder("client_telemetry.broker.connections")
+                .setUnit("{connection}")
+                .setDescription("Open connections by client software, including those of brokers")
+                .buildWithCallback(this::observeConnections);
+        meter.counterBuilder("client_telemetry.broker.requests")
+                .setUnit("{request}")
+                .setDescription("Successful InitProducerId and GetTelemetrySubscriptions requests")
+                .buildWithCallback(this::observeRequests);
+        meter.counterBuilder("client_telemetry.broker.push.errors")
+                .setUnit("{request}")
+                .setDescription("PushTelemetry requests that the broker answered with an error")
+                .buildWithCallback(this::observePushErrors);
+    }
+
+    private void observeConnections(ObservableLongMeasurement measurement) {
+        Map<Attributes, Long> bySoftware = new HashMap<>();
+        connections.forEach((name, metric) -> bySoftware.merge(
+                Attributes.of(NAME, truncatedTag(name, NAME_TAG), VERSION, truncatedTag(name, VERSION_TAG)),
+                BrokerClientMetrics.value(metric),
+                Long::sum));
+        List<Map.Entry<Attributes, Long>> ranked = new ArrayList<>(bySoftware.entrySet());
+        ranked.sort(Map.Entry.<Attributes, Long>comparingByValue().reversed());
+        ranked.stream().limit(MAX_SOFTWARE_VERSIONS).forEach(entry -> measurement.record(entry.getValue(), entry.getKey()));
+        if (ranked.size() > MAX_SOFTWARE_VERSIONS) {
+            long rest = ranked.stream().skip(MAX_SOFTWARE_VERSIONS).mapToLong(Map.Entry::getValue).sum();
+            measurement.record(rest, OVERFLOW);
+        }
+    }
+
+    private static String truncatedTag(MetricName name, String tag) {
+        String value = name.tags().getOrDefault(tag, "unknown");
+        return value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH));
+    }
+
+    private void observeRequests(ObservableLongMeasurement measurement) {
+        if (hasSocketServer) {
+            REQUESTS.forEach(request -> measurement.record(responses(request, "NONE"), Attributes.of(REQUEST, request)));
+        }
+    }
+
+    private void observePushErrors(ObservableLongMeasurement measurement) {
+        if (!hasSocketServer) {
+            return;
+        }
+        PUSH_ERRORS.forEach(error -> measurement.record(responses(PUSH, error), Attributes.of(ERROR, error)));
+        // The plugin's own refusals are INVALID_RECORD too, but need another remedy.
+        long refused = responses(PUSH, "INVALID_RECORD") + responses(PUSH, "TELEMETRY_TOO_LARGE") - metrics.refusals().total();
+        if (refused > loggedRefusals.getAndAccumulate(refused, Math::max)) {
+            log.warn(
+                    "refused",
+                    "Kafka refused pushes as too large or malformed (" + refused + " since its start), so their clients are"
+                            + " missing. The usual cause is a Java consumer of several hundred partitions. Raise telemetry.max.bytes"
+                            + " to 4 KiB for each partition of the largest consumer, then restart the brokers and that client");
+        }
+    }
+
+    /** Returns 0 if the meter is missing, because Kafka creates it at the first such response. */
+    private static long responses(String request, String error) {
+        LinkedHashMap<String, String> tags = new LinkedHashMap<>();
+        tags.put("request", request);
+        tags.put("error", error);
+        Object meter = KafkaYammerMetrics.defaultRegistry()
+                .allMetrics()
+                .get(KafkaYammerMetrics.getMetricName("kafka.network", "RequestMetrics", "ErrorsPerSec", tags));
+        return meter instanceof Metered metered ? metered.count() : 0;
+    }
+}
