@@ -34,9 +34,7 @@ final class Variables {
 
     /** Select gateways. */
     static final List<Dashboard.Variable> GATEWAYS = List.of(new Dashboard.Variable(
-            "gateway",
-            "Gateway",
-            "count by (gateway) (last_over_time(client_telemetry_active_instances[$window]))"));
+            "gateway", "Gateway", "count by (gateway) (last_over_time(client_telemetry_active_instances[$window]))"));
 
     private Variables() {}
 

@@ -51,7 +51,8 @@ final class BrokerNetworkMetrics {
             "UNKNOWN_SUBSCRIPTION_ID");
 
     private final TelemetryMetrics metrics;
-    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(BrokerNetworkMetrics.class), System::nanoTime);
+    private final RateLimitedLog log =
+            new RateLimitedLog(LoggerFactory.getLogger(BrokerNetworkMetrics.class), System::nanoTime);
     /** Kafka's own objects. It keeps at most 100 for each network thread. */
     private final Map<MetricName, KafkaMetric> connections = new ConcurrentHashMap<>();
 
@@ -100,9 +101,14 @@ final class BrokerNetworkMetrics {
                 Long::sum));
         List<Map.Entry<Attributes, Long>> ranked = new ArrayList<>(bySoftware.entrySet());
         ranked.sort(Map.Entry.<Attributes, Long>comparingByValue().reversed());
-        ranked.stream().limit(MAX_SOFTWARE_VERSIONS).forEach(entry -> measurement.record(entry.getValue(), entry.getKey()));
+        ranked.stream()
+                .limit(MAX_SOFTWARE_VERSIONS)
+                .forEach(entry -> measurement.record(entry.getValue(), entry.getKey()));
         if (ranked.size() > MAX_SOFTWARE_VERSIONS) {
-            long rest = ranked.stream().skip(MAX_SOFTWARE_VERSIONS).mapToLong(Map.Entry::getValue).sum();
+            long rest = ranked.stream()
+                    .skip(MAX_SOFTWARE_VERSIONS)
+                    .mapToLong(Map.Entry::getValue)
+                    .sum();
             measurement.record(rest, OVERFLOW);
         }
     }
@@ -114,7 +120,8 @@ final class BrokerNetworkMetrics {
 
     private void observeRequests(ObservableLongMeasurement measurement) {
         if (hasSocketServer) {
-            REQUESTS.forEach(request -> measurement.record(responses(request, "NONE"), Attributes.of(REQUEST, request)));
+            REQUESTS.forEach(
+                    request -> measurement.record(responses(request, "NONE"), Attributes.of(REQUEST, request)));
         }
     }
 
@@ -124,11 +131,14 @@ final class BrokerNetworkMetrics {
         }
         PUSH_ERRORS.forEach(error -> measurement.record(responses(PUSH, error), Attributes.of(ERROR, error)));
         // The plugin's own refusals are INVALID_RECORD too, but need another remedy.
-        long refused = responses(PUSH, "INVALID_RECORD") + responses(PUSH, "TELEMETRY_TOO_LARGE") - metrics.refusals().total();
+        long refused = responses(PUSH, "INVALID_RECORD")
+                + responses(PUSH, "TELEMETRY_TOO_LARGE")
+                - metrics.refusals().total();
         if (refused > loggedRefusals.getAndAccumulate(refused, Math::max)) {
             log.warn(
                     "refused",
-                    "Kafka refused pushes as too large or malformed (" + refused + " since its start), so their clients are"
+                    "Kafka refused pushes as too large or malformed (" + refused
+                            + " since its start), so their clients are"
                             + " missing. The usual cause is a Java consumer of several hundred partitions. Raise telemetry.max.bytes"
                             + " to 4 KiB for each partition of the largest consumer, then restart the brokers and that client");
         }

@@ -279,7 +279,8 @@ class OwnMetricsIT {
         }
         for (List<String> row : MetricsPage.rows("## Clients that do not push")) {
             documentedOtel.put(
-                    MetricsPage.codes(row.get(0)).get(0) + " in " + MetricsPage.codes(row.get(2)).get(0),
+                    MetricsPage.codes(row.get(0)).get(0) + " in "
+                            + MetricsPage.codes(row.get(2)).get(0),
                     new TreeSet<>(MetricsPage.codes(row.get(1))));
         }
         Map<String, Set<String>> exposed = new TreeMap<>();

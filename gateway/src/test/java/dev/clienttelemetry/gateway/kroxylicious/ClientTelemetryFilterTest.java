@@ -624,10 +624,7 @@ class ClientTelemetryFilterTest {
                             .errorCode())
                     .isEqualTo(Errors.INVALID_RECORD.code());
 
-            assertThat(host.registry
-                            .get("client_telemetry.instances")
-                            .gauge()
-                            .value())
+            assertThat(host.registry.get("client_telemetry.instances").gauge().value())
                     .isEqualTo(3);
             assertThat(host.registry
                             .get("client_telemetry.active_instances")

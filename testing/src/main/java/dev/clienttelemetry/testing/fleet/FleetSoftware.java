@@ -29,7 +29,11 @@ record FleetSoftware(String classPath) {
      */
     static FleetSoftware install(Path directory, String profile, String... sources) throws IOException {
         Path libs = MavenArtifacts.layOut(
-                        "fleet-" + profile, resource("pom.xml"), "the fleet's libraries", List.of("-P", profile), jar -> {})
+                        "fleet-" + profile,
+                        resource("pom.xml"),
+                        "the fleet's libraries",
+                        List.of("-P", profile),
+                        jar -> {})
                 .resolve("libs");
         Path classes = Files.createDirectories(directory.resolve(profile));
         String classPath;
@@ -52,7 +56,12 @@ record FleetSoftware(String classPath) {
     /** Returns the command for a small JVM that starts quickly. */
     List<String> java(String... arguments) {
         List<String> command = new ArrayList<>(List.of(
-                JavaProcess.javaCommand(), "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", classPath));
+                JavaProcess.javaCommand(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                classPath));
         command.addAll(List.of(arguments));
         return command;
     }

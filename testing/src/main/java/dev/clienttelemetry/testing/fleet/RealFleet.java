@@ -91,9 +91,16 @@ public final class RealFleet implements AutoCloseable {
         this.python = python;
         this.admin = admin;
         Stream<NewTopic> narrow = Stream.of(
-                        "orders.v1", "east.orders.v1", "payments.v1", "order.stats", "scores.v1", "erp.events", "log.lines")
+                        "orders.v1",
+                        "east.orders.v1",
+                        "payments.v1",
+                        "order.stats",
+                        "scores.v1",
+                        "erp.events",
+                        "log.lines")
                 .map(topic -> new NewTopic(topic, PARTITIONS, (short) 1));
-        admin.createTopics(Stream.concat(narrow, Stream.of(new NewTopic("events.v1", WIDE_PARTITIONS, (short) 1))).toList())
+        admin.createTopics(Stream.concat(narrow, Stream.of(new NewTopic("events.v1", WIDE_PARTITIONS, (short) 1)))
+                        .toList())
                 .all()
                 .get();
         spring = FleetSoftware.install(directory, "spring", "OrderService.java");
@@ -113,11 +120,12 @@ public final class RealFleet implements AutoCloseable {
                 switch (program) {
                     case FRAUD_CHECK -> current.java("fleet.OrderStreams", servers, "fraud-check", "payments.v1");
                     case ORDER_STATS -> current.java("fleet.OrderStreams", servers, "order-stats", "order.stats");
-                    case ORDER_SERVICE -> spring.java(
-                            "fleet.OrderService",
-                            "--spring.application.name=order-service",
-                            "--spring.kafka.bootstrap-servers=" + servers,
-                            "--spring.kafka.consumer.auto-offset-reset=earliest");
+                    case ORDER_SERVICE ->
+                        spring.java(
+                                "fleet.OrderService",
+                                "--spring.application.name=order-service",
+                                "--spring.kafka.bootstrap-servers=" + servers,
+                                "--spring.kafka.consumer.auto-offset-reset=earliest");
                     case ML_SCORING -> List.of(python.toString(), "-c", FleetSoftware.resource("scoring.py"), servers);
                     case LEGACY_ERP -> legacy.java("fleet.PlainClients", servers, "legacy-erp", "erp.events");
                     case ARCHIVER -> current.java("fleet.PlainClients", servers, "archiver", "events.v1");
@@ -131,7 +139,8 @@ public final class RealFleet implements AutoCloseable {
         }
     }
 
-    private List<String> prepareMirrorMaker(String servers) throws IOException, InterruptedException, ExecutionException {
+    private List<String> prepareMirrorMaker(String servers)
+            throws IOException, InterruptedException, ExecutionException {
         mirroredBeforeStart = mirrored();
         Files.writeString(directory.resolve("mm2.properties"), """
                 clusters=east,west
@@ -177,7 +186,8 @@ public final class RealFleet implements AutoCloseable {
         return connect.java(LOG_LEVEL, "org.apache.kafka.connect.cli.ConnectDistributed", "worker.properties");
     }
 
-    private void createConnector(String name, String type, String topicKey, String file) throws IOException, InterruptedException {
+    private void createConnector(String name, String type, String topicKey, String file)
+            throws IOException, InterruptedException {
         JavaProcess worker = process(Program.CONNECT);
         if (!worker.awaitOutput("Kafka Connect started", TIMEOUT)
                 || !worker.awaitOutput("Finished starting connectors and tasks", TIMEOUT)) {
@@ -186,7 +196,8 @@ public final class RealFleet implements AutoCloseable {
         String settings = """
                 {"connector.class": "%s", "%s": "log.lines", "file": "%s"}
                 """.formatted(type, topicKey, file);
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + restPort + "/connectors/" + name + "/config"))
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + restPort + "/connectors/" + name + "/config"))
                 .header("Content-Type", "application/json")
                 .PUT(HttpRequest.BodyPublishers.ofString(settings))
                 .build();
@@ -254,7 +265,9 @@ public final class RealFleet implements AutoCloseable {
         for (int partition = 0; partition < PARTITIONS; partition++) {
             ends.put(new TopicPartition("east.orders.v1", partition), OffsetSpec.latest());
         }
-        return admin.listOffsets(ends).all().get().values().stream().mapToLong(end -> end.offset()).sum();
+        return admin.listOffsets(ends).all().get().values().stream()
+                .mapToLong(end -> end.offset())
+                .sum();
     }
 
     private void kill() {

@@ -1,0 +1,152 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.testing.junit.CapturedLog;
+import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.metrics.MetricConfig;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.network.metrics.RequestMetrics;
+import org.apache.kafka.server.metrics.KafkaYammerMetrics;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class BrokerNetworkMetricsTest {
+    private final TelemetryMetrics metrics = new TelemetryMetrics();
+    private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics);
+    private final CollectingReader reader = new CollectingReader();
+    private final SdkMeterProvider provider =
+            SdkMeterProvider.builder().registerMetricReader(reader).build();
+
+    @BeforeEach
+    void register() {
+        metrics.registerHostInstruments(provider.get("test"));
+    }
+
+    @AfterEach
+    void removeKafkasMeters() {
+        provider.close();
+        KafkaYammerMetrics.defaultRegistry().allMetrics().keySet().stream()
+                .filter(name -> name.getGroup().equals("kafka.network"))
+                .forEach(KafkaYammerMetrics.defaultRegistry()::removeMetric);
+    }
+
+    @Test
+    void aHostWithoutSocketServerExportsNothing() {
+        assertThat(reader.collect()).isEmpty();
+    }
+
+    @Test
+    void connectionsAreSummedOverNetworkThreadsUntilKafkaRemovesThem() {
+        connect("kgo", 0, 2);
+        KafkaMetric second = connect("kgo", 1, 3);
+        assertThat(values("connections")).isEqualTo(Map.of("kgo 1.0", 5L));
+
+        broker.removed(second);
+
+        assertThat(values("connections")).isEqualTo(Map.of("kgo 1.0", 2L));
+    }
+
+    @Test
+    void softwareIsBoundedInNumberAndLengthAndTheMostUsedIsKept() {
+        for (int i = 0; i < 1_000; i++) {
+            connect(i + "x".repeat(10_000), 0, 1);
+        }
+        connect("kgo", 0, 2);
+
+        assertThat(values("connections"))
+                .hasSize(BrokerNetworkMetrics.MAX_SOFTWARE_VERSIONS + 1)
+                .containsEntry("kgo 1.0", 2L)
+                .containsEntry("_OTHER _OTHER", 801L);
+        assertThat(values("connections").keySet())
+                .allMatch(software -> software.indexOf(' ') <= BrokerNetworkMetrics.MAX_VALUE_LENGTH);
+    }
+
+    @Test
+    void removedSoftwareDoesNotUseUpTheCardinalityLimitOfTheSdk() {
+        for (int i = 0; i < 2_100; i++) {
+            KafkaMetric metric = connect("name-" + i, 0, 1);
+            assertThat(values("connections")).containsOnlyKeys("name-" + i + " 1.0");
+            broker.removed(metric);
+        }
+    }
+
+    @Test
+    void onlySuccessfulRequestsCount() {
+        connect("kgo", 0, 1);
+        RequestMetrics requests = new RequestMetrics("InitProducerId");
+        requests.markErrorMeter(Errors.NONE, 3);
+        requests.markErrorMeter(Errors.COORDINATOR_LOAD_IN_PROGRESS, 5);
+
+        assertThat(values("requests")).isEqualTo(Map.of("InitProducerId", 3L, "GetTelemetrySubscriptions", 0L));
+    }
+
+    @Test
+    void theDocumentedPushErrorsStartAtZero() throws Exception {
+        connect("kgo", 0, 1);
+
+        assertThat(values("push.errors"))
+                .isEqualTo(MetricsPage.rows("### Errors of PushTelemetry").stream()
+                        .collect(Collectors.toMap(
+                                row -> MetricsPage.codes(row.get(0)).get(0), row -> 0L)));
+    }
+
+    @Test
+    void theRemedyIsLoggedOnlyIfKafkaItselfRefusedAPush() {
+        connect("kgo", 0, 1);
+        RequestMetrics pushes = new RequestMetrics("PushTelemetry");
+        try (CapturedLog log = new CapturedLog()) {
+            metrics.refusals().increment(RefusalReason.TRUNCATED);
+            pushes.markErrorMeter(Errors.INVALID_RECORD, 1);
+            assertThat(values("push.errors")).containsEntry("INVALID_RECORD", 1L);
+            assertThat(log.lines("telemetry.max.bytes")).isEmpty();
+
+            pushes.markErrorMeter(Errors.INVALID_RECORD, 1);
+
+            assertThat(values("push.errors")).containsEntry("INVALID_RECORD", 2L);
+            assertThat(log.lines("telemetry.max.bytes")).hasSize(1);
+        }
+    }
+
+    private KafkaMetric connect(String software, int networkThread, int connections) {
+        Map<String, String> tags = Map.of(
+                "clientSoftwareName",
+                software,
+                "clientSoftwareVersion",
+                "1.0",
+                "networkProcessor",
+                String.valueOf(networkThread));
+        Gauge<Integer> gauge = (config, now) -> connections;
+        KafkaMetric metric = new KafkaMetric(
+                new Object(),
+                new MetricName("connections", "socket-server-metrics", "", tags),
+                gauge,
+                new MetricConfig(),
+                Time.SYSTEM);
+        broker.changed(metric);
+        return metric;
+    }
+
+    /** Returns the values of a metric, by the values of its attributes. */
+    private Map<String, Long> values(String name) {
+        return reader.collect().stream()
+                .filter(metric -> metric.getName().equals("client_telemetry.broker." + name))
+                .flatMap(metric -> metric.getLongSumData().getPoints().stream())
+                .collect(Collectors.toMap(
+                        point -> point.getAttributes().asMap().values().stream()
+                                .map(Object::toString)
+                                .collect(Collectors.joining(" ")),
+                        point -> point.getValue()));
+    }
+}
