@@ -64,6 +64,14 @@
         <!-- The longest integration tests shall not come last. -->
         <test.order>alphabetical</test.order>
 
+        <!-- -Dtest names a test of one module. The summary at the end of the build fails if no module has it. -->
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+        <test.summary.phase>verify</test.summary.phase>
+        <skipTests>false</skipTests>
+        <unit.tests.skip>${skipTests}</unit.tests.skip>
+        <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+
         <!-- What japicmp compares with, and what DistributionIT goes back to. -->
         <last.release.version>none</last.release.version>
 
@@ -281,6 +289,7 @@
                     <version>3.5.5</version>
                     <configuration>
                         <forkCount>${test.forks}</forkCount>
+                        <skipTests>${unit.tests.skip}</skipTests>
                         <!-- Not as the file system has them: the long ones of export come early. -->
                         <runOrder>alphabetical</runOrder>
                     </configuration>
@@ -524,15 +533,109 @@
 
     <profiles>
         <profile>
-            <!-- What takes too long for each build: every version of Kafka, and every rule of the doctor. -->
+            <!-- Error Prone and NullAway check the main code, except in builds without tests such as the quickstart's. -->
+            <id>static-analysis</id>
+            <activation>
+                <property>
+                    <name>lint</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>default-compile</id>
+                                <configuration>
+                                    <compilerArgs combine.children="append">
+                                        <arg>-XDcompilePolicy=simple</arg>
+                                        <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                                        <arg>--should-stop=ifError=FLOW</arg>
+                                        <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=dev.clienttelemetry -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:UnannotatedSubPackages=dev.clienttelemetry.(testing|benchmarks|examples|shaded) -XepExcludedPaths:.*/generated-sources/.*</arg>
+                                    </compilerArgs>
+                                    <annotationProcessorPaths combine.children="append">
+                                        <path>
+                                            <groupId>com.google.errorprone</groupId>
+                                            <artifactId>error_prone_core</artifactId>
+                                            <version>${error-prone.version}</version>
+                                        </path>
+                                        <path>
+                                            <groupId>com.uber.nullaway</groupId>
+                                            <artifactId>nullaway</artifactId>
+                                            <version>${nullaway.version}</version>
+                                        </path>
+                                    </annotationProcessorPaths>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <id>one-unit-test</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
+            <properties>
+                <test.summary.phase>test</test.summary.phase>
+            </properties>
+        </profile>
+        <profile>
+            <id>one-integration-test</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <unit.tests.skip>true</unit.tests.skip>
+            </properties>
+        </profile>
+        <profile>
+            <!-- mvn test -Pcoverage writes target/site/jacoco in each module. -->
+            <id>coverage</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.jacoco</groupId>
+                        <artifactId>jacoco-maven-plugin</artifactId>
+                        <version>0.8.16</version>
+                        <configuration>
+                            <includes>
+                                <include>dev/clienttelemetry/**</include>
+                            </includes>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <id>agent</id>
+                                <goals>
+                                    <goal>prepare-agent</goal>
+                                </goals>
+                            </execution>
+                            <execution>
+                                <id>report</id>
+                                <phase>test</phase>
+                                <goals>
+                                    <goal>report</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- What takes too long for each build: every version of Kafka. -->
             <id>matrix</id>
             <properties>
                 <matrix.page>${maven.multiModuleProjectDirectory}/src/site/markdown/compatibility.md</matrix.page>
-                <matrix>3.7.2,3.8.1,3.9.2,4.0.2,4.1.2,4.2.2,4.3.1,4.4.0</matrix>
-                <test>none</test>
-                <it.test>MatrixIT,DoctorIT</it.test>
-                <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-                <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+                <matrix>3.7.2,3.8.1,3.9.2,4.0.2,4.1.2,4.2.2,4.3.1,4.3.2,4.4.0</matrix>
+                <unit.tests.skip>true</unit.tests.skip>
+                <it.test>MatrixIT</it.test>
             </properties>
         </profile>
         <profile>

@@ -24,6 +24,8 @@
         <gpg.skip>true</gpg.skip>
         <archive.plugin>kafka-client-telemetry-${project.version}</archive.plugin>
         <archive.gateway>kafka-client-telemetry-gateway-${project.version}</archive.gateway>
+        <archive.cli>client-metrics-${project.version}</archive.cli>
+        <build.start>${maven.build.timestamp}</build.start>
         <archive.source>kafka-client-telemetry-${project.version}-src</archive.source>
     </properties>
 
@@ -102,6 +104,19 @@
                         </configuration>
                     </execution>
                     <execution>
+                        <id>cli</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>single</goal>
+                        </goals>
+                        <configuration>
+                            <finalName>${archive.cli}</finalName>
+                            <descriptors>
+                                <descriptor>src/assembly/cli.xml</descriptor>
+                            </descriptors>
+                        </configuration>
+                    </execution>
+                    <execution>
                         <id>source</id>
                         <phase>package</phase>
                         <goals>
@@ -175,8 +190,34 @@
                 </configuration>
             </plugin>
             <plugin>
+                <artifactId>maven-failsafe-plugin</artifactId>
+                <configuration>
+                    <systemPropertyVariables>
+                        <project.version>${project.version}</project.version>
+                        <last.release.version>${last.release.version}</last.release.version>
+                    </systemPropertyVariables>
+                </configuration>
+            </plugin>
+            <plugin>
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
+                    <execution>
+                        <!-- Here, because this module is built last. -->
+                        <id>test-summary</id>
+                        <phase>${test.summary.phase}</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <skip>${skipTests}</skip>
+                            <target unless="maven.test.skip">
+                                <java classname="dev.clienttelemetry.testing.junit.TestSummary" classpathref="maven.test.classpath" fork="true" failonerror="true" taskname="tests">
+                                    <arg value="${maven.multiModuleProjectDirectory}"/>
+                                    <arg value="${build.start}"/>
+                                </java>
+                            </target>
+                        </configuration>
+                    </execution>
                     <execution>
                         <!-- The image's plugin asks for it, empty as it is. -->
                         <id>classes</id>
@@ -206,15 +247,6 @@
                         </configuration>
                     </execution>
                 </executions>
-            </plugin>
-            <plugin>
-                <artifactId>maven-failsafe-plugin</artifactId>
-                <configuration>
-                    <systemPropertyVariables>
-                        <project.version>${project.version}</project.version>
-                        <last.release.version>${last.release.version}</last.release.version>
-                    </systemPropertyVariables>
-                </configuration>
             </plugin>
         </plugins>
     </build>

@@ -26,11 +26,6 @@
     </files>
     <fileSets>
         <fileSet>
-            <directory>../cli/src/main/dist/bin</directory>
-            <outputDirectory>bin</outputDirectory>
-            <fileMode>0755</fileMode>
-        </fileSet>
-        <fileSet>
             <directory>src/config</directory>
             <outputDirectory>config</outputDirectory>
         </fileSet>

@@ -14,6 +14,7 @@
             <includes>
                 <include>.ci/**</include>
                 <include>.gitattributes</include>
+                <include>.github/**</include>
                 <include>.gitignore</include>
                 <include>.mvn/**</include>
                 <include>*.md</include>

@@ -19,6 +19,7 @@ import java.util.Set;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
     private static final Logger LOG = LoggerFactory.getLogger(ClientMetricsConfigProvider.class);
 
     private AllowedPaths allowedPaths = AllowedPaths.ALL;
-    private Long ttlMs;
+    private @Nullable Long ttlMs;
     private long pollMs = DEFAULT_POLL_MS;
 
     /** Creates a provider; {@link #configure} comes next. */
@@ -88,7 +89,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
         }
     }
 
-    private static Long milliseconds(Map<String, ?> configs, String key, long least) {
+    private static @Nullable Long milliseconds(Map<String, ?> configs, String key, long least) {
         Object value = configs.get(key);
         if (value == null) {
             return null;
@@ -136,7 +137,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
         return ttlMs == null ? new ConfigData(values) : new ConfigData(values, ttlMs);
     }
 
-    private Map<String, String> read(String path) {
+    private Map<String, String> read(@Nullable String path) {
         if (path == null || path.isEmpty()) {
             return Map.of();
         }

@@ -16,6 +16,7 @@ import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the subscriptions that a ConfigProvider supplies at a path. Works with every provider that supplies
@@ -34,9 +35,9 @@ public final class SubscriptionSource implements AutoCloseable {
     private final long refreshMs;
     private long nextReadMs;
 
-    private Map<Path, ByteBuffer> latestFiles;
+    private @Nullable Map<Path, ByteBuffer> latestFiles;
     private int unchangedPolls;
-    private Map<Path, ByteBuffer> completeFiles;
+    private @Nullable Map<Path, ByteBuffer> completeFiles;
 
     /**
      * Creates a source; the provider is not called yet.

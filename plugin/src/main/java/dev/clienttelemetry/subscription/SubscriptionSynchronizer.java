@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.subscription;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.connection.ClientSettings;
 import dev.clienttelemetry.connection.ConfigText;
 import dev.clienttelemetry.connection.PluginClient;
@@ -36,12 +39,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the cluster's subscriptions equal to what a ConfigProvider supplies. Runs in every broker on one thread of its
- * own; the live broker with the lowest id applies changes, the others only look who is alive. Nothing here delays or
+ * own; the live broker with the lowest id applies changes, the others only check which brokers are alive. Nothing here delays or
  * fails the broker's start. If the cluster does not answer, the next comparison tries again.
  *
  * <p>If the source becomes invalid, the last valid set stays active. {@link #start} and {@link #close} may be called
@@ -53,7 +57,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     private static final String ADMIN_CLIENT_ID = "client-telemetry-subscriptions";
     private static final long CLOSE_TIMEOUT_MS = 1_000;
     private static final long LISTENER_POLL_MS = 500;
-    /** So many polls may find no listener before it is logged: a minute. */
+    /** A missing listener is logged after this many polls, which take a minute. */
     private static final int QUIET_POLLS = 120;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
@@ -75,14 +79,14 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     private final StateLog sourceLog = new StateLog(LOG, System::nanoTime);
     private final StateLog clusterLog = new StateLog(LOG, System::nanoTime);
 
-    private ClusterSubscriptions cluster;
-    private SubscriptionSet supplied;
+    private @Nullable ClusterSubscriptions cluster;
+    private @Nullable SubscriptionSet supplied;
     private boolean sourceValid;
     private long nextComparisonNanos;
     private boolean acting;
 
     private LongSupplier clients = () -> 0;
-    private SubscriptionSet reviewed;
+    private @Nullable SubscriptionSet reviewed;
     private long mostClients = 1;
     private List<SubscriptionWarning> warnings = List.of();
 
@@ -91,15 +95,18 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     private volatile long lastSuccessNanos = Instrument.NOT_KNOWN;
     private volatile long lastErrorNanos = Instrument.NOT_KNOWN;
     private final CountDownLatch closing = new CountDownLatch(1);
-    private Thread thread;
-    private TelemetryMetrics metrics;
+
+    @GuardedBy("this")
+    private @Nullable Thread thread;
+
+    private @Nullable TelemetryMetrics metrics;
 
     /** Connects to the cluster; called on the synchronizer's thread. */
     interface ClusterConnection {
         ClusterSubscriptions open() throws ClusterException;
 
         /** Returns why no listener accepts connections, or null if one does. */
-        default String refusal() {
+        default @Nullable String refusal() {
             return null;
         }
     }
@@ -153,7 +160,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
             }
 
             @Override
-            public String refusal() {
+            public @Nullable String refusal() {
                 return new ListenerProbe(PROBE_TIMEOUT)
                         .refusal(ConfigText.of(settings.get().get("bootstrap.servers")));
             }
@@ -167,7 +174,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
      * @param shown shows last success, last error, and the numbers of subscriptions supplied, applied and drifted
      * @param pushingClients returns how many clients push to this broker, to judge intervals by
      */
-    public synchronized void start(String nodeId, TelemetryMetrics shown, LongSupplier pushingClients) {
+    public synchronized void start(@Nullable String nodeId, TelemetryMetrics shown, LongSupplier pushingClients) {
         if (isClosed() || thread != null) {
             return;
         }
@@ -242,7 +249,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         clusterLog.tick();
         boolean changed = readSource();
         if (supplied != null && (changed || System.nanoTime() - nextComparisonNanos >= 0)) {
-            compare(nodeId);
+            compare(nodeId, supplied);
             nextComparisonNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(refreshMs);
         }
         return Math.min(refreshMs, source.nextReadMs());
@@ -281,12 +288,12 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         return true;
     }
 
-    private void compare(int nodeId) {
+    private void compare(int nodeId, SubscriptionSet supplied) {
         try {
             if (cluster == null) {
                 cluster = connection.open();
             }
-            if (synchronize(nodeId)) {
+            if (synchronize(cluster, supplied, nodeId)) {
                 clusterLog.recovered("The cluster's subscriptions can be compared and applied again");
                 if (sourceValid) {
                     lastSuccessNanos = now();
@@ -301,7 +308,8 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     }
 
     /** Returns whether the cluster's subscriptions are as supplied, as far as that is this broker's task. */
-    private boolean synchronize(int nodeId) throws ClusterException {
+    private boolean synchronize(ClusterSubscriptions cluster, SubscriptionSet supplied, int nodeId)
+            throws ClusterException {
         SortedSet<Integer> live = cluster.liveBrokers();
         boolean lowest = !live.isEmpty() && live.first() == nodeId;
         if (lowest != acting) {
@@ -319,13 +327,13 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         Map<String, Map<String, String>> present = cluster.read();
         List<SubscriptionChange> changes = SubscriptionChange.between(supplied, present, prune);
         driftedCount = changes.size();
-        boolean complete = changes.isEmpty() || apply(changes);
+        boolean complete = changes.isEmpty() || apply(cluster, changes);
         // Clients spread over the brokers evenly.
         review(prune ? supplied : supplied.with(present), clients.getAsLong() * live.size());
         return complete;
     }
 
-    private boolean apply(List<SubscriptionChange> changes) throws ClusterException {
+    private boolean apply(ClusterSubscriptions cluster, List<SubscriptionChange> changes) throws ClusterException {
         Map<String, String> refused = cluster.apply(changes);
         for (SubscriptionChange change : changes) {
             if (!refused.containsKey(change.name())) {
@@ -413,6 +421,6 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        INSTRUMENTS.forEach(metrics::withdraw);
+        INSTRUMENTS.forEach(requireNonNull(metrics)::withdraw);
     }
 }

@@ -1,6 +1,9 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
 /**
- * A CLIENT_METRICS subscription: its model, its match selectors, compiling the set for a client; the
- * ConfigProvider that supplies subscriptions and the synchronizer that applies them. May use {@code instance},
- * {@code metrics}, {@code connection} and {@code message}.
+ * The ConfigProvider that supplies subscriptions, and the synchronizer that applies them to the cluster. The model is
+ * in {@code core.subscription}.
  */
 package dev.clienttelemetry.subscription;

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.core.client;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Describes a client by the facts that the host has about a request. A component is null if the host does not provide
  * it; the label is then omitted. Components are cut to 1,024 characters, because a client chooses a client id and a
@@ -19,14 +21,14 @@ package dev.clienttelemetry.core.client;
  * @param securityProtocol the listener's security protocol, for example {@code SASL_SSL}
  */
 public record Client(
-        String clientId,
-        String softwareName,
-        String softwareVersion,
-        String sourceAddress,
-        String sourcePort,
-        String principal,
-        String listenerName,
-        String securityProtocol) {
+        @Nullable String clientId,
+        @Nullable String softwareName,
+        @Nullable String softwareVersion,
+        @Nullable String sourceAddress,
+        @Nullable String sourcePort,
+        @Nullable String principal,
+        @Nullable String listenerName,
+        @Nullable String securityProtocol) {
     private static final int MAX_LENGTH = 1024;
 
     /** Cuts components that are too long. */
@@ -42,7 +44,8 @@ public record Client(
     }
 
     /** Creates the client of a host that sees neither the client's address nor the listener. */
-    public static Client of(String clientId, String softwareName, String softwareVersion) {
+    public static Client of(
+            @Nullable String clientId, @Nullable String softwareName, @Nullable String softwareVersion) {
         return new Client(clientId, softwareName, softwareVersion, null, null, null, null, null);
     }
 
@@ -51,7 +54,7 @@ public record Client(
      *
      * @param principal type and name, {@code User:alice}, or null if it is not known
      */
-    public Client withPrincipal(String principal) {
+    public Client withPrincipal(@Nullable String principal) {
         return new Client(
                 clientId,
                 softwareName,
@@ -63,7 +66,7 @@ public record Client(
                 securityProtocol);
     }
 
-    private static String cut(String value) {
+    private static @Nullable String cut(@Nullable String value) {
         return value == null || value.length() <= MAX_LENGTH ? value : value.substring(0, MAX_LENGTH);
     }
 }

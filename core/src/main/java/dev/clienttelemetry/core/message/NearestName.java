@@ -6,6 +6,7 @@ package dev.clienttelemetry.core.message;
 
 import java.util.Collection;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the known name that was probably meant: one that begins with the given name (of at least three characters), or
@@ -19,7 +20,7 @@ public final class NearestName {
     private NearestName() {}
 
     /** Returns the nearest of the known names, null if none is near: more than a third of the characters differ. */
-    public static String of(String name, Collection<String> known) {
+    public static @Nullable String of(String name, Collection<String> known) {
         String nearest = null;
         int least = Math.max(2, name.length() / 3) + 1;
         if (name.length() > MAX_LENGTH) {
@@ -44,7 +45,7 @@ public final class NearestName {
      * Returns the known name that a misspelt one probably means, at most two characters away; null if the name is known
      * itself or none is near.
      */
-    public static String correctionOf(String name, Collection<String> known) {
+    public static @Nullable String correctionOf(String name, Collection<String> known) {
         if (known.contains(name)) {
             return null;
         }

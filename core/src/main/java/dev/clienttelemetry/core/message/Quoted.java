@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.core.message;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Makes text from outside safe for a message or a log line: bounded, with characters escaped that are invisible, end
  * the line or change the direction of the text.
@@ -16,24 +18,20 @@ public final class Quoted {
 
     /**
      * Returns a text for one line of a message, cut after {@value #MAX_LENGTH} characters or a few more.
-     *
-     * @param value any text, null too
      */
-    public static String text(String value) {
+    public static String text(@Nullable String value) {
         return text(value, MAX_LENGTH);
     }
 
     /** Returns a text as {@link #text}, and {@code unknown} for null. */
-    public static String orUnknown(String value) {
+    public static String orUnknown(@Nullable String value) {
         return value == null ? "unknown" : text(value);
     }
 
     /**
      * Returns a whole text in one line. For texts whose length is already bounded.
-     *
-     * @param value any text, null too
      */
-    public static String whole(String value) {
+    public static String whole(@Nullable String value) {
         return text(value, Integer.MAX_VALUE);
     }
 
@@ -41,18 +39,18 @@ public final class Quoted {
      * Returns the text of another program in one line, cut after {@value #MAX_LINE_LENGTH} characters or a few more:
      * its line breaks and tabs are spaces.
      *
-     * @param said the text; null gives an empty one
+     * @param message the text; null gives an empty one
      */
-    public static String line(String said) {
-        if (said == null) {
+    public static String line(@Nullable String message) {
+        if (message == null) {
             return "";
         }
-        String line = said.length() > 2 * MAX_LINE_LENGTH ? said.substring(0, 2 * MAX_LINE_LENGTH) : said;
+        String line = message.length() > 2 * MAX_LINE_LENGTH ? message.substring(0, 2 * MAX_LINE_LENGTH) : message;
         return text(line.replace('\n', ' ').replace('\r', ' ').replace('\t', ' '), MAX_LINE_LENGTH)
                 .strip();
     }
 
-    private static String text(String value, int maxLength) {
+    private static String text(@Nullable String value, int maxLength) {
         if (value == null) {
             return "null";
         }
@@ -68,7 +66,7 @@ public final class Quoted {
                 case '\r' -> out.append("\\r");
                 case '\t' -> out.append("\\t");
                 default -> {
-                    if (shows(c)) {
+                    if (isPrintable(c)) {
                         out.appendCodePoint(c);
                     } else {
                         for (; i < next; i++) {
@@ -82,7 +80,7 @@ public final class Quoted {
         return out.toString();
     }
 
-    private static boolean shows(int codePoint) {
+    private static boolean isPrintable(int codePoint) {
         return switch (Character.getType(codePoint)) {
             // FORMAT has the marks that turn the direction of text, and those of no width.
             case Character.CONTROL,

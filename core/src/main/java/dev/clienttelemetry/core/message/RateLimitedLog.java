@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -98,7 +99,7 @@ public final class RateLimitedLog {
      * @param message the line
      * @return the line, or null if the condition was logged within the last minute
      */
-    public String admitted(String condition, String message) {
+    public @Nullable String admitted(String condition, String message) {
         long suppressed = admit(condition);
         return suppressed < 0 ? null : line(message, suppressed);
     }

@@ -4,8 +4,10 @@
  */
 package dev.clienttelemetry.core.message;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -14,21 +16,30 @@ import org.slf4j.Logger;
  * always describes the state. Exceptions of the logging system are swallowed. Thread-safe.
  */
 public final class StateLog {
-    private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** A failure and its end are two. */
+    private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** A failure and its end count as two changes. */
     private static final int CHANGES_PER_MINUTE = 4;
 
     private final Logger log;
     private final LongSupplier nanoClock;
 
     /** The cause of the current failure; null if there is none. */
-    private String cause;
+    @GuardedBy("this")
+    private @Nullable String cause;
     /** The line that describes the current state. */
-    private String line;
+    @GuardedBy("this")
+    private String line = "";
 
+    @GuardedBy("this")
     private long failingSinceNanos;
+
+    @GuardedBy("this")
     private long changesNotLogged;
+
+    @GuardedBy("this")
     private long minuteBeganNanos;
+
+    @GuardedBy("this")
     private int changesInMinute;
 
     /**
@@ -95,8 +106,9 @@ public final class StateLog {
         }
     }
 
+    @GuardedBy("this")
     private void logChange(long now) {
-        if (now - minuteBeganNanos >= CALM_NANOS) {
+        if (now - minuteBeganNanos >= MINUTE_NANOS) {
             minuteBeganNanos = now;
             changesInMinute = 0;
         }

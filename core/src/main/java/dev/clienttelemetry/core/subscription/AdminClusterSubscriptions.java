@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** The subscriptions of a cluster that is reached by Kafka's Admin client, 3.7 to 4.4. For one thread. */
+/** The subscriptions of a cluster that is reached by Kafka's Admin client, 3.7 to 4.4. Not thread-safe. */
 public final class AdminClusterSubscriptions implements ClusterSubscriptions {
     /**
      * The controller refuses a request as a whole if it needs more than 10,000 records; a subscription needs up to
@@ -38,7 +39,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
     private final ConnectionFailure failure;
 
     /**
-     * Creates the access; closes the Admin client with itself.
+     * Takes ownership of an Admin client.
      *
      * @param admin a client of the cluster
      * @param failure explains the client's failures
@@ -51,7 +52,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
     @Override
     public SortedSet<Integer> liveBrokers() throws ClusterException {
         SortedSet<Integer> ids = new TreeSet<>();
-        for (Node node : answer(admin.describeCluster().nodes())) {
+        for (Node node : await(admin.describeCluster().nodes())) {
             ids.add(node.id());
         }
         return ids;
@@ -64,7 +65,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
         if (resources.isEmpty()) {
             return subscriptions;
         }
-        answer(admin.describeConfigs(resources).all())
+        await(admin.describeConfigs(resources).all())
                 .forEach((resource, config) -> subscriptions.put(resource.name(), dynamicEntries(config)));
         return subscriptions;
     }
@@ -82,7 +83,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
     /** Uses a method that is deprecated since 4.1, because the one that replaces it is missing before. */
     @SuppressWarnings({"deprecation", "removal"})
     private List<ConfigResource> resources() throws ClusterException {
-        return answer(admin.listClientMetricsResources().all()).stream()
+        return await(admin.listClientMetricsResources().all()).stream()
                 .map(listing -> resource(listing.name()))
                 .toList();
     }
@@ -112,7 +113,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
                 admin.incrementalAlterConfigs(operations).values();
         for (Map.Entry<ConfigResource, KafkaFuture<Void>> answer : answers.entrySet()) {
             try {
-                answer(answer.getValue());
+                await(answer.getValue());
             } catch (ClusterException e) {
                 if (e.getCause() instanceof RetriableException || e.getCause() instanceof InterruptedException) {
                     throw e;
@@ -126,11 +127,11 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
         return new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name);
     }
 
-    private <T> T answer(KafkaFuture<T> future) throws ClusterException {
+    private <T> T await(KafkaFuture<T> future) throws ClusterException {
         try {
             return future.get();
         } catch (ExecutionException e) {
-            throw failed(e.getCause());
+            throw failed(Objects.requireNonNullElse(e.getCause(), e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException("Interrupted during a request to the cluster", e);

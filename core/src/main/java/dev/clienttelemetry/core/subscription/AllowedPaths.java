@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The paths that a provider may read. Kafka's own file providers understand {@code allowed.paths} in the same way, but
@@ -20,9 +21,9 @@ public final class AllowedPaths {
     /** No restriction. */
     public static final AllowedPaths ALL = new AllowedPaths(null);
 
-    private final List<Path> allowed;
+    private final @Nullable List<Path> allowed;
 
-    private AllowedPaths(List<Path> allowed) {
+    private AllowedPaths(@Nullable List<Path> allowed) {
         this.allowed = allowed;
     }
 
@@ -32,7 +33,7 @@ public final class AllowedPaths {
      * @param value comma-separated paths; null or empty allows every path
      * @throws ConfigException if a path is not absolute or does not exist
      */
-    public static AllowedPaths of(String value) {
+    public static AllowedPaths of(@Nullable String value) {
         if (value == null || value.isEmpty()) {
             return ALL;
         }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The attributes of a client that a match selector can test: the client attributes of KIP-714, "Client matching". An
@@ -30,18 +31,18 @@ public enum ClientAttribute {
     CLIENT_SOURCE_PORT(Client::sourcePort);
 
     private final String key = name().toLowerCase(Locale.ROOT);
-    private final BiFunction<Uuid, Client, String> reading;
+    private final BiFunction<@Nullable Uuid, Client, @Nullable String> reading;
 
-    ClientAttribute(BiFunction<Uuid, Client, String> reading) {
+    ClientAttribute(BiFunction<@Nullable Uuid, Client, @Nullable String> reading) {
         this.reading = reading;
     }
 
-    ClientAttribute(Function<Client, String> ofClient) {
+    ClientAttribute(Function<Client, @Nullable String> ofClient) {
         this((id, client) -> ofClient.apply(client));
     }
 
     /** Brokers match an empty software name or version as this text. */
-    private static String unknownIfEmpty(String software) {
+    private static @Nullable String unknownIfEmpty(@Nullable String software) {
         return software != null && software.isEmpty() ? "unknown" : software;
     }
 
@@ -57,7 +58,7 @@ public enum ClientAttribute {
      * @param client the client
      * @return the value, null if the host does not know it
      */
-    public String value(Uuid id, Client client) {
+    public @Nullable String value(@Nullable Uuid id, Client client) {
         return reading.apply(id, client);
     }
 

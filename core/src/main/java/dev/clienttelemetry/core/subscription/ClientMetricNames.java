@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.core.subscription;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.clienttelemetry.core.message.NearestName;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +21,7 @@ import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metrics that clients offer, by the names under which they push them. The Java clients' come from their own
@@ -83,7 +86,8 @@ public final class ClientMetricNames {
                     continue;
                 }
                 int space = line.indexOf(' ');
-                names.get(types.get(line.substring(0, space))).add(line.substring(space + 1));
+                requireNonNull(names.get(types.get(line.substring(0, space))), line)
+                        .add(line.substring(space + 1));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -101,7 +105,7 @@ public final class ClientMetricNames {
         if (prefix.equals(Subscription.ALL_METRICS)) {
             return true;
         }
-        String first = names.get(type).ceiling(prefix);
+        String first = of(type).ceiling(prefix);
         return first != null && first.startsWith(prefix);
     }
 
@@ -132,6 +136,7 @@ public final class ClientMetricNames {
     }
 
     /** Returns the known name or group of names that is nearest to a prefix no client has, null if none is near. */
+    @Nullable
     String nearest(String prefix) {
         NavigableSet<String> candidates = new TreeSet<>();
         int depth = (int) prefix.chars().filter(c -> c == '.').count() + (prefix.endsWith(".") ? 0 : 1);

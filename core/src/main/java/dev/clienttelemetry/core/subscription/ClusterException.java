@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.core.subscription;
 
+import org.jspecify.annotations.Nullable;
+
 /** Thrown when a cluster does not answer, or does not allow a request. The message is one line for the operator. */
 public final class ClusterException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -14,7 +16,7 @@ public final class ClusterException extends Exception {
      * @param message what failed and what to do about it
      * @param cause the exception of Kafka's client, or null
      */
-    public ClusterException(String message, Throwable cause) {
+    public ClusterException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

@@ -26,7 +26,7 @@ public interface ClusterSubscriptions extends AutoCloseable {
     Map<String, Map<String, String>> read() throws ClusterException;
 
     /**
-     * Makes changes, each for itself.
+     * Applies changes. Each one succeeds or fails independently.
      *
      * @param changes the changes
      * @return why a change was refused, by name; empty if all were made

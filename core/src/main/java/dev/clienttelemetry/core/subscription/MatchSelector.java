@@ -7,6 +7,7 @@ package dev.clienttelemetry.core.subscription;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One condition of a subscription: an attribute and a regular expression ({@link Pattern}'s syntax) that must match the
@@ -43,7 +44,7 @@ public final class MatchSelector {
      *
      * @param attribute what to look at
      * @param regex the regular expression
-     * @throws PatternSyntaxException if the expression is not one
+     * @throws PatternSyntaxException if the expression is invalid
      */
     public MatchSelector(ClientAttribute attribute, String regex) {
         this.attribute = Objects.requireNonNull(attribute);
@@ -66,7 +67,7 @@ public final class MatchSelector {
      *
      * @param value the value of the attribute, null if unknown
      */
-    public boolean matches(String value) {
+    public boolean matches(@Nullable String value) {
         return test(value) == Outcome.MATCH;
     }
 
@@ -75,11 +76,11 @@ public final class MatchSelector {
      *
      * @param value the value of the attribute, null if unknown
      */
-    public Outcome test(String value) {
+    public Outcome test(@Nullable String value) {
         return test(value, MAX_STEPS);
     }
 
-    Outcome test(String value, long maxSteps) {
+    Outcome test(@Nullable String value, long maxSteps) {
         if (value == null) {
             return Outcome.UNKNOWN_VALUE;
         }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A CLIENT_METRICS subscription (KIP-714): which clients are to push which metrics, how often. Immutable.
@@ -80,7 +81,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
      * @param id the client instance id
      * @param client the client
      */
-    public boolean matches(Uuid id, Client client) {
+    public boolean matches(@Nullable Uuid id, Client client) {
         for (MatchSelector selector : match) {
             if (!selector.matches(selector.attribute().value(id, client))) {
                 return false;
@@ -121,7 +122,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
         return key + ": found " + found + ", expected " + expected;
     }
 
-    private static List<String> list(String key, String value, List<String> problems) {
+    private static List<String> list(String key, @Nullable String value, List<String> problems) {
         if (value == null || value.trim().isEmpty()) {
             return List.of();
         }
@@ -138,7 +139,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
         return text.isEmpty() ? Set.of() : new LinkedHashSet<>(Arrays.asList(COMMA.split(text, -1)));
     }
 
-    private static OptionalInt interval(String value, List<String> problems) {
+    private static OptionalInt interval(@Nullable String value, List<String> problems) {
         if (value == null) {
             return OptionalInt.empty();
         }
@@ -206,7 +207,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
     }
 
     /** Returns the attribute of a name; reports an unknown one, and returns null for it. */
-    private static ClientAttribute attribute(String key, List<String> problems) {
+    private static @Nullable ClientAttribute attribute(String key, List<String> problems) {
         ClientAttribute attribute = ClientAttribute.forKey(key).orElse(null);
         if (attribute == null) {
             problems.add(problem(

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of one subscription of a cluster.
@@ -38,7 +39,8 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
      * @param from the cluster's value, null if it has none
      * @param to the new value, null to remove the field
      */
-    public record Field(String key, String from, String to) {}
+    public record Field(
+            String key, @Nullable String from, @Nullable String to) {}
 
     /** Copies the list. */
     public SubscriptionChange {
@@ -94,7 +96,7 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
         return fields;
     }
 
-    private static Object meaning(String key, String value) {
+    private static Object meaning(String key, @Nullable String value) {
         String text = value == null ? "" : value.trim();
         if (text.isEmpty()) {
             return key.equals(Subscription.INTERVAL_MS) ? OptionalInt.of(Subscription.DEFAULT_INTERVAL_MS) : Set.of();

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys in which a ConfigProvider supplies subscriptions: {@code names}, the complete list, comma-separated, and for
@@ -87,7 +88,7 @@ public final class SubscriptionData {
     }
 
     /** Returns the expected form of an invalid name, or null if the name is valid. */
-    public static String problemOfName(String name) {
+    public static @Nullable String problemOfName(String name) {
         if (name.isEmpty()) {
             return "a name that is not empty";
         }

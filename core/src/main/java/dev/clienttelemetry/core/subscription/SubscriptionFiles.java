@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads subscriptions from a YAML file or a directory of YAML files. A directory's files are those that end in
@@ -61,7 +62,7 @@ public final class SubscriptionFiles {
      *
      * @param subscription the subscription
      */
-    public static String problemOfFile(Subscription subscription) {
+    public static @Nullable String problemOfFile(Subscription subscription) {
         String problem = SubscriptionData.problemOfName(subscription.name());
         if (problem != null) {
             return "a file needs " + problem;
@@ -136,7 +137,7 @@ public final class SubscriptionFiles {
      * Returns why a file may not be read, or null. An entry of a directory is never ignored: prune would delete its
      * subscriptions.
      */
-    private static SourceError error(Path file, AllowedPaths allowed) throws IOException {
+    private static @Nullable SourceError error(Path file, AllowedPaths allowed) throws IOException {
         if (file.toString().endsWith(PROPERTIES)) {
             return new SourceError(
                     file,

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /** All subscriptions that are active together, by name. Immutable and thread-safe. */
 public final class SubscriptionSet {
@@ -56,7 +57,7 @@ public final class SubscriptionSet {
      * @param client the client
      * @return the metrics and the interval for the client; no metrics and the default interval if nothing matches
      */
-    public CompiledSubscription compile(Uuid id, Client client) {
+    public CompiledSubscription compile(@Nullable Uuid id, Client client) {
         List<Subscription> matching = new ArrayList<>();
         for (Subscription subscription : byName.values()) {
             if (subscription.matches(id, client)) {

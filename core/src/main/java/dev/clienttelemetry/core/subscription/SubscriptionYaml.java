@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -79,7 +80,7 @@ final class SubscriptionYaml {
     /** Where each name was found, as {@code file:line:column}. */
     private final Map<String, String> places = new HashMap<>();
 
-    private String file;
+    private String file = "";
 
     /**
      * Reads one file.
@@ -105,7 +106,7 @@ final class SubscriptionYaml {
     }
 
     /** Returns the root, or null if the text has none or is invalid. */
-    private Node compose(byte[] text) {
+    private @Nullable Node compose(byte[] text) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file)
                 .setSchema(new CoreSchema())
@@ -201,7 +202,7 @@ final class SubscriptionYaml {
         List<String> metrics = metrics(fields.get(METRICS));
         OptionalInt intervalMs = interval(fields.get(INTERVAL));
         List<MatchSelector> match = match(fields.get(MATCH));
-        if (errors.size() > before) {
+        if (name == null || errors.size() > before) {
             return;
         }
         if (metrics.isEmpty() && intervalMs.isEmpty() && match.isEmpty()) {
@@ -211,7 +212,7 @@ final class SubscriptionYaml {
                     "at least one; Kafka cannot keep an empty subscription");
             return;
         }
-        Node at = fields.get(NAME);
+        Node at = fields.getOrDefault(NAME, node);
         String place = Quoted.whole(file)
                 + at.getStartMark().map(SubscriptionYaml::place).orElse("");
         String first = places.putIfAbsent(name, place);
@@ -222,7 +223,7 @@ final class SubscriptionYaml {
         }
     }
 
-    private String name(Node subscription, Node node) {
+    private @Nullable String name(Node subscription, @Nullable Node node) {
         if (node == null) {
             error(subscription, "no 'name'", "a subscription with a name");
             return null;
@@ -237,7 +238,7 @@ final class SubscriptionYaml {
         return name;
     }
 
-    private List<String> metrics(Node node) {
+    private List<String> metrics(@Nullable Node node) {
         if (node == null) {
             return List.of();
         }
@@ -267,7 +268,7 @@ final class SubscriptionYaml {
         return metrics;
     }
 
-    private OptionalInt interval(Node node) {
+    private OptionalInt interval(@Nullable Node node) {
         if (node == null) {
             return OptionalInt.empty();
         }
@@ -294,7 +295,7 @@ final class SubscriptionYaml {
         return OptionalInt.of((int) ms);
     }
 
-    private List<MatchSelector> match(Node node) {
+    private List<MatchSelector> match(@Nullable Node node) {
         if (node == null) {
             return List.of();
         }
@@ -326,7 +327,7 @@ final class SubscriptionYaml {
     }
 
     /** Returns the expected form if Kafka's {@code match} syntax cannot express an expression, or null if it can. */
-    private static String problemOfRegex(String regex) {
+    private static @Nullable String problemOfRegex(String regex) {
         if (regex.isEmpty()) {
             return "a regular expression; '()' matches the empty value";
         }
@@ -343,7 +344,7 @@ final class SubscriptionYaml {
     }
 
     /** Returns the known fields of a mapping; reports unknown and repeated ones. Null if the node is no mapping. */
-    private Map<String, Node> fields(Node node, List<String> known, String expected) {
+    private @Nullable Map<String, Node> fields(Node node, List<String> known, String expected) {
         if (!(node instanceof MappingNode mapping)) {
             error(node, describe(node), expected);
             return null;
@@ -365,7 +366,7 @@ final class SubscriptionYaml {
         return fields;
     }
 
-    private String text(Node node, String expected) {
+    private @Nullable String text(Node node, String expected) {
         if (node instanceof ScalarNode scalar && !isNull(scalar)) {
             return scalar.getValue();
         }

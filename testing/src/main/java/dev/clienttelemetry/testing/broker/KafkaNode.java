@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  */
 public final class KafkaNode {
     private static final String CONFIG_EXCEPTION = "ConfigException: ";
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
     private static final String STARTED = "Kafka Server started";
     private static final int LOG_CHARACTERS_SHOWN = 6_000;
 
@@ -157,7 +157,7 @@ public final class KafkaNode {
      * Formats the storage before the first start, starts the process and waits until Kafka says that it started. The
      * process is gone where this throws.
      *
-     * @throws IOException where it ends or does not start within two minutes; the message holds the end of its log
+     * @throws IOException where it ends or does not start within five minutes; the message holds the end of its log
      */
     public void start() throws IOException {
         begin();
@@ -210,7 +210,7 @@ public final class KafkaNode {
     /**
      * Asks the process to end, as an operator does, and waits until it has. No effect where it does not run.
      *
-     * @throws IOException where it does not end within a minute; it is killed then
+     * @throws IOException where it does not end within three minutes; it is killed then
      */
     public void stop() throws IOException {
         if (!isAlive()) {

@@ -9,16 +9,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/**
- * How long tests wait for what must come, where they do not say. JUnit finds it by itself. Awaitility's own 10 s are too few
- * on a machine that does much else, and no test here is about them.
- */
+/** Raises Awaitility's default timeout, because 10 s are too short on a busy machine. JUnit loads it as a service. */
 public final class Patience implements BeforeAllCallback {
-    /** Made by JUnit. */
-    public Patience() {}
-
     @Override
     public void beforeAll(ExtensionContext context) {
-        Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
+        Awaitility.setDefaultTimeout(Duration.ofMinutes(2));
     }
 }

@@ -44,8 +44,8 @@ import org.apache.kafka.common.serialization.StringSerializer;
  * version, gRPC, defaults for every setting.
  */
 public final class BrokerWithPlugin implements AutoCloseable {
-    /** How long a test waits for what must come; a push interval is a second by default. */
-    public static final Duration ARRIVAL = Duration.ofSeconds(45);
+    /** How long a test waits for an expected result; a push interval is a second by default. */
+    public static final Duration ARRIVAL = Duration.ofMinutes(2);
 
     /** For Kafka 4.2 and later. */
     public static final String REPORTER = "dev.clienttelemetry.reporter.ClientTelemetryReporter";

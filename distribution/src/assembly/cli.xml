@@ -1,0 +1,37 @@
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0"
+          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+          xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
+    <id>cli</id>
+    <formats>
+        <format>tar.gz</format>
+        <format>zip</format>
+    </formats>
+    <baseDirectory>${archive.cli}</baseDirectory>
+    <componentDescriptors>
+        <componentDescriptor>src/assembly/documentation.xml</componentDescriptor>
+    </componentDescriptors>
+    <files>
+        <file>
+            <source>../cli/target/client-metrics.jar</source>
+        </file>
+        <file>
+            <source>../cli/target/client-metrics-bom.json</source>
+            <destName>${archive.cli}-bom.json</destName>
+        </file>
+        <file>
+            <source>../examples/client-metrics.yaml</source>
+            <outputDirectory>config</outputDirectory>
+        </file>
+    </files>
+    <fileSets>
+        <fileSet>
+            <directory>../cli/src/main/dist/bin</directory>
+            <outputDirectory>bin</outputDirectory>
+            <fileMode>0755</fileMode>
+        </fileSet>
+        <fileSet>
+            <directory>../cli/target/libs</directory>
+            <outputDirectory>libs</outputDirectory>
+        </fileSet>
+    </fileSets>
+</assembly>
