@@ -30,7 +30,16 @@ class LayersTest {
 
     /** Each, with its subpackages, may use only those after it. */
     private static final List<String> LAYERS = List.of(
-            "reporter", "subscription", "application", "otlp", "export", "instance", "metrics", "connection", "core");
+            "reporter",
+            "subscription",
+            "application",
+            "otlp",
+            "export",
+            "instance",
+            "memory",
+            "metrics",
+            "connection",
+            "core");
 
     private static final JavaClasses PLUGIN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -52,7 +52,7 @@ public final class ApplicationCost {
         RecordedPush source = new RecordedPush(payload);
         PushConverter converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
         ApplicationInput input = input(applications());
-        ClientInstances registry = new ClientInstances(CLIENTS, System::nanoTime);
+        ClientInstances registry = new ClientInstances(System::nanoTime);
         ClientInstance[] instances = new ClientInstance[CLIENTS];
         for (int i = 0; i < CLIENTS; i++) {
             instances[i] = registry.pushed(1, i, client("app-" + i % APPLICATIONS, i), 2000, false);
@@ -93,7 +93,7 @@ public final class ApplicationCost {
         byte[] push = new RecordedPush(ConversionBenchmark.CONSUMER).push(0);
         ApplicationMetrics applications = applications();
         ApplicationInput input = input(applications);
-        ClientInstances registry = new ClientInstances(MILLION, System::nanoTime);
+        ClientInstances registry = new ClientInstances(System::nanoTime);
         input.add(registry.pushed(1, 0, client("first", 0), 2000, false), client("first", 0), push);
         long before = usedHeap();
         int seriesBefore = applications.series();
@@ -112,7 +112,7 @@ public final class ApplicationCost {
         byte[] push = new RecordedPush(ConversionBenchmark.LIBRDKAFKA).push(0);
         ApplicationMetrics applications = applications();
         ApplicationInput input = input(applications);
-        ClientInstances registry = new ClientInstances(MILLION, System::nanoTime);
+        ClientInstances registry = new ClientInstances(System::nanoTime);
         for (int i = 0; i < APPLICATIONS; i++) {
             Client client = client("app-" + i, i);
             input.add(registry.pushed(2, i, client, 2000, true), client, push);

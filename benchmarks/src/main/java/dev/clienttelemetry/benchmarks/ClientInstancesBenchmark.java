@@ -73,7 +73,7 @@ public class ClientInstancesBenchmark {
     /** Has every instance push once. */
     @Setup
     public void setUp() {
-        instances = new ClientInstances(BOUND, System::nanoTime);
+        instances = new ClientInstances(System::nanoTime);
         ids = new UUID[pushing];
         for (int i = 0; i < pushing; i++) {
             ids[i] = new UUID(i * 0x9e3779b97f4a7c15L, i * 0xc2b2ae3d27d4eb4fL);

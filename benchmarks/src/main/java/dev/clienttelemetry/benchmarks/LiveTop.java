@@ -75,7 +75,7 @@ public final class LiveTop {
         private final RecordedPush recorded;
         private final PushConverter converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
         private final ClientInstance instance =
-                new ClientInstances(1, System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
+                new ClientInstances(System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
         private final List<byte[]> converted = new ArrayList<>();
 
         Client(String payload) {

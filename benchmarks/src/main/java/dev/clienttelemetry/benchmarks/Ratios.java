@@ -101,7 +101,7 @@ public final class Ratios {
     private static int steadySize(String payload) {
         RecordedPush pushes = new RecordedPush(payload);
         PushConverter converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
-        ClientInstance instance = new ClientInstances(1, System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
+        ClientInstance instance = new ClientInstances(System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
         converter.convert(instance, Host.CLIENT, pushes.push(0), 0);
         return converter
                 .convert(instance, Host.CLIENT, pushes.push(1), RecordedPush.INTERVAL_NANOS)

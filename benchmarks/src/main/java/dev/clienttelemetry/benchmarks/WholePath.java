@@ -118,7 +118,7 @@ public final class WholePath {
 
     private static long pointsOfSteadyPush(RecordedPush pushes) {
         PushConverter converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
-        ClientInstance instance = new ClientInstances(1, System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
+        ClientInstance instance = new ClientInstances(System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
         converter.convert(instance, Host.CLIENT, pushes.push(0), 0);
         return converter
                 .convert(instance, Host.CLIENT, pushes.push(1), RecordedPush.INTERVAL_NANOS)

@@ -4,21 +4,36 @@
  */
 package dev.clienttelemetry.instance;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.memory.HeapSize;
+import dev.clienttelemetry.memory.Owner;
+import dev.clienttelemetry.memory.StateBudget;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One client instance (KIP-714): the identity under which a client pushes from its start to its end. Thread-safe.
  * Instances are compared by object identity: an instance that pushes again after it ended is another object.
+ *
+ * <p>The stages {@linkplain #keep keep} their state of an instance here, so that all of it is counted in the budget and
+ * ends with the instance.
  */
 public final class ClientInstance {
     /** The default of {@code interval.ms}, assumed until an interval is known. */
     private static final long DEFAULT_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long MIN_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** This object, its list of states, its id and its entry in the table. */
+    private static final int INSTANCE_BYTES = 256;
+
+    private static final int KEPT_BYTES = 32;
 
     private static final AtomicLongFieldUpdater<ClientInstance> LAST_PUSH =
             AtomicLongFieldUpdater.newUpdater(ClientInstance.class, "lastPush");
@@ -42,6 +57,14 @@ public final class ClientInstance {
     private Object attachment;
     /** Only for the thread that converts its pushes. */
     private long lastEpochMillis;
+
+    @GuardedBy("this")
+    private StateBudget.@Nullable Lease lease;
+
+    @GuardedBy("this")
+    private final List<Kept> states = new ArrayList<>(0);
+
+    private record Kept(Object state, long bytes) {}
 
     ClientInstance(long idMostSignificantBits, long idLeastSignificantBits, Client client, long now) {
         this.idMostSignificantBits = idMostSignificantBits;
@@ -94,7 +117,83 @@ public final class ClientInstance {
         return attachment;
     }
 
-    /** Returns whether the instance expired, was evicted, got no entry in the table, or sent its terminating push. */
+    /** Returns whether the instance can keep state. It cannot if it was refused, evicted or released, or has expired. */
+    public synchronized boolean hasState() {
+        return lease != null;
+    }
+
+    /** Returns the kept state of exactly this class. */
+    public synchronized <T> @Nullable T state(Class<T> type) {
+        int index = indexOf(type);
+        return index < 0 ? null : type.cast(states.get(index).state());
+    }
+
+    /**
+     * Keeps state, in place of other state of the same class. Call it again before the state grows, and after it shrinks.
+     *
+     * @param state must not be referenced elsewhere between pushes, because any thread may evict it
+     * @param bytes the heap that the state retains
+     * @return false if the budget refuses it; nothing has changed then
+     */
+    public synchronized boolean keep(Object state, long bytes) {
+        int index = indexOf(state.getClass());
+        long more = index < 0 ? bytes + KEPT_BYTES : bytes - states.get(index).bytes();
+        if (lease == null || (more != 0 && !lease.grow(more))) {
+            return false;
+        }
+        if (index < 0) {
+            states.add(new Kept(state, bytes));
+        } else {
+            states.set(index, new Kept(state, bytes));
+        }
+        return true;
+    }
+
+    /** Drops the state of one class, if there is any. */
+    public synchronized void drop(Class<?> type) {
+        int index = indexOf(type);
+        if (index >= 0 && lease != null) {
+            lease.grow(-states.remove(index).bytes() - KEPT_BYTES);
+        }
+    }
+
+    @GuardedBy("this")
+    private int indexOf(Class<?> type) {
+        for (int i = 0; i < states.size(); i++) {
+            if (states.get(i).state().getClass() == type) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Reserves the memory of a new instance; returns false if the budget refuses it. */
+    synchronized boolean lease(StateBudget budget, Runnable evict) {
+        lease = budget.lease(Owner.of(client), INSTANCE_BYTES + HeapSize.of(client), evict);
+        return lease != null;
+    }
+
+    synchronized boolean isUnderPressure() {
+        return lease != null && lease.isUnderPressure();
+    }
+
+    /** Drops all state for good. */
+    synchronized void release() {
+        if (lease != null) {
+            lease.close();
+            lease = null;
+            states.clear();
+        }
+    }
+
+    private synchronized void changeClient(Client changed) {
+        long more = HeapSize.of(changed) - HeapSize.of(client);
+        if (more == 0 || (lease != null && lease.grow(more))) {
+            client = changed;
+        }
+    }
+
+    /** Returns whether the instance expired, was evicted, was refused, or sent its terminating push. */
     public boolean ended() {
         return lastPush < 0;
     }
@@ -136,18 +235,13 @@ public final class ClientInstance {
     }
 
     /** Returns how long after its latest push it is remembered, in nanoseconds: MAX(60 s, 3 x push interval). */
-    long retentionNanos() {
+    public long retentionNanos() {
         return Math.max(MIN_RETENTION_NANOS, 3 * pushIntervalNanos());
     }
 
-    /**
-     * Returns whether an instance that was silent for so long missed a push.
-     *
-     * @param silenceNanos the time since its latest push, in nanoseconds
-     */
-    boolean missedPush(long silenceNanos) {
-        long interval = pushIntervalNanos();
-        return silenceNanos > interval + interval / 2;
+    /** Returns the silence after which the instance has missed a push, in nanoseconds: 1.5 push intervals. */
+    public long overdueNanos() {
+        return pushIntervalNanos() * 3 / 2;
     }
 
     /**
@@ -158,14 +252,14 @@ public final class ClientInstance {
     boolean seen(Client client, int pushIntervalMs, long now) {
         long last = lastPush;
         // Request threads read the clock before this call, so they may come in another order: the latest time counts.
-        while (!(last < 0) && !LAST_PUSH.compareAndSet(this, last, Math.max(last, now))) {
+        while (last >= 0 && !LAST_PUSH.compareAndSet(this, last, Math.max(last, now))) {
             last = lastPush;
         }
         if (last < 0) {
             return false;
         }
         if (this.client != client) {
-            this.client = client;
+            changeClient(client);
         }
         boolean reported = pushIntervalMs > 0;
         previousIntervalMs = reported ? pushIntervalMs : latestIntervalMs;
@@ -198,7 +292,7 @@ public final class ClientInstance {
      */
     boolean end() {
         long last = lastPush;
-        while (!(last < 0)) {
+        while (last >= 0) {
             if (LAST_PUSH.compareAndSet(this, last, ~last)) {
                 return true;
             }

@@ -5,224 +5,193 @@
 package dev.clienttelemetry.instance;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.InstanceEnd;
+import dev.clienttelemetry.metrics.ReasonCounter;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Queue;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the client instances that push, at most a fixed number of them, in memory only. Thread-safe.
+ * Remembers the client instances that push, within the state budget. Thread-safe.
  *
- * <p>A push of a known instance costs a look-up and a compare-and-set on memory of that instance alone. A full table
- * evicts only instances that missed a push, the least recently seen first. {@link #expire}, on the worker's thread,
- * finds and sorts them, so that a request thread only takes the next one. If no instance missed its push, a new
- * instance gets no entry: its push is converted as if it were its last. The instances in the table therefore keep their
+ * <p>A push of a known instance costs a look-up and a compare-and-set on memory of that instance alone. If the budget
+ * refuses a new instance, its push is converted as if it were its only one. Established instances therefore keep their
  * state, however many others push.
  */
 public final class ClientInstances {
-    private final int max;
+    private final StateBudget budget;
     private final LongSupplier nanoClock;
     private final long origin;
-    private final TelemetryMetrics metrics;
+    private final ReasonCounter<InstanceEnd> ends;
     private final ConcurrentMap<InstanceId, ClientInstance> live = new ConcurrentHashMap<>();
-    /** Entries in use, never more than {@link #max}: an entry is reserved before its instance is added. */
-    private final AtomicInteger size = new AtomicInteger();
-
-    private final Queue<ClientInstance> evicted = new ConcurrentLinkedQueue<>();
-    /** The instances that had missed a push when {@link #expire} last ran, the least recently seen first. */
-    private volatile Queue<Overdue> overdue = new ConcurrentLinkedQueue<>();
-
-    private volatile Client latestWithoutEntry;
-
-    private record Overdue(ClientInstance instance, long lastPushNanos) {}
+    /** Instances that keep their state until their terminating push is converted. */
+    private final Set<ClientInstance> terminating = ConcurrentHashMap.newKeySet();
 
     /**
-     * Creates an empty table whose metrics are not shown.
+     * Creates a table without a bound and without metrics, for instances that are not real clients.
      *
-     * @param max the most instances remembered, at least 1
-     * @param nanoClock a monotonic clock in nanoseconds, such as {@code System::nanoTime}
+     * @param nanoClock a monotonic clock in nanoseconds
      */
-    public ClientInstances(int max, LongSupplier nanoClock) {
-        this(max, nanoClock, new TelemetryMetrics());
+    public ClientInstances(LongSupplier nanoClock) {
+        this(new StateBudget(Long.MAX_VALUE, new TelemetryMetrics(), nanoClock), nanoClock, new TelemetryMetrics());
     }
 
     /**
      * Creates an empty table.
      *
-     * @param max the most instances remembered, at least 1
-     * @param nanoClock a monotonic clock in nanoseconds, such as {@code System::nanoTime}
+     * @param budget bounds the instances and their state
+     * @param nanoClock a monotonic clock in nanoseconds
      * @param metrics counts the instances that end, by reason
      */
-    public ClientInstances(int max, LongSupplier nanoClock, TelemetryMetrics metrics) {
-        if (max < 1) {
-            throw new IllegalArgumentException("max must be at least 1, but is " + max);
-        }
-        this.max = max;
+    public ClientInstances(StateBudget budget, LongSupplier nanoClock, TelemetryMetrics metrics) {
+        this.budget = budget;
         this.nanoClock = nanoClock;
         this.origin = nanoClock.getAsLong();
-        this.metrics = metrics;
+        this.ends = metrics.instancesEnded();
     }
 
     /**
-     * Records a push. Called on request threads: never blocks.
+     * Records a push. Called on request threads; takes the budget's lock only for a new instance or a changed client.
      *
      * @param idMost upper half of the client instance id
      * @param idLeast lower half of the client instance id
      * @param client the client as the host knows it
      * @param pushIntervalMs the push interval in milliseconds if the host reports it, else 0
-     * @param terminating whether this is the instance's last push
-     * @return the instance that pushed; {@linkplain ClientInstance#ended() ended} after a terminating push, and if the
-     *     table has no entry for it
+     * @param last whether this is the instance's terminating push
+     * @return the instance that pushed; {@linkplain ClientInstance#ended() ended} after a terminating push, and if it
+     *     is not remembered
      */
-    public ClientInstance pushed(long idMost, long idLeast, Client client, int pushIntervalMs, boolean terminating) {
+    public ClientInstance pushed(long idMost, long idLeast, Client client, int pushIntervalMs, boolean last) {
         InstanceId id = new InstanceId(idMost, idLeast);
         long now = now();
-        ClientInstance instance = live.get(id);
-        while (instance == null || !instance.seen(client, pushIntervalMs, now)) {
-            if (instance != null) {
-                // An instance is ended first and removed from the map afterwards.
-                live.remove(id, instance);
+        while (true) {
+            ClientInstance instance = live.get(id);
+            if (instance == null && !last) {
+                instance = add(id, client, now);
             }
-            instance = live.get(id);
-            if (instance == null) {
-                instance = terminating ? null : added(id, client, now);
-                if (instance == null) {
-                    return pushedWithoutEntry(id, client, pushIntervalMs, terminating, now);
+            if (instance == null || !Objects.equals(instance.client().principal(), client.principal())) {
+                InstanceEnd reason = instance == null ? InstanceEnd.STATE_FULL : InstanceEnd.ID_IN_USE;
+                return withoutState(id, client, pushIntervalMs, last ? InstanceEnd.TERMINATED : reason);
+            }
+            if (instance.seen(client, pushIntervalMs, now)) {
+                if (last) {
+                    instance.terminate();
+                    terminating.add(instance);
+                    end(instance, InstanceEnd.TERMINATED);
                 }
+                return instance;
             }
+            // Another thread has ended the instance and has not removed it yet.
+            live.remove(id, instance);
         }
-        if (terminating) {
-            instance.terminate();
-            if (instance.end()) {
-                size.decrementAndGet();
-                metrics.instancesEnded().increment(InstanceEnd.TERMINATED);
-                live.remove(id, instance);
-            }
-        }
-        return instance;
     }
 
-    /** Returns the new instance, or the one that another thread added meanwhile; null if there is no entry for it. */
-    private ClientInstance added(InstanceId id, Client client, long now) {
-        if (!reserveEntry()) {
+    /** Returns the new instance, or the one that another thread added meanwhile. */
+    private @Nullable ClientInstance add(InstanceId id, Client client, long now) {
+        ClientInstance created = new ClientInstance(id.most(), id.least(), client, now);
+        if (!created.lease(budget, () -> evict(created))) {
             return null;
         }
-        ClientInstance created = new ClientInstance(id.most(), id.least(), client, now);
         ClientInstance existing = live.putIfAbsent(id, created);
         if (existing == null) {
             return created;
         }
-        size.decrementAndGet();
+        created.release();
         return existing;
     }
 
-    private ClientInstance pushedWithoutEntry(
-            InstanceId id, Client client, int pushIntervalMs, boolean terminating, long now) {
+    private ClientInstance withoutState(InstanceId id, Client client, int pushIntervalMs, InstanceEnd reason) {
+        long now = now();
         ClientInstance instance = new ClientInstance(id.most(), id.least(), client, now);
         instance.seen(client, pushIntervalMs, now);
-        if (terminating) {
+        if (reason == InstanceEnd.TERMINATED) {
             instance.terminate();
-        } else {
-            latestWithoutEntry = client;
         }
         instance.end();
-        metrics.instancesEnded().increment(terminating ? InstanceEnd.TERMINATED : InstanceEnd.TABLE_FULL);
+        ends.increment(reason);
         return instance;
     }
 
+    private void evict(ClientInstance instance) {
+        end(instance, InstanceEnd.EVICTED);
+        release(instance);
+    }
+
+    private void end(ClientInstance instance, InstanceEnd reason) {
+        if (instance.end()) {
+            live.remove(idOf(instance), instance);
+            ends.increment(reason);
+        }
+    }
+
+    /** Drops the state of an instance after its terminating push. Without this call, the state expires. Idempotent. */
+    public void release(ClientInstance instance) {
+        terminating.remove(instance);
+        instance.release();
+    }
+
     /**
-     * Finds an instance, so that a request thread can compare its client with the request's context before it creates
-     * another {@link Client}. Never blocks.
+     * Finds a live instance, so that a request thread can reuse its {@link Client}. Never blocks.
      *
      * @param idMost upper half of the client instance id
      * @param idLeast lower half of the client instance id
-     * @return the live instance with that id, or null
      */
-    public ClientInstance live(long idMost, long idLeast) {
+    public @Nullable ClientInstance live(long idMost, long idLeast) {
         return live.get(new InstanceId(idMost, idLeast));
     }
 
+    /** Calls an action for each live instance. */
+    public void forEach(Consumer<ClientInstance> action) {
+        live.values().forEach(action);
+    }
+
     /**
-     * Ends the instances that expired, and reports each instance that expired or was evicted since the last call, once.
-     * Instances that ended with a terminating push or got no entry are not reported: the conversion of that push drops
-     * their state. For one thread, about once a second.
+     * Ends silent instances and drops their state; then lets the budget restore its reserve and log its losses. For one
+     * thread, about once a second.
      *
-     * @param ended called for each, on the calling thread
+     * @param expired called once for each instance that expired. Evicted instances are not reported, because they
+     *     still push
      */
-    public void expire(Consumer<ClientInstance> ended) {
+    public void expire(Consumer<ClientInstance> expired) {
         long now = now();
-        boolean nearlyFull = size.get() >= max - max / 8;
-        List<Overdue> missedPush = new ArrayList<>();
         for (ClientInstance instance : live.values()) {
             // Read once: a push may change it at any time.
             long lastPush = instance.lastPushNanos();
-            long silence = now - lastPush;
-            if (silence > instance.retentionNanos() && instance.endUnlessSeenSince(lastPush)) {
-                size.decrementAndGet();
+            if (isExpired(instance, now - lastPush) && instance.endUnlessSeenSince(lastPush)) {
                 live.remove(idOf(instance), instance);
-                metrics.instancesEnded().increment(InstanceEnd.EXPIRED);
-                ended.accept(instance);
-            } else if (nearlyFull && instance.missedPush(silence)) {
-                missedPush.add(new Overdue(instance, lastPush));
+                instance.release();
+                ends.increment(InstanceEnd.EXPIRED);
+                expired.accept(instance);
             }
         }
-        missedPush.sort(Comparator.comparingLong(Overdue::lastPushNanos));
-        overdue = new ConcurrentLinkedQueue<>(missedPush);
-        for (ClientInstance instance = evicted.poll(); instance != null; instance = evicted.poll()) {
-            ended.accept(instance);
+        for (ClientInstance instance : terminating) {
+            if (isExpired(instance, now - instance.lastPushNanos())) {
+                release(instance);
+            }
         }
+        budget.reclaim();
+        budget.logLosses();
     }
 
-    /** Returns the most instances remembered. */
-    public int max() {
-        return max;
+    private boolean isExpired(ClientInstance instance, long silenceNanos) {
+        return silenceNanos > instance.retentionNanos()
+                || (silenceNanos > instance.overdueNanos() && instance.isUnderPressure());
     }
 
-    /** Returns the number of live instances, at most the table's bound. */
+    /** Returns the number of live instances. */
     public int size() {
-        return size.get();
+        return live.size();
     }
 
-    /**
-     * Returns the client whose push most recently found no entry, for an operator's message; null if there was none.
-     * {@link InstanceEnd#TABLE_FULL} counts such pushes.
-     */
-    public Client latestWithoutEntry() {
-        return latestWithoutEntry;
-    }
-
-    /** Takes a free entry, or that of an instance that missed its push. */
-    private boolean reserveEntry() {
-        int current = size.get();
-        while (current < max) {
-            if (size.compareAndSet(current, current + 1)) {
-                return true;
-            }
-            current = size.get();
-        }
-        return evictOne();
-    }
-
-    private boolean evictOne() {
-        Queue<Overdue> candidates = overdue;
-        for (Overdue next = candidates.poll(); next != null; next = candidates.poll()) {
-            ClientInstance instance = next.instance;
-            if (instance.endUnlessSeenSince(next.lastPushNanos)) {
-                live.remove(idOf(instance), instance);
-                metrics.instancesEnded().increment(InstanceEnd.EVICTED);
-                evicted.add(instance);
-                return true;
-            }
-        }
-        return false;
+    /** Returns the budget that bounds the instances. */
+    public StateBudget budget() {
+        return budget;
     }
 
     private long now() {

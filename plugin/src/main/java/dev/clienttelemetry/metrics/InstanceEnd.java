@@ -8,13 +8,12 @@ package dev.clienttelemetry.metrics;
 public enum InstanceEnd {
     /** It sent its terminating push. */
     TERMINATED,
-    /** It did not push for three push intervals, and for at least a minute. */
+    /** It did not push for three push intervals and at least a minute; or it missed a push while memory was scarce. */
     EXPIRED,
-    /** It missed a push, and its entry was needed because {@code client.telemetry.instances.max} was reached. */
+    /** Its principal was above its equal share of the state budget and gave way to another. */
     EVICTED,
-    /**
-     * {@code client.telemetry.instances.max} was reached and no entry could be freed for it: it is forgotten after each
-     * push. Counted once for each such push.
-     */
-    TABLE_FULL
+    /** The state budget refused it. Counted for each of its pushes. */
+    STATE_FULL,
+    /** A live instance of another principal has the same id. Counted for each of its pushes. */
+    ID_IN_USE
 }

@@ -33,6 +33,8 @@ public final class TelemetryMetrics {
             counters.counter(Instrument.APPLICATION_POINTS_DROPPED, ApplicationDropReason.class);
     private final ReasonCounter<InstanceEnd> instancesEnded =
             counters.counter(Instrument.INSTANCES_ENDED, InstanceEnd.class);
+    private final ReasonCounter<StateDropReason> stateDropped =
+            counters.counter(Instrument.STATE_DROPPED, StateDropReason.class);
 
     private final List<ExporterMetrics> exporters = new CopyOnWriteArrayList<>();
     private final List<Consumer<Meter>> hostInstruments = new CopyOnWriteArrayList<>();
@@ -100,6 +102,11 @@ public final class TelemetryMetrics {
     /** Client instances that have ended. */
     public ReasonCounter<InstanceEnd> instancesEnded() {
         return instancesEnded;
+    }
+
+    /** Returns the refusals and evictions of the state budget. */
+    public ReasonCounter<StateDropReason> stateDropped() {
+        return stateDropped;
     }
 
     /** Data points of accepted pushes that were left out. */

@@ -42,7 +42,7 @@ final class ClientTelemetryConfig {
     static final String BATCH_LINGER_MS = PREFIX + "batch.linger.ms";
     static final String BATCH_MAX_AGE_MS = PREFIX + "batch.max.age.ms";
     static final String REQUESTS_IN_FLIGHT_MAX = PREFIX + "requests.in.flight.max";
-    static final String INSTANCES_MAX = PREFIX + "instances.max";
+    static final String STATE_MAX_BYTES = PREFIX + "state.max.bytes";
     static final String SERIES_MAX = PREFIX + "series.max";
     static final String SERIES_MAX_PER_INSTANCE = PREFIX + "series.max.per.instance";
     static final String NAN_GAUGES = PREFIX + "nan.gauges";
@@ -129,15 +129,12 @@ final class ClientTelemetryConfig {
                     Importance.LOW,
                     "The maximum number of parallel requests to the backend.")
             .define(
-                    INSTANCES_MAX,
-                    Type.INT,
-                    16_384,
-                    AllowedValues.wholeNumber(1, Integer.MAX_VALUE, "client instances"),
-                    Importance.LOW,
-                    "The maximum number of client instances with state. At the maximum, a new instance replaces"
-                            + " the one that has been silent longest, if that one missed its push (silent for more than 1.5"
-                            + " push intervals). Otherwise the new instance gets no state, and its series start anew with"
-                            + " each push.")
+                    STATE_MAX_BYTES,
+                    Type.LONG,
+                    256L * 1024 * 1024,
+                    AllowedValues.wholeNumber(1024 * 1024, Long.MAX_VALUE, "bytes"),
+                    Importance.MEDIUM,
+                    "The memory for the state of client instances and applications. The default is at most 1/8 of the heap.")
             .define(
                     SERIES_MAX,
                     Type.INT,
@@ -311,12 +308,19 @@ final class ClientTelemetryConfig {
         return "drop".equals(string(NAN_GAUGES));
     }
 
-    /** Returns the memory for pushes. The default must not exceed half of the heap. */
+    /** Returns the memory for pushes. */
     long bufferMaxBytes() {
-        long bytes = (Long) values.get(BUFFER_MAX_BYTES);
-        return isSet(BUFFER_MAX_BYTES)
-                ? bytes
-                : Math.min(bytes, Runtime.getRuntime().maxMemory() / 2);
+        return memory(BUFFER_MAX_BYTES, 16);
+    }
+
+    /** Returns the memory for state. */
+    long stateMaxBytes() {
+        return memory(STATE_MAX_BYTES, 8);
+    }
+
+    private long memory(String key, int heapDivisor) {
+        long bytes = (Long) values.get(key);
+        return isSet(key) ? bytes : Math.min(bytes, Runtime.getRuntime().maxMemory() / heapDivisor);
     }
 
     /** Returns the largest request. The default must not exceed the size of the buffer. */

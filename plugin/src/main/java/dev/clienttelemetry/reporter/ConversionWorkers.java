@@ -4,13 +4,10 @@
  */
 package dev.clienttelemetry.reporter;
 
-import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
-import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,19 +67,6 @@ final class ConversionWorkers {
     /** Ends the instances that are silent too long. To be called by one thread about once a second. */
     void expireInstances() {
         instances.expire(this::ended);
-        long withoutEntry = metrics.instancesEnded().total(InstanceEnd.TABLE_FULL);
-        if (withoutEntry > withoutEntryBefore) {
-            withoutEntryBefore = withoutEntry;
-            Client example = instances.latestWithoutEntry();
-            limitedLog.warn(
-                    ClientTelemetryConfig.INSTANCES_MAX,
-                    () -> "Counters of new client instances begin anew with each push, because "
-                            + ClientTelemetryConfig.INSTANCES_MAX + "=" + instances.max() + " is reached: "
-                            + withoutEntry
-                            + " pushes so far; for example of client id "
-                            + Quoted.orUnknown(example == null ? null : example.clientId())
-                            + ". Raise it");
-        }
     }
 
     /**

@@ -16,6 +16,7 @@ import dev.clienttelemetry.export.queue.SendQueue;
 import dev.clienttelemetry.export.queue.SendQueues;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
@@ -80,8 +81,8 @@ final class Pipeline implements AutoCloseable {
         this.otel = otel;
         this.synchronizer = synchronizer;
         this.destinations = destinations;
-        this.instances =
-                new ClientInstances(config.integer(ClientTelemetryConfig.INSTANCES_MAX), System::nanoTime, metrics);
+        this.instances = new ClientInstances(
+                new StateBudget(config.stateMaxBytes(), metrics, System::nanoTime), System::nanoTime, metrics);
         this.budget = new MemoryBudget(config.bufferMaxBytes()
                 - destinations.stream().mapToLong(Destination::memoryBytes).sum());
         this.queues = new SendQueues(budget);

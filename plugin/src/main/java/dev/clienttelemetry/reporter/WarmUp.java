@@ -52,7 +52,7 @@ final class WarmUp {
 
     private final PushPayload payloads = new PushPayload(MAX_PAYLOAD_BYTES, false);
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final ClientInstances instances = new ClientInstances(2, System::nanoTime, metrics);
+    private final ClientInstances instances = new ClientInstances(System::nanoTime);
     private final PushConverter converter;
     private final Thread thread = new Thread(this::run, "client-telemetry-warm-up");
     private final Duration delay;

@@ -41,7 +41,7 @@ final class ApplicationFixture {
     boolean delta;
     InstanceExport export = InstanceExport.ALL;
     long nanos = TimeUnit.HOURS.toNanos(1);
-    final ClientInstances instances = new ClientInstances(BOUND, () -> this.nanos);
+    final ClientInstances instances = new ClientInstances(() -> this.nanos);
     private long ids;
     private ApplicationMetrics applications;
     private ApplicationInput input;

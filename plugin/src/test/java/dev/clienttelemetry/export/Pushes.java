@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 
 /** Client instances named by a letter, and their pushes. */
 public final class Pushes {
-    private static final ClientInstance ANY = new ClientInstances(1, System::nanoTime)
+    private static final ClientInstance ANY = new ClientInstances(System::nanoTime)
             .pushed(1, 1, new Client(null, null, null, null, null, null, null, null), 0, false);
 
     private final LongSupplier clock;
@@ -22,7 +22,7 @@ public final class Pushes {
 
     public Pushes(LongSupplier clock) {
         this.clock = clock;
-        this.instances = new ClientInstances(100_000, clock);
+        this.instances = new ClientInstances(clock);
     }
 
     /** Returns a push that waits for its conversion. */

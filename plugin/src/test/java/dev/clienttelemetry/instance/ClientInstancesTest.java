@@ -5,18 +5,15 @@
 package dev.clienttelemetry.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -28,11 +25,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientInstancesTest {
     private static final Client ALICE = client("alice");
+    private static final long MAX_BYTES = 16_000;
     private static final long ID_MOST = 0x0123456789abcdefL;
 
     private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - TimeUnit.MINUTES.toNanos(1));
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final ClientInstances instances = new ClientInstances(4, clock::get, metrics);
+    private final StateBudget budget = new StateBudget(MAX_BYTES, metrics, clock::get);
+    private final ClientInstances instances = new ClientInstances(budget, clock::get, metrics);
 
     @Test
     void anInstanceIsItsIdNotItsClient() {
@@ -109,7 +108,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void theIntervalTheHostToldLastCounts() {
+    void theLatestReportedIntervalCounts() {
         ClientInstance instance = instances.pushed(ID_MOST, 1, ALICE, 300_000, false);
         instances.pushed(ID_MOST, 1, ALICE, 30_000, false);
 
@@ -127,7 +126,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void anExpiredInstanceIsHandedOutOnceAndComesBackAsAnother() {
+    void anExpiredInstanceIsReportedOnceAndComesBackAsAnother() {
         ClientInstance expiring = push(1, ALICE);
         advanceSeconds(901);
 
@@ -138,7 +137,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void aTerminatingPushEndsAnInstanceWhichIsNotHandedOut() {
+    void aTerminatingPushEndsAnInstanceWhichIsNotReported() {
         ClientInstance instance = push(1, ALICE);
         ClientInstance terminated = instances.pushed(ID_MOST, 1, ALICE, 0, true);
 
@@ -162,250 +161,133 @@ class ClientInstancesTest {
     }
 
     @Test
-    void aFullTableEvictsTheLeastRecentlySeenOfThoseThatMissedTheirPush() {
-        List<ClientInstance> pushed = new ArrayList<>();
-        for (int id = 0; id < 4; id++) {
-            pushed.add(instances.pushed(ID_MOST, id, ALICE, 60_000, false));
-            advanceSeconds(1);
+    void aFloodOfNewInstancesDisplacesNoEstablishedOne() {
+        List<ClientInstance> established = fill(ALICE);
+
+        for (int id = 1000; id < 2000; id++) {
+            assertThat(push(id, ALICE).hasState()).isFalse();
         }
-        advanceSeconds(60);
-        instances.pushed(ID_MOST, 0, ALICE, 60_000, false);
-        advanceSeconds(29);
+
         assertThat(expired()).isEmpty();
-
-        ClientInstance first = instances.pushed(ID_MOST, 4, ALICE, 60_000, false);
-        ClientInstance second = instances.pushed(ID_MOST, 5, ALICE, 60_000, false);
-
-        // At 93 s, 1 had been silent for 92 s and 2 for 91 s; 3, with 90 s, and 0 had not missed a push.
-        assertThat(first.ended()).isFalse();
-        assertThat(second.ended()).isFalse();
-        assertThat(expired()).containsExactly(pushed.get(1), pushed.get(2));
-        assertThat(instances.pushed(ID_MOST, 6, ALICE, 60_000, false).ended()).isTrue();
-        assertThat(pushed.get(0).ended()).isFalse();
-        assertThat(pushed.get(3).ended()).isFalse();
-        assertThat(instances.size()).isEqualTo(4);
-        assertThat(metrics.instancesEnded().total(InstanceEnd.EVICTED)).isEqualTo(2);
-        assertThat(metrics.instancesEnded().total(InstanceEnd.TABLE_FULL)).isEqualTo(1);
+        assertThat(established).noneMatch(ClientInstance::ended).hasSize(instances.size());
+        assertThat(metrics.instancesEnded().total(InstanceEnd.STATE_FULL)).isEqualTo(1001);
     }
 
     @Test
-    void anInstanceThatPushedSinceItWasFoundSilentIsNotEvicted() {
-        for (int id = 0; id < 4; id++) {
-            instances.pushed(ID_MOST, id, ALICE, 60_000, false);
-        }
+    void aFullBudgetExpiresInstancesThatMissedAPushExceptThoseOfSmallPrincipals() {
+        instances.pushed(ID_MOST, 1000, ALICE.withPrincipal("User:small"), 60_000, false);
+        List<ClientInstance> established = fill(ALICE);
         advanceSeconds(91);
+        for (int id = 1; id < established.size(); id++) {
+            push(id, ALICE);
+        }
+
+        assertThat(expired()).containsExactly(established.get(0));
+        assertThat(push(2000, ALICE).hasState()).isTrue();
+    }
+
+    @Test
+    void theNewestInstanceGivesWayToAnotherPrincipal() {
+        List<ClientInstance> established = fill(ALICE);
+
+        ClientInstance other = push(1000, ALICE.withPrincipal("User:bob"));
+
         assertThat(expired()).isEmpty();
-        for (int id = 0; id < 3; id++) {
-            instances.pushed(ID_MOST, id, ALICE, 60_000, false);
-        }
-
-        assertThat(push(4, ALICE).ended()).isFalse();
-        assertThat(push(5, ALICE).ended()).isTrue();
-        assertThat(expired()).singleElement().satisfies(evicted -> assertThat(evicted.idLeastSignificantBits())
-                .isEqualTo(3));
+        assertThat(other.hasState()).isTrue();
+        assertThat(established.get(0).hasState()).isTrue();
+        assertThat(established.get(established.size() - 1).hasState()).isFalse();
+        assertThat(instances.live(ID_MOST, established.size() - 1)).isNull();
     }
 
     @Test
-    void aNewInstanceWithoutAnEntryIsCountedAndItsClientIsReported() {
-        for (int id = 0; id < 4; id++) {
-            push(id, ALICE);
-        }
-        assertThat(instances.latestWithoutEntry()).isNull();
+    void anotherPrincipalCannotUseOrEndAnInstance() {
+        ClientInstance victim = push(1, ALICE);
+        Client thief = ALICE.withPrincipal("User:mallory");
 
-        ClientInstance instance = push(4, client("bob"));
+        assertThat(push(1, thief).hasState()).isFalse();
+        instances.pushed(ID_MOST, 1, thief, 0, true);
 
-        assertThat(instance.ended()).isTrue();
-        // The converter forgets the state of an instance that ended otherwise, after each push.
-        assertThat(instance.terminated()).isFalse();
-        assertThat(instances.live(ID_MOST, 4)).isNull();
-        assertThat(instances.latestWithoutEntry()).isEqualTo(client("bob"));
-        assertThat(metrics.instancesEnded().total(InstanceEnd.TABLE_FULL)).isEqualTo(1);
-        assertThat(expired()).isEmpty();
+        assertThat(victim.ended()).isFalse();
+        assertThat(victim.client()).isEqualTo(ALICE);
+        assertThat(metrics.instancesEnded().total(InstanceEnd.ID_IN_USE)).isEqualTo(1);
     }
 
     @Test
-    void aTerminatingPushOfANewInstanceTakesNoEntry() {
-        for (int id = 0; id < 4; id++) {
-            push(id, ALICE);
-        }
+    void keptStateIsChargedUntilItIsDropped() {
+        ClientInstance instance = push(1, ALICE);
+        long without = budget.bytes();
 
-        ClientInstance instance = instances.pushed(ID_MOST, 4, ALICE, 0, true);
+        assertThat(instance.keep("small", 500)).isTrue();
+        assertThat(instance.keep("too large", MAX_BYTES)).isFalse();
 
-        assertThat(instance.terminated()).isTrue();
-        assertThat(instances.latestWithoutEntry()).isNull();
-        assertThat(metrics.instancesEnded().total(InstanceEnd.TERMINATED)).isEqualTo(1);
-        assertThat(metrics.instancesEnded().total()).isEqualTo(1);
+        assertThat(instance.state(String.class)).isEqualTo("small");
+        assertThat(budget.bytes()).isGreaterThan(without + 500);
+        instance.drop(String.class);
+        assertThat(instance.state(String.class)).isNull();
+        assertThat(budget.bytes()).isEqualTo(without);
     }
 
     @Test
-    void anEntryIsFreeAgainAfterATerminatingPush() {
-        for (int id = 0; id < 4; id++) {
-            push(id, ALICE);
-        }
-        instances.pushed(ID_MOST, 2, ALICE, 0, true);
+    void aTerminatedInstanceKeepsItsStateUntilItIsReleased() {
+        ClientInstance instance = push(1, ALICE);
+        instance.keep("state", 100);
+        instances.pushed(ID_MOST, 1, ALICE, 0, true);
+        assertThat(instance.state(String.class)).isNotNull();
 
-        assertThat(push(4, ALICE).ended()).isFalse();
-        assertThat(push(5, ALICE).ended()).isTrue();
-    }
+        instances.release(instance);
 
-    /** Each instance pushes once per interval, up to a tenth of it early or late, in another order each time. */
-    @Test
-    void withAFifthTooManyInstancesFourOfFivePushesFindTheirState() {
-        int max = 16_384;
-        int pushing = 20_000;
-        int seconds = 300;
-        int rounds = 5;
-        ClientInstances table = new ClientInstances(max, clock::get, metrics);
-        Random random = new Random(20);
-        long pushes = 0;
-        long found = 0;
-        for (int round = 0; round <= rounds; round++) {
-            List<List<Integer>> bySecond = new ArrayList<>();
-            for (int second = 0; second < seconds; second++) {
-                bySecond.add(new ArrayList<>());
-            }
-            for (int id = 0; id < pushing; id++) {
-                int second = id * seconds / pushing + random.nextInt(seconds / 5) - seconds / 10;
-                bySecond.get(Math.min(Math.max(second, 0), seconds - 1)).add(id);
-            }
-            for (List<Integer> ids : bySecond) {
-                for (int id : ids) {
-                    found += round > 0 && table.live(ID_MOST, id) != null ? 1 : 0;
-                    pushes += round > 0 ? 1 : 0;
-                    table.pushed(ID_MOST, id, ALICE, seconds * 1000, false);
-                }
-                advanceSeconds(1);
-                table.expire(ended -> {});
-            }
-        }
-
-        assertThat(table.size()).isEqualTo(max);
-        assertThat(pushes).isEqualTo((long) rounds * pushing);
-        assertThat((double) found / pushes).isBetween(0.81, 0.82);
-        assertThat(metrics.instancesEnded().total(InstanceEnd.EVICTED)).isZero();
+        assertThat(instance.state(String.class)).isNull();
+        assertThat(budget.bytes()).isZero();
     }
 
     @Test
-    void aFloodOfNewInstancesDisplacesNobodyAndTakesNoMemory() {
-        int max = 1_000;
-        ClientInstances table = new ClientInstances(max, clock::get, metrics);
-        List<ClientInstance> established = new ArrayList<>();
-        for (int id = 0; id < max; id++) {
-            established.add(table.pushed(ID_MOST, id, ALICE, 300_000, false));
-        }
-        long before = usedHeap();
-        long floodId = max;
-        for (int second = 0; second < 600; second++) {
-            for (int i = 0; i < 1_000; i++) {
-                floodId++;
-                assertThat(table.pushed(ID_MOST, floodId, client("flood-" + floodId), 300_000, false)
-                                .ended())
-                        .isTrue();
-            }
-            if (second % 300 == 299) {
-                established.forEach(
-                        instance -> table.pushed(ID_MOST, instance.idLeastSignificantBits(), ALICE, 300_000, false));
-            }
-            advanceSeconds(1);
-            table.expire(ended -> {});
-        }
-
-        assertThat(established).noneMatch(ClientInstance::ended);
-        assertThat(table.size()).isEqualTo(max);
-        assertThat(usedHeap() - before).isLessThan(2 << 20);
-        assertThat(metrics.instancesEnded().total(InstanceEnd.TABLE_FULL)).isEqualTo(600_000);
-    }
-
-    @Test
-    void noPushIsLostAndTheBoundHoldsUnderConcurrentPushes() throws Exception {
-        int max = 16;
-        int threads = 4;
-        int pushesPerThread = 50_000;
-        AtomicLong ticking = new AtomicLong();
-        ClientInstances shared = new ClientInstances(max, ticking::incrementAndGet, metrics);
-        Set<ClientInstance> everyInstance =
-                Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
-        Set<ClientInstance> handedOut = Collections.newSetFromMap(new IdentityHashMap<>());
-        ExecutorService pool = Executors.newFixedThreadPool(threads);
-        try {
-            List<Future<?>> running = new ArrayList<>();
-            for (int t = 0; t < threads; t++) {
-                Random random = new Random(t);
-                running.add(pool.submit(() -> {
-                    for (int i = 0; i < pushesPerThread; i++) {
-                        boolean terminating = random.nextInt(10) == 0;
-                        everyInstance.add(shared.pushed(ID_MOST, random.nextInt(24), ALICE, 60_000, terminating));
+    void concurrentPushesEvictionsAndExpiriesKeepTheBoundAndLeakNothing() throws Exception {
+        List<Callable<Object>> threads = new ArrayList<>();
+        for (int t = 0; t < 4; t++) {
+            Random random = new Random(t);
+            boolean expires = t == 0;
+            threads.add(Executors.callable(() -> {
+                for (int i = 0; i < 20_000; i++) {
+                    int id = random.nextInt(100);
+                    Client client = client("c".repeat(random.nextInt(50))).withPrincipal("User:" + Math.min(id / 5, 3));
+                    instances
+                            .pushed(ID_MOST, id, client, 1000, random.nextInt(10) == 0)
+                            .keep("state", random.nextInt(500));
+                    assertThat(budget.bytes()).isBetween(0L, MAX_BYTES);
+                    budget.reclaim();
+                    if (expires && i % 50 == 0) {
+                        advanceSeconds(1);
+                        expired();
                     }
-                }));
-            }
-            for (Future<?> thread : running) {
-                while (!thread.isDone()) {
-                    shared.expire(ended -> assertThat(handedOut.add(ended)).isTrue());
                 }
+            }));
+        }
+        ExecutorService pool = Executors.newFixedThreadPool(threads.size());
+        try {
+            for (Future<Object> thread : pool.invokeAll(threads)) {
                 thread.get();
             }
         } finally {
             pool.shutdown();
         }
-        shared.expire(ended -> assertThat(handedOut.add(ended)).isTrue());
+        advanceSeconds(3600);
+        expired();
 
-        assertThat(shared.size()).isLessThanOrEqualTo(max);
-        assertThat(everyInstance.stream().filter(instance -> !instance.ended()).count())
-                .isEqualTo(shared.size());
-        assertThat(everyInstance.size() - shared.size())
-                .isEqualTo((int) metrics.instancesEnded().total());
-        assertThat(handedOut).hasSize((int) (metrics.instancesEnded().total(InstanceEnd.EVICTED)
-                + metrics.instancesEnded().total(InstanceEnd.EXPIRED)));
+        assertThat(metrics.instancesEnded().total(InstanceEnd.EVICTED)).isPositive();
+        assertThat(instances.size()).isZero();
+        assertThat(budget.bytes()).isZero();
     }
 
-    @Test
-    void theBoundHoldsWhileManyThreadsBringNewInstancesAndOldOnesAreEvicted() throws Exception {
-        int max = 50;
-        int threads = 8;
-        int newPerThread = 20_000;
-        // A push takes 10 ms by this clock and an interval is a second, so that instances miss their pushes all the
-        // time.
-        AtomicLong ticking = new AtomicLong();
-        ClientInstances shared =
-                new ClientInstances(max, () -> ticking.addAndGet(TimeUnit.MILLISECONDS.toNanos(10)), metrics);
-        AtomicLong most = new AtomicLong();
-        AtomicLong handedOut = new AtomicLong();
-        ExecutorService pool = Executors.newFixedThreadPool(threads);
-        try {
-            List<Future<?>> running = new ArrayList<>();
-            for (int t = 0; t < threads; t++) {
-                long firstId = (long) t * newPerThread;
-                boolean expires = t == 0;
-                running.add(pool.submit(() -> {
-                    for (int i = 0; i < newPerThread; i++) {
-                        shared.pushed(ID_MOST, firstId + i, ALICE, 1_000, false);
-                        most.accumulateAndGet(shared.size(), Math::max);
-                        if (expires && i % 10 == 0) {
-                            shared.expire(ended -> handedOut.incrementAndGet());
-                        }
-                    }
-                }));
+    /** Adds instances with ids from 0 until one is refused. */
+    private List<ClientInstance> fill(Client client) {
+        List<ClientInstance> accepted = new ArrayList<>();
+        while (true) {
+            ClientInstance instance = instances.pushed(ID_MOST, accepted.size(), client, 60_000, false);
+            if (!instance.hasState()) {
+                return accepted;
             }
-            for (Future<?> thread : running) {
-                thread.get();
-            }
-        } finally {
-            pool.shutdown();
+            accepted.add(instance);
         }
-        shared.expire(ended -> handedOut.incrementAndGet());
-
-        assertThat(most.get()).isLessThanOrEqualTo(max);
-        long evicted = metrics.instancesEnded().total(InstanceEnd.EVICTED);
-        long expired = metrics.instancesEnded().total(InstanceEnd.EXPIRED);
-        long withoutEntry = metrics.instancesEnded().total(InstanceEnd.TABLE_FULL);
-        assertThat(evicted).isPositive();
-        assertThat(handedOut.get()).isEqualTo(evicted + expired);
-        assertThat(evicted + expired + withoutEntry + shared.size()).isEqualTo((long) threads * newPerThread);
-    }
-
-    @Test
-    void aBoundBelowOneIsRefused() {
-        assertThatThrownBy(() -> new ClientInstances(0, clock::get)).hasMessage("max must be at least 1, but is 0");
     }
 
     private ClientInstance push(long id, Client client) {
@@ -424,11 +306,6 @@ class ClientInstancesTest {
 
     private static Client client(String id) {
         return new Client(id, null, null, null, null, null, null, null);
-    }
-
-    private static long usedHeap() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     /** Readers of the telemetry topic take two records with one time for the same push. */

@@ -30,7 +30,7 @@ final class ConverterFixture {
     static final long MS = 1_000_000;
 
     final TelemetryMetrics metrics = new TelemetryMetrics();
-    final ClientInstances instances = new ClientInstances(1_000_000, () -> this.nanos);
+    final ClientInstances instances = new ClientInstances(() -> this.nanos);
     final Client client = new Client(
             "orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41234", "User:alice", "EXTERNAL", "SASL_SSL");
     ClientInstance instance = instances.pushed(1, 2, client, 0, false);

@@ -256,7 +256,7 @@ class PushConverterPropertyTest {
     private static final class Scene {
         private final ConversionSettings settings;
         private final TelemetryMetrics metrics = new TelemetryMetrics();
-        private final ClientInstances instances = new ClientInstances(100, this::nanos);
+        private final ClientInstances instances = new ClientInstances(this::nanos);
         private final PushConverter converter;
         private final ReferenceConversion reference;
         private long nanos = 1;

@@ -44,7 +44,7 @@ public final class PushFuzz {
                 new ConversionSettings(
                         EnumSet.allOf(Label.class), "client_id", "1", "cluster", temporality, true, 1000, maxSeries),
                 new TelemetryMetrics());
-        ClientInstance instance = new ClientInstances(1, () -> 0).pushed(1, 2, CLIENT, 1000, false);
+        ClientInstance instance = new ClientInstances(() -> 0).pushed(1, 2, CLIENT, 1000, false);
         requireSound(converter.convert(instance, CLIENT, bytes.clone(), 0));
         // Once more: every series has state now.
         requireSound(converter.convert(instance, CLIENT, bytes.clone(), 0));

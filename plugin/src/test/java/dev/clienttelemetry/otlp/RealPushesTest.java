@@ -32,7 +32,7 @@ class RealPushesTest {
             "User:ANONYMOUS",
             "PLAIN",
             "PLAINTEXT");
-    private final ClientInstance instance = new ClientInstances(10, () -> 0).pushed(1, 2, client, 0, false);
+    private final ClientInstance instance = new ClientInstances(() -> 0).pushed(1, 2, client, 0, false);
     private final PushConverter converter = new PushConverter(
             new ConversionSettings(
                     EnumSet.range(Label.CLIENT_INSTANCE_ID, Label.BROKER_ID),

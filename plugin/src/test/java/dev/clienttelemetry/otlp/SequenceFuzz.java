@@ -41,7 +41,7 @@ public final class SequenceFuzz {
 
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     /** So many that none is evicted: of one that is, no state is kept, and with this clock it may be the newest. */
-    private final ClientInstances instances = new ClientInstances(MAX_PUSHES + 1, () -> 0);
+    private final ClientInstances instances = new ClientInstances(() -> 0);
 
     private final PushConverter converter = new PushConverter(
             new ConversionSettings(

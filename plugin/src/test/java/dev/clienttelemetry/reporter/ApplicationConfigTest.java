@@ -83,7 +83,7 @@ class ApplicationConfigTest {
 
     private static boolean exports(InstanceExport export, String clientId, String version) {
         Client client = new Client(clientId, "apache-kafka-java", version, "192.0.2.7", "1", null, null, null);
-        ClientInstance instance = new ClientInstances(1, System::nanoTime).pushed(1, 2, client, 1000, false);
+        ClientInstance instance = new ClientInstances(System::nanoTime).pushed(1, 2, client, 1000, false);
         return export.exports(instance, client);
     }
 }

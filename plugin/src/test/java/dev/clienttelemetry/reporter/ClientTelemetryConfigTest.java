@@ -129,7 +129,7 @@ class ClientTelemetryConfigTest {
             client.telemetry.series.max              | 3000000000      | must be a whole number of at most 2147483647 (series)
             client.telemetry.buffer.max.bytes        | 9223372036854775808 | must be a whole number of at most 9223372036854775807 (bytes)
             client.telemetry.requests.in.flight.max  | 0               | must be a whole number from 1 to 1024 (requests)
-            client.telemetry.instances.max           | 0               | must be a whole number of at least 1 (client instances)
+            client.telemetry.state.max.bytes         | 0               | must be a whole number of at least 1048576 (bytes)
             client.telemetry.series.max              | none            | must be a whole number of at least 1 (series)
             client.telemetry.series.max.per.instance | -5              | must be a whole number of at least 1 (series)
             client.telemetry.nan.gauges              | keep            | must be drop or pass

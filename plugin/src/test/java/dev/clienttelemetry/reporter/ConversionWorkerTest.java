@@ -44,7 +44,7 @@ class ConversionWorkerTest {
     private final SendQueues queues = new SendQueues(budget);
     private final SendQueue queue = queues.open(metrics.exporter("test"), true);
     private final Intake intake = new Intake(budget, queues, metrics, 1);
-    private final ClientInstances instances = new ClientInstances(10, nanos::get, metrics);
+    private final ClientInstances instances = new ClientInstances(nanos::get);
     private final Recorded conversion = new Recorded();
     private final ConversionWorker worker = new ConversionWorker(
             0,

@@ -16,7 +16,6 @@ import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.otlp.ConvertedPush;
-import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +34,7 @@ class ConversionWorkersTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final SendQueues queues = new SendQueues(new MemoryBudget(1024 * 1024));
     private final Intake intake = new Intake(new MemoryBudget(1024 * 1024), queues, metrics, ConversionWorkers.COUNT);
-    private final ClientInstances instances = new ClientInstances(INSTANCES_MAX, nanos::get, metrics);
+    private final ClientInstances instances = new ClientInstances(nanos::get);
     private final CountDownLatch proceed = new CountDownLatch(1);
     private final List<String> calls = new CopyOnWriteArrayList<>();
     private final ConversionWorkers workers = new ConversionWorkers(
@@ -131,22 +130,5 @@ class ConversionWorkersTest {
 
         assertThat(workers.finish(Duration.ofSeconds(20))).isTrue();
         assertThat(calls).hasSize(INSTANCES_MAX);
-    }
-
-    @Test
-    void instancesWithoutAnEntryAreLoggedOnceAMinuteWithKeyAndAClient() {
-        try (CapturedLog log = new CapturedLog()) {
-            for (int i = 0; i < INSTANCES_MAX + 2; i++) {
-                instances.pushed(0, i, CLIENT, 60_000, false);
-            }
-
-            workers.expireInstances();
-            workers.expireInstances();
-
-            assertThat(log.lines("Counters of new client instances begin anew"))
-                    .singleElement()
-                    .asString()
-                    .contains("WARN", "client.telemetry.instances.max=4 is reached", "2 pushes", "client id app");
-        }
     }
 }

@@ -63,7 +63,7 @@ class ManyClientsTest {
                 assertThat(value("ClientMetricsPushDroppedCount,exporter=otlp")).isZero();
                 assertThat(value("ClientMetricsActiveInstanceCount")).isEqualTo(REMEMBERED);
                 // Nobody missed a push, so the instances beyond the bound find no entry in each round.
-                assertThat(value("ClientMetricsInstanceEndedCount,reason=table_full"))
+                assertThat(value("ClientMetricsInstanceEndedCount,reason=state_full"))
                         .isEqualTo((INSTANCES - REMEMBERED) * round);
                 assertThat(value("ClientMetricsInstanceEndedCount")).isEqualTo((INSTANCES - REMEMBERED) * round);
                 if (round == 1) {

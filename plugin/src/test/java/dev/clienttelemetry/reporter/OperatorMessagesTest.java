@@ -166,7 +166,7 @@ class OperatorMessagesTest {
     private ReceivedPush push(String clientId) {
         Client client = new Client(clientId, "apache-kafka-java", "4.4.0", null, null, null, null, null);
         return new ReceivedPush(
-                new ClientInstances(1, nanos::get).pushed(1, 2, client, 0, false),
+                new ClientInstances(nanos::get).pushed(1, 2, client, 0, false),
                 client,
                 new byte[3],
                 false,

@@ -69,7 +69,7 @@ class WarmUpTest {
                 .isEqualTo(50);
         TelemetryMetrics metrics = new TelemetryMetrics();
         PushConverter converter = new PushConverter(SETTINGS, metrics);
-        ClientInstance instance = new ClientInstances(1, () -> 0)
+        ClientInstance instance = new ClientInstances(() -> 0)
                 .pushed(1, 1, new Client("made-up", null, null, null, null, null, null, null), 0, false);
         PushPayload payloads = new PushPayload(1 << 20, false);
         for (int number = 0; number < 4; number++) {

@@ -51,7 +51,7 @@ class BlameTest extends DeliveryFixture {
     void aClientWithoutAClientIdIsNamedByItsInstanceIdAlone() {
         Client unknown = new Client(null, null, null, null, null, null, null, null);
 
-        assertToldByItsId(new ClientInstances(1, clock).pushed(1, 2, unknown, 0, false));
+        assertToldByItsId(new ClientInstances(clock).pushed(1, 2, unknown, 0, false));
     }
 
     @Test

@@ -1,0 +1,167 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.testing.client;
+
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
+import io.opentelemetry.proto.metrics.v1.Gauge;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
+import io.opentelemetry.proto.metrics.v1.Sum;
+import io.opentelemetry.proto.resource.v1.Resource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * Valid pushes below 1 MiB that try to exhaust the plugin's memory or to corrupt the series of other clients. Each
+ * constant is an endless sequence; send each push as a new client instance.
+ */
+public enum HostilePushes {
+    /** 900 gauges with new names of 1,000 bytes, of which one character is not Latin-1. */
+    LONG_NAMES,
+    /** 40,000 resource attributes and 5,000 gauges. */
+    MANY_RESOURCE_ATTRIBUTES,
+    /** A resource attribute of 200 KB and 4,000 gauges, of which one is excluded. */
+    LARGE_RESOURCE,
+    /** 5,000 new gauges that become histograms. */
+    HISTOGRAMS,
+    /** 5,000 new counters. */
+    COUNTERS,
+    /** A default application metric for 900 new topics with long names. */
+    LONG_TOPICS,
+    /** A new group id for the same client id. */
+    NEW_GROUPS,
+    /** A new client id, and a delta of 1e30. */
+    NEW_CLIENT_IDS,
+    /** Two deltas and two samples of 1e308. */
+    HUGE_VALUES,
+    /** Names and attributes that become equal in Prometheus, to each other or to those of real clients. */
+    COLLISIONS;
+
+    /** Settings of the plugin that turn on all features which these pushes attack. */
+    public static final Map<String, String> SETTINGS = Map.of(
+            "client.telemetry.applications.metrics", "*",
+            "client.telemetry.applications.histograms", "h",
+            "client.telemetry.metrics.exclude", "excluded",
+            "client.telemetry.attributes.exclude", "excluded");
+
+    private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
+    private static final String LAG = "org.apache.kafka.consumer.fetch.manager.records.lag";
+    private static final long EPOCH_NANOS = 1_790_000_000_000_000_000L;
+
+    /** Returns the client id of a push, from 0. Different client ids are different applications. */
+    public String clientId(int number) {
+        int application =
+                switch (this) {
+                    case NEW_GROUPS -> 0;
+                    case NEW_CLIENT_IDS -> number;
+                    default -> number / 5;
+                };
+        return "hostile" + ordinal() + "x" + application + "app";
+    }
+
+    /** Returns the payload of a push, from 0: OTLP {@code MetricsData}. */
+    public byte[] payload(int number) {
+        Payload push = new Payload(EPOCH_NANOS + number * 1_000_000_000L);
+        switch (this) {
+            case LONG_NAMES -> repeat(900, i -> push.gauge(padded("g" + number + "." + i, 1000), 1));
+            case MANY_RESOURCE_ATTRIBUTES -> {
+                repeat(40_000, i -> push.resource.addAttributesBuilder().setKey(Integer.toString(i, 36)));
+                repeat(5000, i -> push.gauge("g" + i, 1));
+            }
+            case LARGE_RESOURCE -> {
+                push.resource.addAttributes(attribute("large", "x".repeat(200_000)));
+                repeat(4000, i -> push.gauge(i == 0 ? "excluded" : "g" + i, 1));
+            }
+            case HISTOGRAMS -> repeat(5000, i -> push.gauge("h" + number + "." + i, i));
+            case COUNTERS -> repeat(5000, i -> push.delta("c" + number + "." + i, 1));
+            case LONG_TOPICS -> repeat(900, i -> push.delta(CONSUMED, 1, "topic", padded(number + "-" + i, 900)));
+            case NEW_GROUPS -> {
+                push.resource.addAttributes(attribute("group_id", "group" + number));
+                repeat(100, i -> push.delta(CONSUMED, 1, "topic", "t" + i));
+            }
+            case NEW_CLIENT_IDS -> push.delta(CONSUMED, 1e30);
+            case HUGE_VALUES ->
+                repeat(2, i -> {
+                    push.delta(CONSUMED, 1e308, "thread_id", "t" + i);
+                    push.gauge(LAG, 1e308, "thread_id", "t" + i);
+                });
+            case COLLISIONS -> collisions(push);
+        }
+        return push.bytes();
+    }
+
+    private static void collisions(Payload push) {
+        for (String stem : List.of("instances", LAG, LAG.replace('.', '_'), CONSUMED, "h1", "h1.histogram", "a")) {
+            for (String suffix : List.of("", ".", ".max", ".count", "_sum", ".bucket", ".total", ".created", "\"\n")) {
+                push.delta(stem + suffix, 1);
+                push.gauge(stem + suffix, 1);
+            }
+        }
+        push.delta(CONSUMED, 1, "group_id", "");
+        push.delta(CONSUMED, 1, "group_id", "\"}\\\n");
+    }
+
+    private static void repeat(int count, IntConsumer action) {
+        IntStream.range(0, count).forEach(action);
+    }
+
+    private static String padded(String start, int bytes) {
+        return start + "€" + "x".repeat(bytes - start.length() - 3);
+    }
+
+    private static KeyValue attribute(String key, String value) {
+        return KeyValue.newBuilder()
+                .setKey(key)
+                .setValue(AnyValue.newBuilder().setStringValue(value))
+                .build();
+    }
+
+    /** Builds a push with one resource and one scope. */
+    private static final class Payload {
+        final Resource.Builder resource = Resource.newBuilder();
+        private final ScopeMetrics.Builder scope = ScopeMetrics.newBuilder();
+        private final long epochNanos;
+
+        Payload(long epochNanos) {
+            this.epochNanos = epochNanos;
+        }
+
+        void gauge(String name, double value, String... attribute) {
+            scope.addMetrics(Metric.newBuilder()
+                    .setName(name)
+                    .setGauge(Gauge.newBuilder().addDataPoints(point(value, attribute))));
+        }
+
+        void delta(String name, double value, String... attribute) {
+            scope.addMetrics(Metric.newBuilder()
+                    .setName(name)
+                    .setSum(Sum.newBuilder()
+                            .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA)
+                            .setIsMonotonic(true)
+                            .addDataPoints(point(value, attribute))));
+        }
+
+        private NumberDataPoint.Builder point(double value, String... keyAndValue) {
+            NumberDataPoint.Builder point =
+                    NumberDataPoint.newBuilder().setTimeUnixNano(epochNanos).setAsDouble(value);
+            return keyAndValue.length == 0 ? point : point.addAttributes(attribute(keyAndValue[0], keyAndValue[1]));
+        }
+
+        byte[] bytes() {
+            return MetricsData.newBuilder()
+                    .addResourceMetrics(
+                            ResourceMetrics.newBuilder().setResource(resource).addScopeMetrics(scope))
+                    .build()
+                    .toByteArray();
+        }
+    }
+}
