@@ -5,6 +5,8 @@
 package dev.clienttelemetry.core.subscription;
 
 import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +91,16 @@ public final class MatchSelector {
         } catch (CountedText.BoundExceededException | StackOverflowError e) {
             // Groups under a quantifier recurse per character: a long value ends the stack before the step bound.
             return Outcome.BOUND_EXCEEDED;
+        }
+    }
+
+    /** Matches a whole value against any pattern. A match that exceeds the bounds of a selector fails. */
+    public static @Nullable MatchResult boundedMatch(Pattern pattern, String value) {
+        try {
+            Matcher matcher = pattern.matcher(new CountedText(value, MAX_STEPS));
+            return matcher.matches() ? matcher : null;
+        } catch (CountedText.BoundExceededException | StackOverflowError e) {
+            return null;
         }
     }
 

@@ -1,0 +1,18 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.label;
+
+import java.util.List;
+
+/**
+ * Identifies an application. A client chooses its name but not its principal, so principals never share an application.
+ *
+ * @param name the value of {@link Label#CLIENT_APPLICATION}
+ * @param principal the value of {@link Label#PRINCIPAL}; empty if it is unknown
+ */
+public record ApplicationId(String name, String principal) {
+    /** The labels of an application's identity. */
+    public static final List<Label> LABELS = List.of(Label.CLIENT_APPLICATION, Label.PRINCIPAL);
+}

@@ -1,0 +1,98 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.label;
+
+import dev.clienttelemetry.core.label.ApplicationRules.Match;
+import dev.clienttelemetry.core.subscription.MatchSelector;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Recognizes the default client ids of common libraries and frameworks. The table in {@code data.md} lists the rules. */
+final class BuiltInRules {
+    private static final String UUID = "(?:\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{32})";
+
+    /** Kubernetes generates five characters without vowels. Some common abbreviations look the same. */
+    private static final String GENERATED = "(?!http|..sql|rdbms)[bcdfghjklmnpqrstvwxz24-9]{5}";
+
+    /** The pod suffix of a Deployment, or that of a CronJob, a Job or a DaemonSet. */
+    private static final String POD = "-(?=\\d*[a-f])[0-9a-f]{8,10}-[a-z0-9]{5}|(?:-[0-9bcdf]{6,10})?-" + GENERATED;
+
+    private static final String WITHOUT_SUFFIX = "(.+?)(?:[-_.:]?" + UUID + "|" + POD + ")?(?:-\\d+)?";
+    private static final String STREAMS_CLIENT =
+            "(?:StreamThread-\\d+|StateUpdater-\\d+|GlobalStreamThread)(?:-.+)?|global-consumer";
+
+    private static final Pattern UUIDS = Pattern.compile("^" + UUID + "[-_.:]?|[-_.:]?" + UUID);
+    private static final Pattern GENERIC_ID =
+            Pattern.compile("|(?:producer|consumer(?:-null)?|adminclient)-\\d+|consumer-null-.+"
+                    + "|rdkafka(?:#.+)?|kafkajs|kgo|sarama|ruby-kafka|(?:kafka-python|aiokafka)(?:-producer)?-[\\d.]+"
+                    + "|" + UUID + "(?:-\\d+)?");
+    private static final Pattern MIRROR_MAKER =
+            Pattern.compile("[^|]*->[^|]*\\|.+|.+-mm2-(?:.+->.+|configs|offsets|statuses)"
+                    + "|connector-.*Mirror(?:Source|Checkpoint|Heartbeat)Connector(?:-\\d+)?");
+    private static final Pattern COMMON_NAME = Pattern.compile("(?i).*?[:,+] ?CN=((?:[^,+\\\\]++|\\\\.)++).*");
+
+    /** The first capturing group of a rule's pattern is the name. */
+    private static final List<Rule> RULES = List.of(
+            new Rule("connector", "connector-(?:dlq-)?(?:producer|consumer|adminclient)-(.+?)(?:-\\d+)?", false),
+            new Rule("streams", "(.+)-" + UUID + "-(?:" + STREAMS_CLIENT + "|admin)", false),
+            new Rule("streams", WITHOUT_SUFFIX + "-(?:" + STREAMS_CLIENT + ")", false),
+            new Rule("connect-worker", "(.+)-(?:configs(?:-leader)?|offsets|statuses|shared-admin)", true),
+            new Rule("java-consumer", "consumer-(.+)-\\d+", true),
+            new Rule("spring", "(.+)-(?:producer|consumer|admin)-\\d+", false),
+            new Rule("java-producer", "producer-(.+)", true),
+            new Rule("client-id", WITHOUT_SUFFIX, false));
+
+    /** If {@code startsWithGroup} is set, the rule matches a member of a group only if the name starts with that group. */
+    private record Rule(String name, Pattern clientId, boolean startsWithGroup) {
+        Rule(String name, String regex, boolean startsWithGroup) {
+            this(name, Pattern.compile(regex, Pattern.DOTALL), startsWithGroup);
+        }
+    }
+
+    private BuiltInRules() {}
+
+    static Match match(String clientId, String groupId, String principal) {
+        Match byId = byClientId(clientId, groupId);
+        if (byId != null && !byId.name().isBlank()) {
+            return byId;
+        }
+        Match byGroup = withoutUuids(groupId, "group");
+        if (!byGroup.name().isBlank()) {
+            return byGroup;
+        }
+        MatchResult commonName = MatchSelector.boundedMatch(COMMON_NAME, principal);
+        String user = commonName != null
+                ? commonName.group(1).replace("\\", "")
+                : principal.substring(principal.indexOf(':') + 1);
+        return user.isBlank() || user.equals("ANONYMOUS")
+                ? new Match(ApplicationRules.UNNAMED, "unnamed")
+                : new Match(user, "principal");
+    }
+
+    private static @Nullable Match byClientId(String clientId, String groupId) {
+        if (!groupId.isEmpty() && clientId.startsWith("consumer-" + groupId + "-")) {
+            return withoutUuids(groupId, "java-consumer");
+        }
+        if (MatchSelector.boundedMatch(GENERIC_ID, clientId) != null) {
+            return null;
+        }
+        if (MatchSelector.boundedMatch(MIRROR_MAKER, clientId) != null) {
+            return new Match("mirrormaker", "mirrormaker");
+        }
+        for (Rule rule : RULES) {
+            MatchResult match = MatchSelector.boundedMatch(rule.clientId, clientId);
+            if (match != null && (!rule.startsWithGroup || match.group(1).startsWith(groupId))) {
+                return withoutUuids(match.group(1), rule.name);
+            }
+        }
+        return new Match(clientId, "client-id");
+    }
+
+    private static Match withoutUuids(String name, String rule) {
+        return new Match(UUIDS.matcher(name).replaceAll(""), rule);
+    }
+}

@@ -1,0 +1,128 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.otlp;
+
+/** Iterates over the attributes of a resource or a point of a {@link Push}, without allocating. */
+public final class AttributeReader {
+    /** The types of values. */
+    public enum ValueType {
+        /** No value, an array, a list of key-value pairs, or an unknown type. */
+        OTHER,
+        /** See {@link #text}. */
+        STRING,
+        /** See {@link #booleanValue}. */
+        BOOLEAN,
+        /** See {@link #longValue}. */
+        LONG,
+        /** See {@link #doubleValue}. */
+        DOUBLE,
+        /** See {@link #text}. */
+        BYTES
+    }
+
+    private final Push push;
+    private final Utf8 key;
+    private final Utf8 text;
+    private int at;
+    private int end;
+    private ValueType valueType = ValueType.OTHER;
+    private long value;
+
+    AttributeReader(Push push) {
+        this.push = push;
+        this.key = new Utf8(push);
+        this.text = new Utf8(push);
+    }
+
+    AttributeReader of(Attributed message) {
+        at = message.attributesStart;
+        end = message.attributesEnd;
+        return this;
+    }
+
+    /** Returns where the next attribute's field begins. */
+    int position() {
+        return at;
+    }
+
+    /** Moves to the next attribute; returns false after the last one. */
+    public boolean next() {
+        if (at == end) {
+            return false;
+        }
+        byte[] b = push.bytes;
+        int field = Wire.content(b, at + 1);
+        at = Wire.fieldEnd(b, at + 1);
+        key.set(field, field);
+        text.set(field, field);
+        valueType = ValueType.OTHER;
+        if (field < at && b[field] == Tag.KEY) {
+            key.set(Wire.content(b, field + 1), Wire.fieldEnd(b, field + 1));
+        }
+        if (key.end < at && b[key.end] == Tag.VALUE && b[key.end + 1] != 0) {
+            readValue(b, Wire.content(b, key.end + 1));
+        }
+        return true;
+    }
+
+    private void readValue(byte[] b, int field) {
+        switch (b[field]) {
+            case Tag.STRING_VALUE, Tag.BYTES_VALUE -> {
+                valueType = b[field] == Tag.STRING_VALUE ? ValueType.STRING : ValueType.BYTES;
+                text.set(Wire.content(b, field + 1), Wire.fieldEnd(b, field + 1));
+            }
+            case Tag.BOOL_VALUE, Tag.INT_ATTRIBUTE_VALUE -> {
+                valueType = b[field] == Tag.BOOL_VALUE ? ValueType.BOOLEAN : ValueType.LONG;
+                value = Wire.varint(b, field + 1);
+            }
+            case Tag.DOUBLE_ATTRIBUTE_VALUE -> {
+                valueType = ValueType.DOUBLE;
+                value = Wire.fixed64(b, field + 1);
+            }
+            default -> valueType = ValueType.OTHER;
+        }
+    }
+
+    /** Returns the key; empty if the attribute has none. */
+    public Utf8 key() {
+        return key;
+    }
+
+    /** Returns the value's type. */
+    public ValueType valueType() {
+        return valueType;
+    }
+
+    /** Returns the content of a string or of bytes; empty for other types. */
+    public Utf8 text() {
+        return text;
+    }
+
+    /** Returns an integer value; unspecified for other types. */
+    public long longValue() {
+        return value;
+    }
+
+    /** Returns a floating-point value; unspecified for other types. */
+    public double doubleValue() {
+        return Double.longBitsToDouble(value);
+    }
+
+    /** Returns a boolean value; unspecified for other types. */
+    public boolean booleanValue() {
+        return value != 0;
+    }
+
+    /** Returns the value as text: numbers as Java writes them, "" for {@link ValueType#OTHER}. */
+    public String valueText() {
+        return switch (valueType) {
+            case STRING, BYTES -> text.toString();
+            case BOOLEAN -> Boolean.toString(booleanValue());
+            case LONG -> Long.toString(value);
+            case DOUBLE -> Double.toString(doubleValue());
+            case OTHER -> "";
+        };
+    }
+}

@@ -1,0 +1,176 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.otlp;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The content of one payload, which {@link PushReader} has read once for all consumers:
+ *
+ * <pre>{@code
+ * for (PushedMetric metric : push.metrics()) {
+ *     for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+ *         use(metric.name(), point.doubleValue());
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>All its objects refer to the payload and are reused: they are valid until the push is closed or the reader reads
+ * the next one. Changes to a push never change the payload. Not thread-safe.
+ */
+public final class Push implements AutoCloseable {
+    /** Why the reader omitted a point. */
+    public enum Omission {
+        /** The point has no time. */
+        NO_TIME,
+        /** Its metric has no name. */
+        NO_NAME,
+        /** A metric has no data of a known kind. It counts as one point. */
+        NO_DATA,
+        /** Its sum is neither delta nor cumulative. */
+        UNSPECIFIED_TEMPORALITY,
+        /** It repeats another point with underscores instead of the dots in the topic's name (KIP-1109). */
+        TOPIC_TWIN
+    }
+
+    private static final byte[] EMPTY = {};
+    private static final byte[] GROUP_ID = "group_id".getBytes(StandardCharsets.UTF_8);
+
+    final Pool<PushedResource> resources = new Pool<>(() -> new PushedResource(this));
+    final Pool<Container> scopes = new Pool<>(() -> new Container(this));
+    final Pool<PushedMetric> metrics = new Pool<>(() -> new PushedMetric(this));
+    final Pool<PushedPoint> points = new Pool<>(() -> new PushedPoint(this));
+    final AttributeReader resourceAttributes = new AttributeReader(this);
+    final AttributeReader pointAttributes = new AttributeReader(this);
+    private final int[] omitted = new int[Omission.values().length];
+
+    byte[] bytes = EMPTY;
+
+    /** Where the unknown fields after the resources begin. */
+    int suffixStart;
+
+    private boolean ownsBytes;
+    private long earliestStart;
+    private long latestTime;
+
+    Push() {}
+
+    /** Returns the resources that have points, in the order of the payload. */
+    public List<PushedResource> resources() {
+        return resources;
+    }
+
+    /** Returns the metrics in the order of the payload. The list is unmodifiable. */
+    public List<PushedMetric> metrics() {
+        return metrics;
+    }
+
+    /** Returns the size of the payload in bytes. */
+    public int size() {
+        return bytes.length;
+    }
+
+    /** Returns the earliest start time of a gauge or a delta sum; 0 if there is none. */
+    public long earliestStart() {
+        return earliestStart;
+    }
+
+    /** Returns the latest time of a point, including dropped points; 0 if there is none. */
+    public long latestTime() {
+        return latestTime;
+    }
+
+    /** Returns how many points the reader omitted for a reason. */
+    public int omitted(Omission reason) {
+        return omitted[reason.ordinal()];
+    }
+
+    /** Returns the first resource attribute {@code group_id}. The client chooses its length. */
+    public @Nullable String groupId() {
+        for (PushedResource resource : resources) {
+            AttributeReader attributes = resource.attributes();
+            while (attributes.next()) {
+                if (attributes.key().is(GROUP_ID)) {
+                    return attributes.text().toString();
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Removes the attributes whose keys match from all resources, scopes and points, and returns their number. */
+    public int removeAttributes(Predicate<Utf8> keys) {
+        return removeAttributes(resources, keys) + removeAttributes(scopes, keys) + removeAttributes(points, keys);
+    }
+
+    private static int removeAttributes(Pool<? extends Attributed> messages, Predicate<Utf8> keys) {
+        int removed = 0;
+        for (int i = 0; i < messages.size(); i++) {
+            removed += messages.get(i).removeAttributes(keys);
+        }
+        return removed;
+    }
+
+    /** Releases the payload, and the memory that only a large push needs. */
+    @Override
+    public void close() {
+        reset(EMPTY);
+    }
+
+    void reset(byte[] payload) {
+        bytes = payload;
+        ownsBytes = false;
+        earliestStart = 0;
+        latestTime = 0;
+        Arrays.fill(omitted, 0);
+        resources.reset();
+        scopes.reset();
+        metrics.reset();
+        points.reset();
+    }
+
+    void omit(Omission reason) {
+        omitted[reason.ordinal()]++;
+    }
+
+    void includeInterval(long start, long time) {
+        if (Long.compareUnsigned(time, latestTime) > 0) {
+            latestTime = time;
+        }
+        // Subtracting 1 makes 0, the absent start, later than all others.
+        if (Long.compareUnsigned(start - 1, earliestStart - 1) < 0) {
+            earliestStart = start;
+        }
+    }
+
+    @Nullable
+    PushedPoint pointFrom(int first) {
+        for (int position = first; position >= 0; ) {
+            PushedPoint point = points.get(position);
+            if (!point.dropped) {
+                return point;
+            }
+            position = point.next;
+        }
+        return null;
+    }
+
+    boolean equal(int start, int end, int otherStart, int otherEnd) {
+        return start == end ? otherStart == otherEnd : Arrays.equals(bytes, start, end, bytes, otherStart, otherEnd);
+    }
+
+    /** Moves bytes, in a copy of the payload that the first call makes. */
+    void move(int from, int to, int length) {
+        if (!ownsBytes) {
+            bytes = bytes.clone();
+            ownsBytes = true;
+        }
+        System.arraycopy(bytes, from, bytes, to, length);
+    }
+}

@@ -1,0 +1,125 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.otlp;
+
+import org.jspecify.annotations.Nullable;
+
+/** A metric of a {@link Push}, with the points of all metrics that were merged into it. */
+public final class PushedMetric {
+    static final byte DELTA = 1;
+    static final byte CUMULATIVE = 2;
+
+    private final Push push;
+    final Utf8 name;
+    long nameHash;
+    byte dataTag;
+    byte temporality;
+    boolean monotonic;
+
+    // Positions in the bytes. The suffix is the part of the data after the points.
+    int start;
+    int unitStart;
+    int unitEnd;
+    int dataStart;
+    int suffixStart;
+    int dataEnd;
+    int end;
+
+    // Positions in the lists of the push; -1 for none.
+    int resource;
+    int scope;
+    int firstPoint;
+    int lastPoint;
+
+    /** The first metric of this name and kind. Its {@link #finestForm} covers all of them. */
+    int firstOfName;
+
+    int finestForm;
+
+    /** The size of the points that {@link PushWriter} has computed. */
+    int pointsSize;
+
+    PushedMetric(Push push) {
+        this.push = push;
+        this.name = new Utf8(push);
+    }
+
+    /** Returns the name, which is never empty. */
+    public Utf8 name() {
+        return name;
+    }
+
+    /** Returns {@code name().hash(0)}, which the reader has computed already. */
+    public long nameHash() {
+        return nameHash;
+    }
+
+    /** Returns the description, which may be empty. */
+    public Utf8 description() {
+        return text(name.end, unitStart);
+    }
+
+    /** Returns the unit, which may be empty. */
+    public Utf8 unit() {
+        return text(unitStart, unitEnd);
+    }
+
+    private Utf8 text(int from, int to) {
+        return new Utf8(push).set(from == to ? to : Wire.content(push.bytes, from + 1), to);
+    }
+
+    /** Returns the kind of its data. */
+    public MetricKind kind() {
+        return switch (dataTag) {
+            case Tag.GAUGE -> MetricKind.GAUGE;
+            case Tag.SUM -> MetricKind.SUM;
+            case Tag.HISTOGRAM -> MetricKind.HISTOGRAM;
+            case Tag.EXPONENTIAL_HISTOGRAM -> MetricKind.EXPONENTIAL_HISTOGRAM;
+            default -> MetricKind.SUMMARY;
+        };
+    }
+
+    /** Returns whether this is a gauge or a sum. */
+    public boolean isNumber() {
+        return dataTag == Tag.GAUGE || dataTag == Tag.SUM;
+    }
+
+    /** Returns whether this is a sum or a histogram with delta temporality. */
+    public boolean isDelta() {
+        return temporality == DELTA;
+    }
+
+    /** Returns whether this is a monotonic sum. */
+    public boolean isMonotonic() {
+        return monotonic;
+    }
+
+    /** Returns the resource that contains this metric. */
+    public PushedResource resource() {
+        return push.resources.get(resource);
+    }
+
+    /** Returns the position of its resource in {@link Push#resources}. */
+    public int resourceIndex() {
+        return resource;
+    }
+
+    /** Returns the first point that is not dropped; {@link PushedPoint#next} returns the others. */
+    public @Nullable PushedPoint firstPoint() {
+        return push.pointFrom(firstPoint);
+    }
+
+    /** Changes the temporality of a sum to cumulative. */
+    public void setCumulative() {
+        temporality = CUMULATIVE;
+    }
+
+    boolean equalsExceptPoints(PushedMetric other) {
+        return scope == other.scope
+                && push.equal(start, dataStart + 1, other.start, other.dataStart + 1)
+                && push.equal(suffixStart, dataEnd, other.suffixStart, other.dataEnd)
+                && push.equal(dataEnd, end, other.dataEnd, other.end);
+    }
+}

@@ -1,0 +1,139 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.otlp;
+
+import org.jspecify.annotations.Nullable;
+
+/** A data point of a {@link Push}. Times are unsigned nanoseconds since the epoch. */
+public final class PushedPoint extends Attributed {
+    /** The bits of {@link #form}. A greater form is finer. */
+    static final byte BY_TOPIC = 1;
+
+    static final byte BY_PARTITION = 2;
+
+    // Positions of fields in the bytes; -1 if a field is absent.
+    int startTimeAt;
+    int timeAt;
+    int valueAt;
+    int countAt;
+
+    // Positions in the lists of the push; -1 for none.
+    int metric;
+    int next;
+
+    long startTime;
+    long time;
+
+    /** An integer, or the bits of a double. */
+    long value;
+
+    /** The time of a point of value 0 that is written before this one; 0 for none. */
+    long zeroTime;
+
+    byte form;
+    boolean isDouble;
+    boolean changed;
+    boolean dropped;
+    boolean noRecordedValue;
+
+    PushedPoint(Push push) {
+        super(push);
+    }
+
+    void reset(int newStart, int newEnd) {
+        start = newStart;
+        end = newEnd;
+        startTimeAt = -1;
+        timeAt = -1;
+        valueAt = -1;
+        countAt = -1;
+        next = -1;
+        zeroTime = 0;
+        changed = false;
+        dropped = false;
+        noRecordedValue = false;
+    }
+
+    /** Returns the metric's next point that is not dropped. */
+    public @Nullable PushedPoint next() {
+        return push.pointFrom(next);
+    }
+
+    /** Returns the attributes. All points of a push share one reader. */
+    public AttributeReader attributes() {
+        return push.pointAttributes.of(this);
+    }
+
+    /**
+     * Returns whether the push has the same metric in a finer form. The Java consumer pushes some names both with and
+     * without {@code topic} or {@code partition}, for the same records. A total must skip the coarse points.
+     */
+    public boolean isCoarse() {
+        return form < push.metrics.get(push.metrics.get(metric).firstOfName).finestForm;
+    }
+
+    /** Returns the start time; 0 if it is absent. */
+    public long startTime() {
+        return startTime;
+    }
+
+    /** Returns the time, which is never 0. */
+    public long time() {
+        return time;
+    }
+
+    /** Returns whether the point has a recorded value. The value of a histogram or a summary is its sum. */
+    public boolean hasValue() {
+        return valueAt >= 0 && !noRecordedValue;
+    }
+
+    /** Returns whether the point has a value that is neither NaN nor infinite. */
+    public boolean isFinite() {
+        return hasValue() && Double.isFinite(doubleValue());
+    }
+
+    /** Returns whether the value is a floating-point number. */
+    public boolean isDouble() {
+        return isDouble;
+    }
+
+    /** Returns the value; 0 if it is absent. */
+    public double doubleValue() {
+        return isDouble ? Double.longBitsToDouble(value) : (double) value;
+    }
+
+    /** Returns the value, truncated to an integer; 0 if it is absent. */
+    public long longValue() {
+        return isDouble ? (long) doubleValue() : value;
+    }
+
+    /** Returns the unsigned count of a histogram or a summary; 0 for other kinds. */
+    public long count() {
+        return countAt < 0 ? 0 : Wire.fixed64(push.bytes, countAt + 1);
+    }
+
+    /** Removes the point from its metric. {@link #next} still works. */
+    public void drop() {
+        dropped = true;
+    }
+
+    /**
+     * Changes a point of a gauge or a sum that {@linkplain #hasValue has a value}.
+     *
+     * @param bits the new value: an integer, or the bits of a double
+     */
+    public void set(long newStartTime, long newTime, long bits, boolean bitsOfDouble) {
+        startTime = newStartTime;
+        time = newTime;
+        value = bits;
+        isDouble = bitsOfDouble;
+        changed = true;
+    }
+
+    /** Adds a point of value 0 to the output, before this one and with the same start time and attributes. */
+    public void precedeWithZero(long timeOfZero) {
+        zeroTime = timeOfZero;
+    }
+}

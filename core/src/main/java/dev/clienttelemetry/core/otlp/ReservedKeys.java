@@ -1,0 +1,153 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.otlp;
+
+import dev.clienttelemetry.core.label.Label;
+import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The keys of attributes that a client may not set, because they would replace a label or an attribute that a backend
+ * sets itself. Backends map an attribute's key to a label's name: characters that a name cannot have become {@code _},
+ * several in a row may become one, and those at the ends may go. Some let a data point's attribute win over the
+ * resource's. So every spelling that maps to a reserved key is reserved too:
+ * <ul>
+ *   <li>in upper case, with other separators, or with compatible Unicode characters, such as letters of full width;
+ *   <li>the empty key;
+ *   <li>keys that begin with two underscores, such as {@code __name__}, which Prometheus keeps for itself.
+ * </ul>
+ */
+public final class ReservedKeys {
+    /** All labels, configured or not, Prometheus' identity of a target, and VictoriaMetrics' tenants. */
+    private static final byte[][] KEYS = keys();
+
+    /** Reserved after two separators. */
+    private static final byte[] NAME = "name".getBytes(StandardCharsets.US_ASCII);
+
+    /** The letters that the keys begin with, as bits; bit 0 is a. */
+    private static final int FIRST_LETTERS = firstLetters();
+
+    /** Longer keys are not normalized, because that takes time and memory. */
+    private static final int MAX_NORMALIZED_BYTES = 128;
+
+    private ReservedKeys() {}
+
+    /** Returns whether a key is reserved. */
+    public static boolean contain(Utf8 key) {
+        byte[] bytes = key.bytes();
+        int start = key.start;
+        int end = key.end;
+        if (start == end || containSpelling(bytes, start, end)) {
+            return true;
+        }
+        if (Wire.isAscii(bytes, start, end) || end - start > MAX_NORMALIZED_BYTES) {
+            return false;
+        }
+        byte[] plain = plainForm(new String(bytes, start, end - start, StandardCharsets.UTF_8));
+        return plain.length == 0 || containSpelling(plain, 0, plain.length);
+    }
+
+    /**
+     * Returns whether a key is reserved if each run of characters other than letters and digits of ASCII is one
+     * {@code _}.
+     */
+    private static boolean containSpelling(byte[] bytes, int start, int end) {
+        int from = afterSeparators(bytes, start, end);
+        int separators = from - start;
+        if (separators >= 2 && bytes[start] >= 0 && bytes[start + 1] >= 0) {
+            return true;
+        }
+        if (from == end) {
+            return false;
+        }
+        // Each reserved key starts with a letter. Most keys of clients end here.
+        int first = lowerCase(bytes[from]);
+        if (first < 'a' || (FIRST_LETTERS >>> (first - 'a') & 1) == 0) {
+            return false;
+        }
+        for (byte[] key : KEYS) {
+            if (key[0] == first && matches(key, bytes, from, end)) {
+                return true;
+            }
+        }
+        return separators >= 2 && matches(NAME, bytes, from, end);
+    }
+
+    private static boolean matches(byte[] key, byte[] bytes, int start, int end) {
+        int at = start;
+        for (byte expected : key) {
+            if (at == end) {
+                return false;
+            }
+            if (expected != '_') {
+                if (lowerCase(bytes[at++]) != expected) {
+                    return false;
+                }
+            } else {
+                if (!isSeparator(bytes[at++])) {
+                    return false;
+                }
+                at = afterSeparators(bytes, at, end);
+            }
+        }
+        return afterSeparators(bytes, at, end) == end;
+    }
+
+    private static int lowerCase(byte b) {
+        return b >= 'A' && b <= 'Z' ? b | 0x20 : b;
+    }
+
+    /** Normalizes a key: NFKC, lower case, no invisible characters. */
+    private static byte[] plainForm(String key) {
+        StringBuilder plain = new StringBuilder();
+        Normalizer.normalize(key, Normalizer.Form.NFKC)
+                .codePoints()
+                .filter(c -> Character.getType(c) != Character.FORMAT)
+                .map(c -> Character.toLowerCase(Character.toUpperCase(c)))
+                .forEach(plain::appendCodePoint);
+        return plain.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static int afterSeparators(byte[] bytes, int start, int end) {
+        int at = start;
+        while (at < end && isSeparator(bytes[at])) {
+            at++;
+        }
+        return at;
+    }
+
+    /** Returns whether a byte is an underscore or belongs to a character that becomes one. */
+    private static boolean isSeparator(byte b) {
+        return !(b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b >= '0' && b <= '9');
+    }
+
+    private static byte[][] keys() {
+        List<String> names = new ArrayList<>(List.of(
+                "job",
+                "instance",
+                "service_name",
+                "service_namespace",
+                "service_instance_id",
+                "vm_account_id",
+                "vm_project_id"));
+        for (Label label : Label.values()) {
+            names.add(label.key());
+        }
+        return names.stream()
+                .map(name -> name.getBytes(StandardCharsets.US_ASCII))
+                .toArray(byte[][]::new);
+    }
+
+    private static int firstLetters() {
+        int letters = 0;
+        for (byte[] key : KEYS) {
+            letters |= 1 << (key[0] - 'a');
+        }
+        letters |= 1 << (NAME[0] - 'a');
+        return letters;
+    }
+}

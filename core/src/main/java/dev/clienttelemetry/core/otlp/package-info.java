@@ -1,0 +1,5 @@
+/**
+ * Checks, reads and writes the OTLP payload of a push without decoding it into new objects. It keeps no state between
+ * pushes and knows no settings; it may use {@code label}.
+ */
+package dev.clienttelemetry.core.otlp;

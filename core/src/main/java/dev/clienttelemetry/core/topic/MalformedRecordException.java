@@ -1,0 +1,30 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.topic;
+
+/** Reports a record that is not in the topic's format. It has no stack trace and no text of the record. */
+public final class MalformedRecordException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    /** The parts of a record that can be malformed. */
+    public enum Part {
+        /** The key is neither a client instance id nor a broker. */
+        KEY,
+        /** A header is repeated or invalid, or there are too many. */
+        HEADERS
+    }
+
+    private final Part part;
+
+    MalformedRecordException(Part part) {
+        super("Malformed record: " + part, null, false, false);
+        this.part = part;
+    }
+
+    /** Returns the malformed part. */
+    public Part part() {
+        return part;
+    }
+}

@@ -1,0 +1,125 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.label;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.clienttelemetry.core.label.ApplicationRules.Match;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ApplicationRulesTest {
+    private static final String UUID = "8e9716e9-3828-4602-80ac-e60d0181612f";
+
+    @ParameterizedTest
+    @CsvFileSource(resources = "/client-ids.tsv", delimiter = '\t', numLinesToSkip = 1)
+    void realClientsGetTheNameThatTheirOwnerUses(
+            String framework,
+            String software,
+            String version,
+            String clientId,
+            String groupId,
+            String transactionalId,
+            String owner) {
+        String principal = framework.contains("mTLS") ? "User:CN=ingest.prod.example.com,O=Example" : "User:ANONYMOUS";
+        boolean identifiable = (clientId + groupId + principal).contains(owner) || owner.equals("mirrormaker");
+
+        assertThat(ApplicationRules.BUILT_IN.match(clientId, groupId, principal).name())
+                .isEqualTo(identifiable ? owner : "unnamed");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            consumer-null-5                        |             | alice          | principal
+            adminclient-3                          |             | alice          | principal
+            kafka-python-2.0.2                     | etl-2       | etl-2          | group
+            kgo                                    | cache-UUID  | cache          | group
+            UUID                                   | audit       | audit          | group
+            consumer-UUID-1                        | UUID        | alice          | principal
+            producer-UUID                          |             | alice          | principal
+            consumer-billing-2-17                  | billing-2   | billing-2      | java-consumer
+            consumer-billing-2-17                  |             | billing-2      | java-consumer
+            consumer-billing-host-a                | billing     | billing        | java-consumer
+            consumer-a-consumer-1                  | a-consumer  | a-consumer     | java-consumer
+            consumer-portal-1                      | web         | consumer-portal | client-id
+            producer-ledger-2-UUID                 |             | ledger-2       | java-producer
+            connector-dlq-producer-es-7-12         |             | es-7           | connector
+            connector-producer-a->b.MirrorSourceConnector-3 |    | mirrormaker    | mirrormaker
+            dc-1-shared-admin                      |             | dc-1           | connect-worker
+            order-statuses                         | shipping    | order-statuses | client-id
+            joins-2-UUID-StreamThread-3-restore-consumer |       | joins-2        | streams
+            joins-2-UUID-global-consumer           |             | joins-2        | streams
+            joins-0-StreamThread-1-producer        |             | joins          | streams
+            shop-2-admin-0                         |             | shop-2         | spring
+            checkout-7d9f8b6c5d-x2k4p              |             | checkout       | client-id
+            checkout-7d9f8b6c5d-24567              |             | checkout       | client-id
+            checkout-v2-7d9f8b6c5d-x2k4p-0         | g           | checkout-v2    | client-id
+            report-29012345-qz8wn                  |             | report         | client-id
+            agent-qz8wn                            |             | agent          | client-id
+            worker-12                              |             | worker         | client-id
+            worker-2-24567                         |             | worker-2       | client-id
+            worker_UUID                            |             | worker         | client-id
+            payment-processor-batch                |             | payment-processor-batch | client-id
+            proxy-https                            |             | proxy-https    | client-id
+            """)
+    void builtInRulesCoverOtherIdsOfTheSameKinds(String clientId, String groupId, String name, String rule) {
+        String group = groupId == null ? null : groupId.replace("UUID", UUID);
+
+        assertThat(ApplicationRules.BUILT_IN.match(clientId.replace("UUID", UUID), group, "User:alice"))
+                .isEqualTo(new Match(name, rule));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"User:O=Shop, CN=pay,C=DE|pay", "User:CN=Doe\\, J,O=x|Doe, J", "User:ANONYMOUS|unnamed", "|unnamed"
+            })
+    void aPrincipalGivesItsCommonName(String principal, String name) {
+        assertThat(ApplicationRules.BUILT_IN.match(null, null, principal).name())
+                .isEqualTo(name);
+    }
+
+    @Test
+    void theFirstMatchingRuleOfTheOperatorWins() {
+        ApplicationRules rules = ApplicationRules.parse(
+                "client_id=(.+)-canary principal=User:CN=(\\w{1,9}),O=A B => $2/$1; group_id=spark-.* => spark;");
+
+        assertThat(rules.match("$1-canary", "spark-1", "User:CN=shop,O=A B").name())
+                .isEqualTo("shop/$1");
+        assertThat(rules.match("a-canary", "spark-1", "User:bob"))
+                .isEqualTo(new Match("spark", "group_id=spark-.* => spark"));
+        assertThat(rules.match("web-1", null, null)).isEqualTo(new Match("web", "client-id"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "client_id=a",
+                "client_id=a =>",
+                "=> a",
+                "host=a => b",
+                "client_id=a group.id=b => c",
+                "client_id=( => a",
+                "client_id=(a) => $2",
+                "client_id=a => $0"
+            })
+    void anInvalidRuleIsNamed(String rule) {
+        assertThatThrownBy(() -> ApplicationRules.parse("client_id=x => y;" + rule))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("'" + rule + "'");
+    }
+
+    @Test
+    void matchingAndNamesAreBounded() {
+        ApplicationRules rules = ApplicationRules.parse("client_id=(.*a){20}b|a+ => slow");
+
+        assertThat(rules.match("a".repeat(30), null, null).rule()).isEqualTo("client-id");
+        assertThat(rules.match("\uD83D\uDE00".repeat(9_000), null, null).name()).isEqualTo("\uD83D\uDE00".repeat(127));
+    }
+}
