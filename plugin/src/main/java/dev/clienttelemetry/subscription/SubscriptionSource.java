@@ -88,7 +88,7 @@ public final class SubscriptionSource implements AutoCloseable {
         try {
             data = provider.get(path);
         } catch (ConfigException e) {
-            throw new InvalidSourceException(e.getMessage());
+            throw new InvalidSourceException(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
             throw new InvalidSourceException("The provider cannot read " + path + ": " + e);
         }

@@ -56,6 +56,11 @@ class PackagedJarIT {
     }
 
     @Test
+    void holdsNoClassOfTheCommandLine() {
+        assertThat(names("")).noneMatch(name -> name.matches(".*/(cli|picocli|jline|jetty)/.*"));
+    }
+
+    @Test
     void holdsNothingThatTheBrokerBrings() {
         assertThat(names(".class"))
                 .noneMatch(name -> name.contains("/org/apache/kafka/")
@@ -78,7 +83,7 @@ class PackagedJarIT {
         assertThat(bundledPackages())
                 .as("bundled packages, each of a work that NOTICE names")
                 .containsExactlyInAnyOrder(
-                        "io.opentelemetry", "io.prometheus", "kotlin", "okhttp3", "okio", "org.snakeyaml", "picocli");
+                        "io.opentelemetry", "io.prometheus", "kotlin", "okhttp3", "okio", "org.snakeyaml");
     }
 
     /** Prometheus' client has its version in a package. */
@@ -150,7 +155,6 @@ class PackagedJarIT {
         Set<String> kept = new TreeSet<>();
         for (String name : names(".class")) {
             if (name.startsWith("dev/clienttelemetry/shaded/kotlin/")
-                    || name.startsWith("dev/clienttelemetry/shaded/picocli/")
                     || name.startsWith("dev/clienttelemetry/shaded/io/prometheus/")) {
                 // Of these, no string reaches the wire.
                 continue;

@@ -96,7 +96,7 @@ class ClientMetricsCliIT {
         assertThat(run("export").exitCode()).isEqualTo(2);
         String controller =
                 cluster.node(1).properties().get("controller.quorum.voters").replace("1@", "");
-        assertThat(failure(kafka, controller, ""))
+        assertThat(failure(controller, ""))
                 .startsWith("The cluster has no client metrics subscriptions, ")
                 .contains("; or " + controller + " is a controller's listener, and only a broker's answers (")
                 .hasLineCount(1);
@@ -160,26 +160,24 @@ class ClientMetricsCliIT {
             String guest = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
                     + String.format(login, "guest", "guest");
 
-            assertThat(failure(kafka, tls, ""))
+            assertThat(failure(tls, ""))
                     .contains(tls + " speaks TLS, and the security protocol is PLAINTEXT. Set ");
-            assertThat(failure(kafka, plain, "security.protocol=SSL"))
+            assertThat(failure(plain, "security.protocol=SSL"))
                     .contains(plain + " does not speak TLS, and the security protocol is SSL. Set ");
-            assertThat(failure(kafka, tls, "security.protocol=SSL"))
+            assertThat(failure(tls, "security.protocol=SSL"))
                     .startsWith(
                             "The TLS handshake with " + tls + " failed: PKIX path building failed: unable to find valid"
                                     + " certification path to requested target. Check ssl.truststore.location in");
-            assertThat(failure(kafka, sasl, ""))
+            assertThat(failure(sasl, ""))
                     .contains("The security protocol is PLAINTEXT: check that it is the listener's");
-            assertThat(failure(kafka, sasl, guest.replace("guest-secret", "wrong")))
+            assertThat(failure(sasl, guest.replace("guest-secret", "wrong")))
                     .isEqualTo("Authentication failed at " + sasl
                             + ": Invalid username or password. Check sasl.jaas.config in" + " --command-config.\n");
-            assertThat(failure(
-                            kafka,
-                            sasl,
+            assertThat(failure(sasl,
                             guest.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-256")
                                     .replace("plain.PlainLogin", "scram.ScramLogin")))
                     .contains("Authentication failed at " + sasl + ": ", "SCRAM-SHA-256");
-            assertThat(failure(kafka, sasl, guest))
+            assertThat(failure(sasl, guest))
                     .contains("The cluster does not allow it", "DESCRIBE_CONFIGS", "ALTER_CONFIGS");
             Files.writeString(
                     dir.resolve("right"),
@@ -189,7 +187,7 @@ class ClientMetricsCliIT {
                     .isEqualTo("subscriptions: []\n");
             Run piped = start(
                     Path.of("/bin/bash"),
-                    Map.of("KAFKA_HOME", kafka.libs().getParent().toString()),
+                    Map.of(),
                     "-c",
                     "\"$0\" export --bootstrap-server \"$1\" --command-config <(cat right)",
                     SCRIPT.toString(),
@@ -198,7 +196,7 @@ class ClientMetricsCliIT {
         }
     }
 
-    private String failure(KafkaDistribution kafka, String bootstrap, String settings) throws Exception {
+    private String failure(String bootstrap, String settings) throws Exception {
         Files.writeString(dir.resolve("settings"), settings);
         Run run = run("export", "--bootstrap-server", bootstrap, "--command-config", "settings");
         assertThat(run.exitCode()).as(run.err()).isEqualTo(3);
@@ -240,31 +238,19 @@ class ClientMetricsCliIT {
     }
 
     @Test
-    void theScriptSaysWhatItMisses() throws Exception {
-        Run run = start(Map.of("KAFKA_HOME", dir.toString()), "--version");
+    void theScriptReportsAnInvalidJavaHome() throws Exception {
+        Run run = start(Map.of("JAVA_HOME", dir.toString()), "--version");
         assertThat(run.exitCode()).isEqualTo(2);
-        assertThat(run.err()).contains("KAFKA_HOME is '" + dir + "', but there is no libs/kafka-clients-*.jar in it");
-        assertThat(start(Map.of(), "--version").err()).contains("KAFKA_HOME is not set");
-
-        String home = KafkaDistribution.of("4.4.0").libs().getParent().toString();
-        Run noJava = start(Map.of("KAFKA_HOME", home, "JAVA_HOME", dir.toString()), "--version");
-        assertThat(noJava.exitCode()).isEqualTo(2);
-        assertThat(noJava.err()).contains("JAVA_HOME is '" + dir + "', but there is no bin/java in it");
+        assertThat(run.err()).contains("JAVA_HOME is '" + dir + "', but it has no executable bin/java");
     }
 
     @Test
-    void theScriptFindsTheJarBesideItAndThroughALink() throws Exception {
-        Path bin = Files.createDirectory(dir.resolve("tools"));
-        Path copy = Files.copy(SCRIPT, bin.resolve("client-metrics"), StandardCopyOption.COPY_ATTRIBUTES);
-        String home = KafkaDistribution.of("4.4.0").libs().getParent().toString();
-        Run without = start(copy, Map.of("KAFKA_HOME", home), "--version");
-        assertThat(without.err()).contains("neither beside this script nor in");
-        Files.copy(
-                BrokerWithPlugin.pluginJar(),
-                bin.resolve(BrokerWithPlugin.pluginJar().getFileName()));
-        Path link = Files.createSymbolicLink(dir.resolve("linked"), Path.of("tools/client-metrics"));
-        Run run = start(link, Map.of("KAFKA_HOME", home), "--version");
-        assertThat(run.out()).as(run.err()).startsWith("client-metrics 0.");
+    void theScriptWorksThroughALinkAndReportsAMissingJar() throws Exception {
+        Path link = Files.createSymbolicLink(dir.resolve("linked"), SCRIPT);
+        assertThat(start(link, Map.of(), "--version").out()).startsWith("client-metrics 0.");
+
+        Path copy = Files.copy(SCRIPT, dir.resolve("copied"), StandardCopyOption.COPY_ATTRIBUTES);
+        assertThat(start(copy, Map.of(), "--version").err()).contains("client-metrics.jar is missing");
     }
 
     private Run run(String... arguments) throws Exception {

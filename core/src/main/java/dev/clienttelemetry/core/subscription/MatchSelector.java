@@ -105,7 +105,7 @@ public final class MatchSelector {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof MatchSelector selector
                 && selector.attribute == attribute
                 && selector.regex.equals(regex);

@@ -115,7 +115,7 @@ public final class SubscriptionSet {
     }
 
     @Override
-    public boolean equals(Object other) {
+    public boolean equals(@Nullable Object other) {
         return other instanceof SubscriptionSet set && set.byName.equals(byName);
     }
 

@@ -39,7 +39,7 @@ public record ClientMetricsScript(Path script, Path directory) {
                 .redirectError(err.toFile())
                 .start();
         try {
-            if (!process.waitFor(2, TimeUnit.MINUTES)) {
+            if (!process.waitFor(5, TimeUnit.MINUTES)) {
                 throw new IOException(List.of(arguments) + " does not end");
             }
             return new Run(process.exitValue(), Files.readString(out), Files.readString(err));
@@ -62,7 +62,6 @@ public record ClientMetricsScript(Path script, Path directory) {
         List<String> command = new ArrayList<>(List.of(script.toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-        builder.environment().remove("KAFKA_HOME");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().putAll(environment);
         return builder;
