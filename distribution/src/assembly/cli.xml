@@ -12,6 +12,10 @@
     </componentDescriptors>
     <files>
         <file>
+            <source>src/readme/cli.md</source>
+            <destName>README.md</destName>
+        </file>
+        <file>
             <source>../cli/target/client-metrics.jar</source>
         </file>
         <file>

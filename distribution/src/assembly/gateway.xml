@@ -12,6 +12,10 @@
     </componentDescriptors>
     <files>
         <file>
+            <source>src/readme/gateway.md</source>
+            <destName>README.md</destName>
+        </file>
+        <file>
             <source>../gateway/target/kafka-client-telemetry-gateway-${project.version}.jar</source>
             <outputDirectory>libs</outputDirectory>
         </file>

@@ -12,6 +12,10 @@
     </componentDescriptors>
     <files>
         <file>
+            <source>src/readme/plugin.md</source>
+            <destName>README.md</destName>
+        </file>
+        <file>
             <source>../plugin/target/kafka-client-telemetry-${project.version}.jar</source>
             <outputDirectory>libs</outputDirectory>
         </file>

@@ -4,35 +4,39 @@
  */
 package dev.clienttelemetry.distribution;
 
+import static dev.clienttelemetry.distribution.Operator.README;
+import static dev.clienttelemetry.distribution.Operator.TARGET;
+import static dev.clienttelemetry.distribution.Operator.VERSION;
+import static dev.clienttelemetry.distribution.Operator.block;
+import static dev.clienttelemetry.distribution.Operator.run;
+import static dev.clienttelemetry.distribution.Operator.settings;
+import static dev.clienttelemetry.distribution.Operator.subscribe;
+import static dev.clienttelemetry.distribution.Operator.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
-import dev.clienttelemetry.testing.broker.KafkaVersion;
 import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import dev.clienttelemetry.testing.broker.ProducerCounts;
+import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,56 +44,89 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The archives as an operator uses them: by the commands and settings of README. */
 class DistributionIT {
-    private static final Path TARGET = Path.of("target").toAbsolutePath();
-    private static final String VERSION = System.getProperty("project.version");
     private static final String JAR = "kafka-client-telemetry-" + VERSION + ".jar";
 
     /** The version to go back to, {@code none} before the first release. */
     private static final String LAST_RELEASE = System.getProperty("last.release.version");
 
-    private static final Duration ARRIVAL = Duration.ofSeconds(60);
+    private static final ProducerRecord<String, String> RECORD = new ProducerRecord<>("orders", "value");
 
     private final Queue<ReceivedPoint> points = new ConcurrentLinkedQueue<>();
 
-    @ParameterizedTest
-    @ValueSource(strings = {"3.9.2", "4.4.0"})
-    void kafkaWithThePluginByReadme(String kafkaVersion) throws Exception {
-        KafkaDistribution kafka = KafkaDistribution.of(kafkaVersion);
+    @Test
+    void aRollingRestartInstallsThePluginWhileAProducerWrites() throws Exception {
+        KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));
-                KafkaCluster cluster = KafkaCluster.builder(kafka).build()) {
-            KafkaNode broker = cluster.node(1);
-            addKafkasScript(broker.directory());
-            Files.copy(
-                    TARGET.resolve("kafka-client-telemetry-" + VERSION + ".tar.gz"),
-                    broker.directory().resolve("kafka-client-telemetry-" + VERSION + ".tar.gz"));
+                KafkaCluster cluster = KafkaCluster.builder(kafka)
+                        .separate(3, 1)
+                        .property("min.insync.replicas", "2")
+                        .property("default.replication.factor", "3")
+                        .start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+                KafkaProducer<String, String> producer = producer("running", cluster.bootstrapServers())) {
+            producer.send(RECORD).get();
+            for (KafkaNode broker : cluster.brokers()) {
+                run(broker.directory(), block(README, "cp kafka-client-telemetry"));
+                broker.properties().putAll(settings(block(README, "metric.reporters="), kafka.version(), receiver));
+                broker.stop();
+                producer.send(RECORD).get();
+                broker.start();
+                awaitThreeReplicasInSync(admin, RECORD.topic());
+            }
+            subscribe(README, cluster.directory(), cluster.bootstrapServers());
+            cluster.brokers().forEach(DistributionIT::awaitSubscription);
 
-            shell(broker, readme("tar -xzf"));
-            shell(broker, "sed -i 's/60s/1s/' kafka-client-telemetry-*/config/client-metrics.yaml");
-            broker.properties().putAll(settings(readme("metric.reporters="), kafka.version(), receiver));
-            broker.start();
-            shell(broker, readme("kafka-client-metrics.sh --bootstrap-server localhost:9092 --alter"));
-
-            awaitClient("installed", broker);
-            assertThat(shell(broker, "bin/client-metrics export --bootstrap-server localhost:9092"))
-                    .contains("all-java", "librdkafka-consumers");
-            // In the archive's own directory, with a Kafka that has no plugin.
-            String archive = "kafka-client-telemetry-" + VERSION;
-            assertThat(shell(
-                            broker,
-                            "KAFKA_HOME=" + kafka.libs().getParent() + " " + archive + "/bin/client-metrics diff "
-                                    + archive + "/config/client-metrics.yaml --bootstrap-server localhost:9092"))
-                    .contains("The cluster has these subscriptions");
-            assertNothingToWonderAbout(broker);
-            goBack(broker);
-
-            broker.properties().putAll(settings(example(broker), kafka.version(), receiver));
-            broker.start();
-            awaitClient("by the example", broker);
-            assertNothingToWonderAbout(broker);
+            awaitClient("installed", cluster.node(1));
+            awaitThreeReplicasInSync(admin, "client-telemetry");
+            String top = "client-metrics-*/bin/client-metrics top --once --format json --bootstrap-server "
+                    + cluster.bootstrapServers();
+            try (KafkaProducer<String, String> live = producer("live-producer", cluster.bootstrapServers())) {
+                live.send(RECORD).get();
+                await().untilAsserted(
+                                () -> assertThat(run(cluster.directory(), top)).contains("live-producer"));
+            }
         }
     }
 
-    /** Runs the previous version, by README's section on upgrades, and leaves the broker stopped with the new one. */
+    private static void awaitThreeReplicasInSync(Admin admin, String topic) {
+        await().ignoreException(ExecutionException.class)
+                .untilAsserted(() -> assertThat(admin.describeTopics(List.of(topic))
+                                .allTopicNames()
+                                .get()
+                                .get(topic)
+                                .partitions())
+                        .allSatisfy(partition -> assertThat(partition.isr()).hasSize(3)));
+    }
+
+    @Test
+    void theArchivesReadmeInstallsThePluginOnAnOlderKafka(@TempDir Path archive) throws Exception {
+        KafkaDistribution kafka = KafkaDistribution.of("3.9.2");
+        try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));
+                KafkaCluster cluster = KafkaCluster.builder(kafka).build()) {
+            KafkaNode broker = cluster.node(1);
+            unpack("kafka-client-telemetry", archive);
+            Path readme = archive.resolve("README.md");
+            run(
+                    archive,
+                    block(readme, "cp libs")
+                            .replace("$KAFKA_HOME", broker.directory().toString()));
+            run(archive, "sed -i.orig s/60s/1s/ config/client-metrics.yaml");
+            broker.properties().putAll(settings(block(readme, "metric.reporters="), kafka.version(), receiver));
+            broker.start();
+            subscribe(README, cluster.directory(), cluster.bootstrapServers());
+
+            awaitClient("installed", broker);
+            assertNoUnexpectedWarning(broker);
+            goBack(broker);
+
+            broker.properties().putAll(settings(example(archive.resolve("config")), kafka.version(), receiver));
+            broker.start();
+            awaitClient("by the example", broker);
+            assertNoUnexpectedWarning(broker);
+        }
+    }
+
+    /** Runs the previous version, as upgrading.md says, and leaves the broker stopped with the new one. */
     private void goBack(KafkaNode broker) throws Exception {
         Path installed = broker.libs().resolve(JAR);
         Path newer = broker.directory().resolve(JAR);
@@ -99,7 +136,7 @@ class DistributionIT {
         Path previous = Files.copy(older, broker.libs().resolve(older.getFileName()));
         broker.start();
         awaitClient("previous version", broker);
-        assertNothingToWonderAbout(broker);
+        assertNoUnexpectedWarning(broker);
         broker.stop();
         Files.delete(previous);
         Files.move(newer, installed);
@@ -130,78 +167,51 @@ class DistributionIT {
                 .resolve("libs/kafka-client-telemetry-" + LAST_RELEASE + ".jar");
     }
 
-    /** Kafka's scripts are not in its artifacts. */
-    private static void addKafkasScript(Path directory) throws IOException {
-        Path script = Files.createDirectories(directory.resolve("bin")).resolve("kafka-client-metrics.sh");
-        Files.writeString(script, """
-                #!/bin/sh
-                exec java -cp "$(dirname "$0")/../libs/*" org.apache.kafka.tools.ClientMetricsCommand "$@"
-                """);
-        assertThat(script.toFile().setExecutable(true)).isTrue();
-    }
-
-    /** Returns properties, with the receiver as the collector and the class that README's table has for a version. */
-    private static Map<String, String> settings(String text, KafkaVersion kafka, OtlpReceiver receiver)
-            throws IOException {
-        Properties lines = new Properties();
-        lines.load(new StringReader(text));
-        Map<String, String> settings = new HashMap<>();
-        lines.forEach((key, value) -> settings.put(key.toString(), value.toString()));
-        settings.put("otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString());
-        if (!kafka.isAtLeast(4, 2)) {
-            settings.computeIfPresent(
-                    "metric.reporters",
-                    (key, value) -> value.replace("ClientTelemetryReporter", "ClientTelemetryReceiverReporter"));
-        }
-        return settings;
-    }
-
     /** Returns the archive's example with every setting that it has, also those that are commented out. */
-    private static String example(KafkaNode broker) throws IOException {
-        Path config =
-                broker.directory().resolve("kafka-client-telemetry-" + VERSION).resolve("config");
+    private static String example(Path config) throws IOException {
         return Files.readString(config.resolve("client-telemetry.properties"))
                 .replaceAll("(?m)^#(?=\\S)", "")
                 .replace("/etc/kafka", config.toString());
     }
 
-    /** Returns the first block of README that has a text. */
-    private static String readme(String text) throws IOException {
-        String[] parts = Files.readString(Path.of("../README.md")).split("(?m)^ *```.*\\R");
-        for (int i = 1; i < parts.length; i += 2) {
-            if (parts[i].contains(text)) {
-                return parts[i].replace("<version>", VERSION);
-            }
-        }
-        throw new AssertionError("README has no block with " + text);
-    }
-
-    /**
-     * Waits until what a client sent has arrived. A client that connects before its broker knows of a new subscription pushes nothing
-     * for minutes, so another one follows.
-     */
-    private void awaitClient(String clientId, KafkaNode broker) {
-        Map<String, Object> configuration = Map.of(
-                "bootstrap.servers", broker.bootstrapServer(KafkaCluster.DEFAULT_LISTENER), "client.id", clientId);
-        await().atMost(ARRIVAL).ignoreException(ConditionTimeoutException.class).until(() -> {
-            try (KafkaProducer<String, String> producer =
-                    new KafkaProducer<>(configuration, new StringSerializer(), new StringSerializer())) {
-                producer.send(new ProducerRecord<>("unpacked", "value")).get();
-                await().until(() -> points.stream()
-                        .anyMatch(point -> clientId.equals(point.resource().get("client_id"))
-                                && point.name().equals(ProducerCounts.RECORDS_SENT)
-                                && point.value() == 1));
-                return true;
+    /** A client that connects before its broker knows the subscription pushes nothing for minutes. */
+    static void awaitSubscription(KafkaNode broker) {
+        await().until(() -> {
+            try (RawClient client = new RawClient(
+                    broker.bootstrapServer(KafkaCluster.DEFAULT_LISTENER), "probe", "apache-kafka-java", "4.4.0")) {
+                return !client.subscribe().requestedMetrics().isEmpty();
             }
         });
     }
 
-    private static void assertNothingToWonderAbout(KafkaNode broker) {
-        // This cluster has no authorizer; the plugin says so as soon as it has created its topic.
+    /** Sends a record, and waits until the receiver has the producer's own count. */
+    private void awaitClient(String clientId, KafkaNode broker) throws Exception {
+        awaitSubscription(broker);
+        try (KafkaProducer<String, String> producer =
+                producer(clientId, broker.bootstrapServer(KafkaCluster.DEFAULT_LISTENER))) {
+            producer.send(RECORD).get();
+            await().until(() -> points.stream()
+                    .anyMatch(point -> clientId.equals(point.resource().get("client_id"))
+                            && point.name().equals(ProducerCounts.RECORDS_SENT)
+                            && point.value() == ProducerCounts.recordsSent(producer)));
+        }
+    }
+
+    private static KafkaProducer<String, String> producer(String clientId, String servers) {
+        return new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "client.id", clientId),
+                new StringSerializer(),
+                new StringSerializer());
+    }
+
+    private static void assertNoUnexpectedWarning(KafkaNode broker) {
+        // The plugin rightly warns that this cluster has no authorizer, and that its Kafka decompresses without a
+        // limit.
         assertThat(broker.log()
                         .lines()
                         .filter(line -> line.matches(".* (WARN|ERROR) .*elemetry.*"))
-                        .filter(line -> !line.contains("the cluster has no authorizer")))
+                        .filter(line ->
+                                !line.contains("the cluster has no authorizer") && !line.contains("decompress")))
                 .isEmpty();
     }
 
@@ -212,7 +222,7 @@ class DistributionIT {
             archives = files.filter(file -> file.toString().matches(".*\\.(tar\\.gz|zip|tar)"))
                     .toList();
         }
-        assertThat(archives).hasSize(6);
+        assertThat(archives).hasSize(8);
         for (Path archive : archives) {
             assertThat(run(TARGET, "sha512sum -c " + archive.getFileName() + ".sha512"))
                     .contains(archive.getFileName() + ": OK");
@@ -220,17 +230,17 @@ class DistributionIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kafka-client-telemetry-", "kafka-client-telemetry-gateway-"})
+    @ValueSource(strings = {"kafka-client-telemetry", "kafka-client-telemetry-gateway", "client-metrics"})
     void anArchiveHasLicencesABillOfMaterialsAndNoBrokenLink(String name, @TempDir Path unpacked) throws Exception {
-        run(unpacked, "tar -xzf " + TARGET.resolve(name + VERSION + ".tar.gz") + " --strip-components=1");
+        unpack(name, unpacked);
+        assertThat(unpacked.resolve("libs")).isDirectoryContaining("glob:**-" + VERSION + ".jar");
 
         assertThat(List.of(
                         "LICENSE",
                         "NOTICE",
                         "licenses/BSD-3-Clause.txt",
                         "licenses/BSL-1.0.txt",
-                        "libs/" + name + VERSION + ".jar",
-                        name + VERSION + "-bom.json"))
+                        name + "-" + VERSION + "-bom.json"))
                 .allSatisfy(file -> assertThat(unpacked.resolve(file)).isNotEmptyFile());
         Pattern link = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)[^)]*\\)");
         try (Stream<Path> files = Files.walk(unpacked)) {
@@ -240,36 +250,6 @@ class DistributionIT {
                         .allSatisfy(target ->
                                 assertThat(page.resolveSibling(target)).exists());
             }
-        }
-    }
-
-    /** Runs commands in a broker's directory, with its address, and with a push interval for tests. */
-    private static String shell(KafkaNode broker, String commands) throws Exception {
-        return run(
-                broker.directory(),
-                commands.replace("localhost:9092", broker.bootstrapServer(KafkaCluster.DEFAULT_LISTENER))
-                        .replace("--interval 60000", "--interval 1000"));
-    }
-
-    private static String run(Path directory, String commands) throws Exception {
-        Path output = Files.createTempFile("distribution", ".log");
-        try {
-            Process process = new ProcessBuilder("bash", "-e", "-c", commands)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
-            try {
-                assertThat(process.waitFor(2, TimeUnit.MINUTES)).as(commands).isTrue();
-            } finally {
-                process.destroyForcibly();
-            }
-            assertThat(process.exitValue())
-                    .as(commands + "\n" + Files.readString(output))
-                    .isZero();
-            return Files.readString(output);
-        } finally {
-            Files.deleteIfExists(output);
         }
     }
 }

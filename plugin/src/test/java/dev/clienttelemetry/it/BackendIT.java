@@ -12,7 +12,6 @@ import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -54,7 +53,7 @@ class BackendIT {
     @Test
     void whatIsRefusedForNowComesLaterAndComplete() {
         try (KafkaProducer<String, String> producer = broker.producer("later")) {
-            Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             broker.awaitNextPush(id);
             AtomicInteger refused = new AtomicInteger();
             broker.receiver()
@@ -77,7 +76,7 @@ class BackendIT {
     void aPushThatTheBackendWillNeverTakeHoldsUpNobodyElse() throws Exception {
         try (KafkaProducer<String, String> good = broker.producer("good");
                 RawClient poison = new RawClient(broker.cluster().bootstrapServers(), "poison")) {
-            Uuid id = good.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = good.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             broker.awaitNextPush(id);
             broker.receiver()
                     .answerWith(request -> hasLies(request)
@@ -98,7 +97,7 @@ class BackendIT {
     void whatABackendSaysOfAPartialSuccessIsInTheLog() {
         broker.receiver().answerWith(request -> new Answer.PartialSuccess(3, "three points are too old"));
         try (KafkaProducer<String, String> producer = broker.producer("partial")) {
-            broker.awaitNextPush(producer.clientInstanceId(Duration.ofSeconds(30)));
+            broker.awaitNextPush(producer.clientInstanceId(BrokerWithPlugin.ARRIVAL));
 
             await().atMost(BrokerWithPlugin.ARRIVAL)
                     .until(() -> broker.node().log().contains("three points are too old"));
@@ -108,7 +107,7 @@ class BackendIT {
     @Test
     void aBodyThatStallsEndsWithTheTimeout() {
         try (KafkaProducer<String, String> producer = broker.producer("stalled")) {
-            Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             AtomicInteger stalled = new AtomicInteger();
             broker.receiver()
                     .answerWith(request -> stalled.incrementAndGet() <= 2 ? new Answer.Stall(true) : Answer.ACCEPT);

@@ -80,7 +80,7 @@ class DynamicReporterIT {
     @Test
     void theSettingsOfAnotherOpenTelemetryChangeNothing() {
         try (KafkaProducer<String, String> producer = broker.producer("beside")) {
-            broker.awaitNextPush(producer.clientInstanceId(Duration.ofSeconds(30)));
+            broker.awaitNextPush(producer.clientInstanceId(BrokerWithPlugin.ARRIVAL));
         }
     }
 
@@ -92,7 +92,7 @@ class DynamicReporterIT {
             for (int i = 0; i < 4; i++) {
                 KafkaProducer<String, String> producer = broker.producer("dynamic-" + i);
                 producers.add(producer);
-                ids.add(producer.clientInstanceId(Duration.ofSeconds(30)));
+                ids.add(producer.clientInstanceId(BrokerWithPlugin.ARRIVAL));
             }
             ids.forEach(broker::awaitNextPush);
             Map<String, Long> threadsBefore = threads("client-telemetry");
@@ -111,7 +111,7 @@ class DynamicReporterIT {
 
             assertThat(duplicates()).isEmpty();
             // Threads that are told to end take a moment for it.
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 assertThat(threads("client-telemetry")).isEqualTo(threadsBefore);
                 assertThat(total(threads("Ok")))
                         .as("the libraries' idle threads are shared: one more or less, but not one more each time")
@@ -126,7 +126,7 @@ class DynamicReporterIT {
     void aSettingChangesWhenTheReporterIsTakenOutAndAddedAgain() throws Exception {
         try (Admin admin = broker.admin();
                 KafkaProducer<String, String> producer = broker.producer("renamed")) {
-            Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             broker.awaitNextPush(id);
             int stopped = count(STOPPED);
             setReporters(admin, JMX_REPORTER);

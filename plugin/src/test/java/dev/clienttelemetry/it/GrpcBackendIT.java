@@ -63,7 +63,7 @@ class GrpcBackendIT {
     @Test
     void anExhaustedBackendThatSaysWhenToComeAgainGetsAllOfIt() {
         try (KafkaProducer<String, String> producer = broker.producer("patient")) {
-            Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             broker.awaitNextPush(id);
             AtomicInteger refused = new AtomicInteger();
             broker.receiver()
@@ -88,7 +88,7 @@ class GrpcBackendIT {
     void anExhaustedBackendThatDoesNotSayWhenLosesOnlyWhatItRefuses() throws Exception {
         try (KafkaProducer<String, String> good = broker.producer("good");
                 RawClient poison = new RawClient(broker.cluster().bootstrapServers(), "poison")) {
-            Uuid id = good.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = good.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             broker.awaitNextPush(id);
             AtomicInteger refused = new AtomicInteger();
             broker.receiver().answerWith(request -> {

@@ -12,7 +12,6 @@ import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -39,7 +38,7 @@ class OldBrokerIT {
                     producer.send(new ProducerRecord<>("old", "value"));
                 }
                 producer.flush();
-                Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+                Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
 
                 ReceivedPoint point = broker.awaitRecordsSent(producer, id);
 

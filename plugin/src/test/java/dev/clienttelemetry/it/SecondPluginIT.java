@@ -10,7 +10,6 @@ import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -27,7 +26,7 @@ class SecondPluginIT {
     void theReceiverReporterNamedFirstGetsThePushesWhole() throws Exception {
         try (BrokerWithPlugin broker = brokerWith(BrokerWithPlugin.RECEIVER_REPORTER, secondPlugin());
                 KafkaProducer<String, String> producer = broker.producer("beside")) {
-            Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
 
             broker.awaitPoint(id, "org.apache.kafka.producer.connection.creation.total");
             assertThat(broker.points(point -> point.name().equals("client_telemetry.push.empty")))
@@ -39,7 +38,7 @@ class SecondPluginIT {
     void theNewerReporterGetsEmptyPushesAlsoIfItIsNamedFirst() throws Exception {
         try (BrokerWithPlugin broker = brokerWith(BrokerWithPlugin.REPORTER, secondPlugin());
                 KafkaProducer<String, String> producer = broker.producer("beside")) {
-            Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
 
             broker.awaitPoint(point -> point.name().equals("client_telemetry.push.empty") && point.value() >= 2);
             assertThat(broker.points(id)).isEmpty();

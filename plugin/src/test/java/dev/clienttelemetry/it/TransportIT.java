@@ -68,7 +68,7 @@ class TransportIT {
             broker.subscribe(Duration.ofSeconds(1), "PLAIN");
             try (KafkaProducer<String, String> producer = broker.producer("secured", sasl)) {
                 producer.send(new ProducerRecord<>("secured", "value"));
-                Uuid id = producer.clientInstanceId(Duration.ofSeconds(30));
+                Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
 
                 ReceivedPoint point = broker.awaitPoint(id, "org.apache.kafka.producer.record.send.total");
 

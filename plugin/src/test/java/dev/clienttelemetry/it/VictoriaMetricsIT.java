@@ -129,7 +129,7 @@ class VictoriaMetricsIT {
         for (String function : new String[] {"increase", "increase_prometheus"}) {
             String query = "sum(" + function + "({__name__=\"kafka.application." + counter + "\",client_id=\""
                     + clientId + "\"}[1h]))";
-            await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(
+            await().untilAsserted(() -> assertThat(
                             PromqlAnswer.of(backend.query(query)).values().values())
                     .as(query)
                     .containsExactly(sum));
@@ -147,7 +147,7 @@ class VictoriaMetricsIT {
     /** A backend answers a request before its points can be found, so a query soon after may miss the newest. */
     private static void awaitLastPoints(VictoriaMetrics backend, RecordedPushes recorded, Set<Uuid> clients) {
         Map<RecordedPushes.Counter, Long> pushed = recorded.lastTimes();
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             Map<RecordedPushes.Counter, Long> found = new HashMap<>();
             counters(backend, "tlast_over_time", clients)
                     .forEach((counter, seconds) -> found.put(counter, Math.round(seconds * 1_000)));

@@ -17,7 +17,6 @@ import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +200,7 @@ class SubscriptionSynchronizerTest {
             }
         });
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("a"));
+        await().until(() -> cluster.subscriptions.containsKey("a"));
     }
 
     @Test
@@ -243,7 +242,7 @@ class SubscriptionSynchronizerTest {
         };
         synchronizer = new SubscriptionSynchronizer(failing, "p", false, 20, () -> cluster, () -> 7);
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("a"));
+        await().until(() -> cluster.subscriptions.containsKey("a"));
     }
 
     @Test
@@ -276,18 +275,15 @@ class SubscriptionSynchronizerTest {
         write("{name: a, metrics: [org.apache.kafka.consumer.], match: {client_software_name: apache-kafka-java}}");
         try (CapturedLog log = new CapturedLog()) {
             synchronizer.start("1", metrics, () -> 0);
-            await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("a"));
+            await().until(() -> cluster.subscriptions.containsKey("a"));
             String good = Files.readString(file);
 
             replace("subscriptions: [{nam: a, interval: 1}]\n");
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> !log.lines(":1:17: ").isEmpty());
+            await().until(() -> !log.lines(":1:17: ").isEmpty());
             replace("subscriptions: 7\n");
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> !log.lines(":1:16: ").isEmpty());
+            await().until(() -> !log.lines(":1:16: ").isEmpty());
             replace(good);
-            await().atMost(Duration.ofSeconds(20))
-                    .until(() -> !log.lines("can be read from").isEmpty());
+            await().until(() -> !log.lines("can be read from").isEmpty());
 
             assertThat(log.lines("WARN ")).hasSize(2);
             assertThat(log.lines("WARN ").get(0)).contains(":1:17: ", ":1:18: ", ":1:36: ", "stay active");
@@ -334,7 +330,7 @@ class SubscriptionSynchronizerTest {
         write("{name: a, metrics: [x]}, {name: b, metrics: [x]}");
         cluster.refused.put("b", "not allowed");
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_LAST_ERROR) > 0);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_ERROR) > 0);
         assertThat(value(Instrument.SUBSCRIPTIONS_SUPPLIED)).isEqualTo(2);
         assertThat(value(Instrument.SUBSCRIPTIONS_APPLIED)).isEqualTo(1);
         assertThat(value(Instrument.SUBSCRIPTIONS_DRIFTED)).isEqualTo(1);
@@ -342,7 +338,7 @@ class SubscriptionSynchronizerTest {
 
         cluster.refused.clear();
         write("{name: a, metrics: [x]}");
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 7_000_000);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 7_000_000);
         assertThat(value(Instrument.SUBSCRIPTIONS_DRIFTED)).isZero();
         synchronizer.close();
         assertThat(shown.instruments()).doesNotContain(Instrument.SUBSCRIPTIONS_SUPPLIED);
@@ -352,19 +348,19 @@ class SubscriptionSynchronizerTest {
     void appliesAChangedFile() throws Exception {
         write("{name: a, metrics: [x]}");
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("a"));
+        await().until(() -> cluster.subscriptions.containsKey("a"));
         write("{name: b, metrics: [x]}");
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("b"));
+        await().until(() -> cluster.subscriptions.containsKey("b"));
     }
 
     @Test
     void closesWhatItOpenedAndMayBeClosedAtAnyTime() throws Exception {
         write("{name: a, metrics: [x]}");
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("a"));
+        await().until(() -> cluster.subscriptions.containsKey("a"));
         synchronizer.close();
         synchronizer.close();
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.calls.containsKey("close"));
+        await().until(() -> cluster.calls.containsKey("close"));
         synchronizer.start("1", metrics, () -> 0);
         assertThat(shown.instruments()).doesNotContain(Instrument.SUBSCRIPTIONS_SUPPLIED);
     }
@@ -384,7 +380,7 @@ class SubscriptionSynchronizerTest {
         synchronizer.start("1", metrics, () -> 0);
         synchronizer.start("1", metrics, () -> 0);
         assertThat(threads()).isLessThanOrEqualTo(before + 1);
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.subscriptions.containsKey("a"));
+        await().until(() -> cluster.subscriptions.containsKey("a"));
     }
 
     private static long threads() {
@@ -398,17 +394,15 @@ class SubscriptionSynchronizerTest {
         write("{name: a, metrics: [x]}");
         cluster.refused.put("a", "not allowed");
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == 1);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == 1);
 
         cluster.failure = new ClusterException("no answer", null);
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == Instrument.NOT_KNOWN);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == Instrument.NOT_KNOWN);
         cluster.failure = null;
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == 1);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == 1);
 
         cluster.live = new TreeSet<>(List.of(0, 1));
-        await().atMost(Duration.ofSeconds(20))
-                .until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == Instrument.NOT_KNOWN);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == Instrument.NOT_KNOWN);
     }
 
     /** The cluster is compared with the last good set all the same, and equal to it. */
@@ -418,17 +412,17 @@ class SubscriptionSynchronizerTest {
         write("{name: a, metrics: [x]}");
         synchronizer = new SubscriptionSynchronizer(provider(), file.toString(), false, 20, () -> cluster, now::get);
         synchronizer.start("1", metrics, () -> 0);
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 7_000_000);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 7_000_000);
 
         replace("nonsense\n");
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_LAST_ERROR) == 7_000_000);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_ERROR) == 7_000_000);
         now.set(8);
         int compared = cluster.calls.get("read");
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.calls.get("read") > compared + 1);
+        await().until(() -> cluster.calls.get("read") > compared + 1);
         assertThat(value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS)).isEqualTo(7_000_000);
 
         write("{name: a, metrics: [x]}");
-        await().atMost(Duration.ofSeconds(20)).until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 8_000_000);
+        await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 8_000_000);
     }
 
     @Test
@@ -447,7 +441,7 @@ class SubscriptionSynchronizerTest {
         synchronizer.start("1", metrics, () -> 0);
         calling.await();
         synchronizer.close();
-        await().atMost(Duration.ofSeconds(20)).until(() -> cluster.calls.containsKey("close"));
+        await().until(() -> cluster.calls.containsKey("close"));
     }
 
     @Test

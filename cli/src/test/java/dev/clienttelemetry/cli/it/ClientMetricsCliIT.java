@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
-import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import dev.clienttelemetry.testing.product.ClientMetricsScript.Run;
 import dev.clienttelemetry.testing.product.SubscriptionsPage;
@@ -160,8 +159,7 @@ class ClientMetricsCliIT {
             String guest = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
                     + String.format(login, "guest", "guest");
 
-            assertThat(failure(tls, ""))
-                    .contains(tls + " speaks TLS, and the security protocol is PLAINTEXT. Set ");
+            assertThat(failure(tls, "")).contains(tls + " speaks TLS, and the security protocol is PLAINTEXT. Set ");
             assertThat(failure(plain, "security.protocol=SSL"))
                     .contains(plain + " does not speak TLS, and the security protocol is SSL. Set ");
             assertThat(failure(tls, "security.protocol=SSL"))
@@ -173,7 +171,8 @@ class ClientMetricsCliIT {
             assertThat(failure(sasl, guest.replace("guest-secret", "wrong")))
                     .isEqualTo("Authentication failed at " + sasl
                             + ": Invalid username or password. Check sasl.jaas.config in" + " --command-config.\n");
-            assertThat(failure(sasl,
+            assertThat(failure(
+                            sasl,
                             guest.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-256")
                                     .replace("plain.PlainLogin", "scram.ScramLogin")))
                     .contains("Authentication failed at " + sasl + ": ", "SCRAM-SHA-256");

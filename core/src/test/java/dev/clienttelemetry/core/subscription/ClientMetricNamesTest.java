@@ -257,7 +257,7 @@ class ClientMetricNamesTest {
     private static void collect(
             Set<String> names, String awaitedGroup, Supplier<? extends Map<MetricName, ? extends Metric>> metrics) {
         // The last that is registered for a connection: with it all others are there.
-        await().atMost(Duration.ofSeconds(30)).until(() -> metrics.get().keySet().stream()
+        await().until(() -> metrics.get().keySet().stream()
                 .anyMatch(
                         name -> name.group().equals(awaitedGroup) && name.name().equals("request-latency-max")));
         metrics.get().forEach((name, metric) -> {

@@ -132,7 +132,7 @@ public final class VictoriaMetrics implements AutoCloseable {
         return get("/api/v1/export?match%5B%5D=" + encoded(selector));
     }
 
-    /** Stores what a path of its API takes. Queries find it at once. */
+    /** Posts data to a path of its API. Queries find it at once. */
     public void store(String path, String contentType, byte[] body) throws IOException, InterruptedException {
         send(
                 path,

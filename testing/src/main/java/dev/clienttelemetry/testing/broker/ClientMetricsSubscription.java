@@ -35,9 +35,9 @@ public record ClientMetricsSubscription(String name, List<String> metrics, Durat
     /**
      * Makes the cluster have this subscription.
      *
-     * @throws ExecutionException where the cluster refuses it
-     * @throws TimeoutException where the cluster does not answer
-     * @throws InterruptedException where the thread is interrupted
+     * @throws ExecutionException if the cluster refuses it
+     * @throws TimeoutException if the cluster does not answer
+     * @throws InterruptedException if the thread is interrupted
      */
     public void apply(Admin admin) throws ExecutionException, InterruptedException, TimeoutException {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name);

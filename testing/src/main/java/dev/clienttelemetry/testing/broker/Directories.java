@@ -16,7 +16,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What is done to whole directories. */
+/** Links, reads and deletes directories. */
 final class Directories {
     private Directories() {}
 
@@ -49,7 +49,7 @@ final class Directories {
         });
     }
 
-    /** Puts the files of one directory into another, as links where the file system has them. */
+    /** Puts the files of one directory into another, as links if the file system has them. */
     static void link(Path from, Path into) throws IOException {
         List<Path> files;
         try (Stream<Path> listed = Files.list(from)) {

@@ -32,7 +32,7 @@ public final class FreePorts {
     /**
      * Returns a free port that no process was given before, as long as the process that asked lives.
      *
-     * @throws IOException where none is found
+     * @throws IOException if none is found
      */
     public static synchronized int next() throws IOException {
         while (true) {

@@ -37,7 +37,7 @@ public final class JavaProcess {
      * @param name names the files of its outputs
      * @param command the command
      * @param environment added to this process' environment, without the variables for OpenTelemetry
-     * @throws IOException where it cannot be started
+     * @throws IOException if it cannot be started
      */
     public static JavaProcess start(Path directory, String name, List<String> command, Map<String, String> environment)
             throws IOException {
@@ -47,7 +47,7 @@ public final class JavaProcess {
                 .directory(directory.toFile())
                 .redirectOutput(out.toFile())
                 .redirectError(err.toFile());
-        // What is meant for an OpenTelemetry agent of this user is not meant for this broker.
+        // The user's OpenTelemetry settings must not affect the broker.
         builder.environment().keySet().removeIf(variable -> variable.startsWith("OTEL_"));
         builder.environment().putAll(environment);
         Process process = builder.start();

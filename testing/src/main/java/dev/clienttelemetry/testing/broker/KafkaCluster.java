@@ -38,7 +38,7 @@ public final class KafkaCluster implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Returns what a cluster of this distribution is made with. */
+    /** Returns a builder for a cluster of this distribution. */
     public static Builder builder(KafkaDistribution distribution) {
         return new Builder(distribution);
     }
@@ -76,7 +76,7 @@ public final class KafkaCluster implements AutoCloseable {
     /**
      * Starts all nodes that do not run and waits until each has started.
      *
-     * @throws IOException where one does not; all are gone then
+     * @throws IOException if one does not; all are gone then
      */
     public void start() throws IOException {
         boolean started = false;
@@ -117,7 +117,7 @@ public final class KafkaCluster implements AutoCloseable {
         }
     }
 
-    /** What a cluster is made with. */
+    /** Configures a cluster. */
     public static final class Builder {
         private final KafkaDistribution distribution;
         private final Map<String, String> listeners = new LinkedHashMap<>();
@@ -222,7 +222,7 @@ public final class KafkaCluster implements AutoCloseable {
         /**
          * Makes the cluster's files; nothing runs yet.
          *
-         * @throws IOException where files or ports cannot be had
+         * @throws IOException if files or ports cannot be allocated
          */
         public KafkaCluster build() throws IOException {
             if (listeners.isEmpty()) {

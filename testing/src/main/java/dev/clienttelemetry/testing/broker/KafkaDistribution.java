@@ -52,7 +52,7 @@ public final class KafkaDistribution {
      * Returns a version, laid out now if it is not there yet.
      *
      * @param version for example {@code 4.4.0}
-     * @throws IOException where it cannot be laid out; the message holds the end of what Maven said
+     * @throws IOException if it cannot be laid out; the message holds the end of what Maven said
      */
     public static KafkaDistribution of(String version) throws IOException {
         return of(KafkaVersion.of(version), artifact -> {});
@@ -63,7 +63,7 @@ public final class KafkaDistribution {
      *
      * @param version which
      * @param downloaded told the file name of each artifact that has to be downloaded, on this thread
-     * @throws IOException where it cannot be laid out; the message holds the end of what Maven said
+     * @throws IOException if it cannot be laid out; the message holds the end of what Maven said
      */
     public static KafkaDistribution of(KafkaVersion version, Consumer<String> downloaded) throws IOException {
         Path directory = MavenArtifacts.layOut(
@@ -106,7 +106,7 @@ public final class KafkaDistribution {
      * @param mainClass for example {@code org.apache.kafka.tools.ClientMetricsCommand}
      * @param arguments its arguments
      * @return its exit code and all that it wrote
-     * @throws IOException where it cannot be started or does not end within two minutes
+     * @throws IOException if it cannot be started or does not end within two minutes
      */
     public ToolRun run(String mainClass, String... arguments) throws IOException {
         return run(libs(), mainClass, arguments);

@@ -105,7 +105,7 @@ public final class KafkaNode {
      * Returns where clients reach this broker.
      *
      * @param listener a listener's name
-     * @throws IllegalArgumentException where this node has no such listener
+     * @throws IllegalArgumentException if this node has no such listener
      */
     public String bootstrapServer(String listener) {
         Integer port = listenerPorts.get(listener);
@@ -116,7 +116,7 @@ public final class KafkaNode {
         return "localhost:" + port;
     }
 
-    /** Returns where JMX is reached, or null where the cluster was made without. */
+    /** Returns where JMX is reached, or null if the cluster was made without. */
     public String jmxUrl() {
         return jmxPort == null ? null : "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
     }
@@ -144,7 +144,7 @@ public final class KafkaNode {
     /**
      * Returns the process' id.
      *
-     * @throws IllegalStateException where it was never started
+     * @throws IllegalStateException if it was never started
      */
     public long pid() {
         if (process == null) {
@@ -155,9 +155,9 @@ public final class KafkaNode {
 
     /**
      * Formats the storage before the first start, starts the process and waits until Kafka says that it started. The
-     * process is gone where this throws.
+     * process is gone if this throws.
      *
-     * @throws IOException where it ends or does not start within five minutes; the message holds the end of its log
+     * @throws IOException if it ends or does not start within five minutes; the message holds the end of its log
      */
     public void start() throws IOException {
         begin();
@@ -208,9 +208,9 @@ public final class KafkaNode {
     }
 
     /**
-     * Asks the process to end, as an operator does, and waits until it has. No effect where it does not run.
+     * Asks the process to end, as an operator does, and waits until it has. No effect if it does not run.
      *
-     * @throws IOException where it does not end within three minutes; it is killed then
+     * @throws IOException if it does not end within three minutes; it is killed then
      */
     public void stop() throws IOException {
         if (!isAlive()) {
@@ -238,7 +238,7 @@ public final class KafkaNode {
         start();
     }
 
-    /** Ends the process at once, as a crash does. No effect where it does not run. */
+    /** Ends the process at once, as a crash does. No effect if it does not run. */
     public void kill() {
         if (process != null) {
             process.kill();
@@ -308,7 +308,7 @@ public final class KafkaNode {
         return distribution.classData().resolveSibling(clusterId + "-" + id + ".jsa");
     }
 
-    /** What Kafka says of a wrong setting, which would be lost in the stack traces behind it. */
+    /** Extracts Kafka's message about an invalid setting, which would be lost in the stack traces behind it. */
     private static Optional<String> because(String log) {
         int name = log.indexOf(CONFIG_EXCEPTION);
         if (name < 0) {

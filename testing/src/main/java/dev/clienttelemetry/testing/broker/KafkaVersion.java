@@ -20,7 +20,7 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
     /**
      * Reads a version as it is written, for example {@code 4.4.0}.
      *
-     * @throws IllegalArgumentException where the text is no such version
+     * @throws IllegalArgumentException if the text is no such version
      */
     public static KafkaVersion of(String text) {
         Matcher matcher = FORM.matcher(text);

@@ -44,7 +44,7 @@ public final class MavenArtifacts {
      * @param mavenArguments arguments for Maven besides the goal
      * @param downloaded told the file name of each artifact that has to be downloaded, on this thread
      * @return the directory, with the jars in {@code libs}
-     * @throws IOException where it cannot be laid out; the message holds the end of what Maven said
+     * @throws IOException if it cannot be laid out; the message holds the end of what Maven said
      */
     public static Path layOut(
             String name, String pom, String what, List<String> mavenArguments, Consumer<String> downloaded)
@@ -151,7 +151,7 @@ public final class MavenArtifacts {
         }
     }
 
-    /** Returns why Maven failed, where it did: its errors up to its general advice, else the last that it wrote. */
+    /** Returns why Maven failed, if it did: its errors up to its general advice, else the last that it wrote. */
     private static String follow(Process maven, Consumer<String> downloaded) throws IOException {
         List<String> errors = new ArrayList<>();
         Deque<String> last = new ArrayDeque<>();

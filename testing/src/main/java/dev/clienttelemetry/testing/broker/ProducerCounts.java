@@ -6,7 +6,7 @@ package dev.clienttelemetry.testing.broker;
 
 import org.apache.kafka.clients.producer.Producer;
 
-/** What a producer counted itself. Its counters may exceed the records given to it: a record that is sent again counts again. */
+/** Reads a producer's own metrics. Its counters may exceed the records given to it: a record that is sent again counts again. */
 public final class ProducerCounts {
     /** KIP-714's name of the counter of {@link #recordsSent}. */
     public static final String RECORDS_SENT = "org.apache.kafka.producer.record.send.total";

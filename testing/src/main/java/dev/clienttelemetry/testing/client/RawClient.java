@@ -31,7 +31,7 @@ import org.apache.kafka.common.requests.RequestHeader;
  * thread-safe.
  */
 public final class RawClient implements AutoCloseable {
-    /** What it says its software is, if nothing else is given, with version 1.0. */
+    /** The default software name; the default version is 1.0. */
     public static final String SOFTWARE = "raw-client";
 
     private final Socket socket;

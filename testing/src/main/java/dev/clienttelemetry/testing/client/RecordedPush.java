@@ -69,7 +69,7 @@ public final class RecordedPush {
         for (int i = 0; i < times.length; i++) {
             LONGS.set(push, timesAt[i], times[i] + moved);
         }
-        // A point's start, where it has one, is written before its time by every recorded client.
+        // A point's start, if it has one, is written before its time by every recorded client.
         int point = 0;
         for (int at : startsAt) {
             while (timesAt[point] < at) {

@@ -15,7 +15,7 @@ import org.apache.logging.log4j.core.config.Configuration;
 import org.apache.logging.log4j.core.config.LoggerConfig;
 import org.apache.logging.log4j.core.config.Property;
 
-/** What is logged under the plugin's name while a test runs, one text per event: level, message, cause. */
+/** Captures the log under the plugin's name while a test runs, one text per event: level, message, cause. */
 public final class CapturedLog implements AutoCloseable {
     private static final String PLUGIN = "dev.clienttelemetry";
 

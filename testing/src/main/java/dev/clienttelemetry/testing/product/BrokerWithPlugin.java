@@ -40,7 +40,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * A cluster whose brokers have the packaged jar in their {@code libs} and send to an OTLP receiver, with a subscription
- * of every client to every metric. What a test does not say is as a user would find it: the reporter class that fits the
+ * of every client to every metric. The defaults are a user's: the reporter class that fits the
  * version, gRPC, defaults for every setting.
  */
 public final class BrokerWithPlugin implements AutoCloseable {
@@ -63,7 +63,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /** Returns what a broker with the plugin is made with. */
+    /** Returns a builder for a broker with the plugin. */
     public static Builder builder() {
         return new Builder();
     }
@@ -87,7 +87,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         return cluster.node(1);
     }
 
-    /** Returns the receiver, for what it shall answer. */
+    /** Returns the receiver, whose responses a test can set. */
     public OtlpReceiver receiver() {
         return receiver;
     }
@@ -197,7 +197,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         return producer(clientId, Map.of());
     }
 
-    /** Creates a producer, of the first listener where the configuration says nothing else. */
+    /** Creates a producer, of the first listener by default. */
     public KafkaProducer<String, String> producer(String clientId, Map<String, ?> more) {
         Map<String, Object> configuration = new HashMap<>();
         configuration.put("bootstrap.servers", cluster.bootstrapServers());
@@ -211,7 +211,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         return consumer(clientId, Map.of());
     }
 
-    /** Creates such a consumer, of the first listener where the configuration says nothing else. */
+    /** Creates such a consumer, of the first listener by default. */
     public KafkaConsumer<String, String> consumer(String clientId, Map<String, ?> more) {
         Map<String, Object> configuration = new HashMap<>();
         configuration.put("bootstrap.servers", cluster.bootstrapServers());
@@ -228,7 +228,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         receiver.close();
     }
 
-    /** What a broker with the plugin is made with. */
+    /** Configures a broker with the plugin. */
     public static final class Builder {
         private final Map<String, String> properties = new HashMap<>();
         private final OtlpReceiver.Builder receiver = OtlpReceiver.builder();
@@ -270,13 +270,13 @@ public final class BrokerWithPlugin implements AutoCloseable {
             return this;
         }
 
-        /** Changes what the receiver is made with. Its listener is taken. */
+        /** Configures the receiver. Its listener cannot be replaced. */
         public Builder receiver(Consumer<OtlpReceiver.Builder> change) {
             change.accept(receiver);
             return this;
         }
 
-        /** Changes what the cluster is made with. */
+        /** Configures the cluster. */
         public Builder cluster(Consumer<KafkaCluster.Builder> change) {
             this.more = more.andThen(change);
             return this;

@@ -45,7 +45,7 @@ public final class KroxyliciousProxy implements AutoCloseable {
      * @param filters jars to put on its class path
      * @param jvmOptions options for its JVM
      * @param downloaded told the file name of each artifact that has to be downloaded first, on this thread
-     * @throws IOException where it does not start; the message holds the end of its log
+     * @throws IOException if it does not start; the message holds the end of its log
      */
     public static KroxyliciousProxy start(
             Path directory,
@@ -110,7 +110,7 @@ public final class KroxyliciousProxy implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Asks the proxy to end, and ends it where it does not in time. */
+    /** Asks the proxy to end, and ends it if it does not in time. */
     @Override
     public void close() {
         try {

@@ -24,7 +24,7 @@ public final class ProxyMain {
      * Runs the proxy until the process is asked to end.
      *
      * @param arguments the configuration file
-     * @throws Exception where the proxy does not start
+     * @throws Exception if the proxy does not start
      */
     public static void main(String[] arguments) throws Exception {
         Object parser =

@@ -8,7 +8,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.Map;
 
-/** What the receiver says to a request. */
+/** The receiver's response to a request. */
 public sealed interface Answer {
 
     /** The success that a collector gives. */

@@ -117,7 +117,7 @@ final class HttpMetricsHandler implements HttpHandler {
         }
     }
 
-    /** Returns the decompressed body, or null where it is larger than a collector takes. */
+    /** Returns the decompressed body, or null if it is larger than a collector takes. */
     private static byte[] body(HttpExchange exchange) throws IOException {
         boolean gzip = "gzip".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Content-Encoding"));
         InputStream raw = exchange.getRequestBody();

@@ -75,7 +75,7 @@ public final class OtlpReceiver implements AutoCloseable {
         return builder().listener(listener).start();
     }
 
-    /** Returns what a receiver is made with. */
+    /** Returns a builder for a receiver. */
     public static Builder builder() {
         return new Builder();
     }
@@ -146,7 +146,7 @@ public final class OtlpReceiver implements AutoCloseable {
         return credentials.build();
     }
 
-    /** What a receiver is made with. */
+    /** Configures a receiver. */
     public static final class Builder {
         private Consumer<ReceivedRequest> listener = request -> {};
         private ReceiverTls tls;
@@ -182,7 +182,7 @@ public final class OtlpReceiver implements AutoCloseable {
         /**
          * Starts both servers.
          *
-         * @throws IOException where a port cannot be had
+         * @throws IOException if a port cannot be allocated
          */
         public OtlpReceiver start() throws IOException {
             return new OtlpReceiver(this);

@@ -20,16 +20,16 @@ import java.util.Map;
 /**
  * A data point of a gauge or a sum with all that identifies it.
  *
- * @param resource the resource's attributes; where a key comes twice, the last value
- * @param scope the instrumentation scope's name, empty where there is none
+ * @param resource the resource's attributes; if a key comes twice, the last value
+ * @param scope the instrumentation scope's name, empty if there is none
  * @param name the metric's name
- * @param unit the metric's unit, empty where there is none
+ * @param unit the metric's unit, empty if there is none
  * @param temporality the sum's temporality, null for a gauge
  * @param monotonic whether it is a monotonic sum
- * @param attributes the point's attributes; where a key comes twice, the last value
- * @param startTimeUnixNano start of the interval, 0 where there is none
+ * @param attributes the point's attributes; if a key comes twice, the last value
+ * @param startTimeUnixNano start of the interval, 0 if there is none
  * @param timeUnixNano time of the value
- * @param value the value, NaN where there is none
+ * @param value the value, NaN if there is none
  */
 public record ReceivedPoint(
         Map<String, String> resource,

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The receiver's certificate and, where it asks for client certificates, whom it trusts. Immutable. */
+/** The receiver's certificate and, if it asks for client certificates, whom it trusts. Immutable. */
 public final class ReceiverTls {
     private final KeyManager[] keyManagers;
     private final TrustManager[] trustManagers;
@@ -27,7 +27,7 @@ public final class ReceiverTls {
      *
      * @param keys holds the server's key and certificate chain
      * @param password of the keys
-     * @throws GeneralSecurityException where they cannot be used
+     * @throws GeneralSecurityException if they cannot be used
      */
     public static ReceiverTls server(KeyStore keys, char[] password) throws GeneralSecurityException {
         return new ReceiverTls(keyManagers(keys, password), null);
@@ -39,7 +39,7 @@ public final class ReceiverTls {
      * @param keys holds the server's key and certificate chain
      * @param password of the keys
      * @param trusted holds the certificates of the authorities trusted to name clients
-     * @throws GeneralSecurityException where they cannot be used
+     * @throws GeneralSecurityException if they cannot be used
      */
     public static ReceiverTls mutual(KeyStore keys, char[] password, KeyStore trusted) throws GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
