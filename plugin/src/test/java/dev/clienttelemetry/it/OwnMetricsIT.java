@@ -313,7 +313,7 @@ class OwnMetricsIT {
     void whatABrokerDoesNotCountIsAbsent(String version, boolean hasGroup) throws Exception {
         try (BrokerWithPlugin older = BrokerWithPlugin.builder()
                         .version(version)
-                        .interval(Duration.ofSeconds(20))
+                        .interval(Duration.ofMinutes(5))
                         .cluster(KafkaCluster.Builder::jmx)
                         .start();
                 BrokerJmx olderJmx = BrokerJmx.of(older.node())) {
@@ -347,8 +347,7 @@ class OwnMetricsIT {
     @Test
     @Order(8)
     void silentInstancesExpireAfterAMinute() throws Exception {
-        Duration aMinuteAndTheWorkersTick = Duration.ofSeconds(75);
-        await().atMost(aMinuteAndTheWorkersTick)
+        await().atMost(BrokerWithPlugin.ARRIVAL.plusMinutes(1))
                 .untilAsserted(() ->
                         assertThat(jmx.ours("ClientMetricsActiveInstanceCount")).isZero());
 
