@@ -10,4 +10,4 @@ cd "$(dirname "$0")/../.."
 for naming in prometheus utf8; do
     "$promtool" check rules "examples/prometheus/client-telemetry-$naming.rules.yaml"
 done
-"$promtool" test rules examples/src/test/prometheus/rules.test.yaml
+"$promtool" test rules dashboards/src/test/prometheus/rules.test.yaml

@@ -4,14 +4,12 @@
  */
 package dev.clienttelemetry.dashboards;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * A dashboard.
  *
  * @param name the name of its file, and the end of its uid
- * @param title its title
  * @param description what question it answers
  * @param variables its variables, after the data source
  * @param rows its rows, in the order of triage
@@ -26,23 +24,16 @@ record Dashboard(String name, String title, String description, List<Variable> v
      */
     record Variable(String name, String label, String expression) {}
 
-    /**
-     * Panels side by side; those to the right explain those to the left.
-     *
-     * @param title its title
-     * @param panels its panels
-     */
+    /** Panels side by side. */
     record Row(String title, List<Panel> panels) {}
 
-    static Dashboard of(String name, String title, String description, List<Variable> variables) {
-        return new Dashboard(name, title, description, variables, List.of());
+    static Row row(String title, Panel... panels) {
+        return new Row(title, List.of(panels));
     }
 
-    /** Returns this dashboard with another row. */
-    Dashboard row(String rowTitle, Panel... panels) {
-        List<Row> more = new ArrayList<>(rows);
-        more.add(new Row(rowTitle, List.of(panels)));
-        return new Dashboard(name, title, description, variables, List.copyOf(more));
+    /** Returns the queries of all panels. */
+    List<String> expressions() {
+        return rows.stream().flatMap(row -> row.panels().stream()).flatMap(panel -> panel.targets().stream()).map(Panel.Target::expression).toList();
     }
 
     /** Returns Grafana's uid, which is the same for all namings: links go from one dashboard to another. */

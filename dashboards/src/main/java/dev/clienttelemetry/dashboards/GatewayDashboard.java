@@ -4,20 +4,22 @@
  */
 package dev.clienttelemetry.dashboards;
 
+import static dev.clienttelemetry.dashboards.Dashboard.row;
 import static dev.clienttelemetry.dashboards.Panel.graph;
 import static dev.clienttelemetry.dashboards.Panel.stat;
 
-/** The gateway, as its proxy is scraped. */
+import java.util.List;
+
+/** Shows the gateway's metrics from the Prometheus endpoint of its proxy. */
 final class GatewayDashboard {
     private GatewayDashboard() {}
 
     static Dashboard dashboard() {
-        return Dashboard.of(
+        return new Dashboard(
                         "gateway",
-                        "Client telemetry: the gateway",
+                        "Client telemetry: gateway",
                         "Does the gateway answer in time, and whom does it refuse? Reads the Prometheus endpoint of the proxy, whose names are the same in every backend.",
-                        Variables.GATEWAYS)
-                .row(
+                        Variables.GATEWAYS, List.of(row(
                         "Does it work?",
                         stat("Known instances", "none", "Client instances that the gateway manages.")
                                 .query("", "sum(client_telemetry_instances{gateway=~\"$gateway\"})"),
@@ -33,13 +35,12 @@ final class GatewayDashboard {
                                         "Requests within the window that were refused because a bound was reached.")
                                 .query(
                                         "",
-                                        "sum(increase(client_telemetry_gateway_refused_requests_total{gateway=~\"$gateway\"}[$window]))"))
-                .row(
+                                        "sum(increase(client_telemetry_gateway_refused_requests_total{gateway=~\"$gateway\"}[$window]))")), row(
                         "Requests",
                         graph(
                                         "New and unknown instances",
                                         "ops",
-                                        "GetTelemetrySubscriptions a second without an instance id, and requests with an unknown one.")
+                                        "GetTelemetrySubscriptions per second without an instance id, and requests with an unknown one.")
                                 .query(
                                         "new",
                                         "sum by (gateway) (rate(client_telemetry_new_instance_requests_total{gateway=~\"$gateway\"}[$window]))")
@@ -49,22 +50,21 @@ final class GatewayDashboard {
                         graph(
                                         "Pushes refused",
                                         "ops",
-                                        "Pushes a second that were refused for their payload, by reason.")
+                                        "Pushes per second that were refused for their payload, by reason.")
                                 .query(
                                         "{{reason}}",
                                         "sum by (reason) (rate(client_telemetry_gateway_refused_pushes_total{gateway=~\"$gateway\"}[$window]))"),
-                        graph("Throttled", "ops", "Pushes a second that came before their interval was over.")
+                        graph("Throttled", "ops", "Pushes per second that came before their interval was over.")
                                 .query(
                                         "{{gateway}}",
                                         "sum by (gateway) (rate(client_telemetry_throttled_requests_total{gateway=~\"$gateway\"}[$window]))"),
                         graph(
                                         "Instances refused",
                                         "ops",
-                                        "Requests a second of connections that had brought ten new client instances.")
+                                        "Requests per second from connections that exceeded the limit of ten new client instances.")
                                 .query(
                                         "{{gateway}}",
-                                        "sum by (gateway) (rate(client_telemetry_gateway_refused_instances_total{gateway=~\"$gateway\"}[$window]))"))
-                .row(
+                                        "sum by (gateway) (rate(client_telemetry_gateway_refused_instances_total{gateway=~\"$gateway\"}[$window]))")), row(
                         "Load",
                         graph(
                                         "Bytes waiting",
@@ -90,12 +90,12 @@ final class GatewayDashboard {
                         graph(
                                         "Connections closed",
                                         "ops",
-                                        "Connections a second that the gateway closed: violations of the header rule, and connections whose upstream did not answer.")
+                                        "Connections per second that the gateway closed: violations of the header rule, and connections whose upstream did not answer.")
                                 .query(
                                         "header rule",
                                         "sum by (gateway) (rate(client_telemetry_gateway_header_violations_total{gateway=~\"$gateway\"}[$window]))")
                                 .query(
                                         "not served",
-                                        "sum by (gateway) (rate(client_telemetry_gateway_not_served_connections_total{gateway=~\"$gateway\"}[$window]))"));
+                                        "sum by (gateway) (rate(client_telemetry_gateway_not_served_connections_total{gateway=~\"$gateway\"}[$window]))"))));
     }
 }

@@ -40,14 +40,7 @@ public final class GeneratedFiles {
 
     static List<Dashboard> dashboards() {
         return List.of(
-                FleetDashboard.dashboard(),
-                ApplicationsDashboard.dashboard(),
-                ProducersDashboard.dashboard(),
-                ConsumersDashboard.dashboard(),
-                ClientDashboard.dashboard(),
-                LibrdkafkaDashboard.dashboard(),
-                StreamsDashboard.dashboard(),
-                PluginDashboard.dashboard(),
+                OverviewDashboard.dashboard(), InstancesDashboard.dashboard(), PluginDashboard.dashboard(),
                 GatewayDashboard.dashboard());
     }
 

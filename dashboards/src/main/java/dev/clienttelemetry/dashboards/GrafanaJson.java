@@ -63,7 +63,7 @@ final class GrafanaJson {
         dashboard.variables().forEach(variable -> variables.add(variable(variable)));
         variables.add(window());
         ArrayNode panels = json.putArray("panels");
-        dashboard.rows().forEach(row -> row(row, dashboard.name(), panels));
+        dashboard.rows().forEach(row -> row(row, panels));
         return json;
     }
 
@@ -84,9 +84,9 @@ final class GrafanaJson {
                 .put("sort", 1)
                 .put("includeAll", true)
                 .put("multi", true)
-                // Also clients without the label.
+                // Also matches series without the label.
                 .put("allValue", ".*")
-                // The value, whatever label it is of: a query for values of a label takes no label with dots.
+                // Extracts the value from query_result, because label_values accepts no label with dots.
                 .put("regex", "/=\"([^\"]+)\"/");
         json.set("datasource", source());
         json.putObject("current").put("text", "All").put("value", "$__all");
@@ -107,7 +107,7 @@ final class GrafanaJson {
         return json;
     }
 
-    private void row(Dashboard.Row row, String dashboard, ArrayNode panels) {
+    private void row(Dashboard.Row row, ArrayNode panels) {
         ObjectNode title = panels.addObject()
                 .put("type", "row")
                 .put("id", nextId++)
@@ -121,7 +121,7 @@ final class GrafanaJson {
         int width = WIDTH / row.panels().size();
         int x = 0;
         for (Panel panel : row.panels()) {
-            ObjectNode json = panel(panel, dashboard);
+            ObjectNode json = panel(panel);
             json.set("gridPos", position(x, width, height));
             panels.add(json);
             x += width;
@@ -133,7 +133,7 @@ final class GrafanaJson {
         return JSON.objectNode().put("h", height).put("w", width).put("x", x).put("y", y);
     }
 
-    private ObjectNode panel(Panel panel, String dashboard) {
+    private ObjectNode panel(Panel panel) {
         ObjectNode json = JSON.objectNode()
                 .put("type", panel.type().id())
                 .put("id", nextId++)
@@ -154,7 +154,7 @@ final class GrafanaJson {
                     .put("range", !instant);
             query.set("datasource", source());
         }
-        json.set("fieldConfig", fieldConfig(panel, dashboard));
+        json.set("fieldConfig", fieldConfig(panel));
         json.set("options", options(panel.type()));
         if (table) {
             json.set("transformations", tableColumns(panel));
@@ -162,7 +162,7 @@ final class GrafanaJson {
         return json;
     }
 
-    private static ObjectNode fieldConfig(Panel panel, String dashboard) {
+    private static ObjectNode fieldConfig(Panel panel) {
         ObjectNode json = JSON.objectNode();
         ObjectNode defaults = json.putObject("defaults").put("unit", panel.unit());
         ObjectNode custom = defaults.putObject("custom");
@@ -170,29 +170,28 @@ final class GrafanaJson {
         if (panel.type() == Panel.Type.TIMESERIES) {
             // Points come once in a push interval.
             custom.put("spanNulls", 600_000).put("fillOpacity", 5).put("lineWidth", 1);
-            if (panel.targets().stream().anyMatch(target -> target.legend().contains("{{client_id}}"))
-                    && !dashboard.equals("client")) {
-                defaults.putArray("links").add(clientLink("${__field.labels.client_id}"));
+            if (panel.targets().stream().anyMatch(target -> target.legend().contains("{{client_application}}"))) {
+                defaults.putArray("links").add(instancesLink("__field.labels"));
             }
         } else if (panel.type() == Panel.Type.TABLE) {
             ObjectNode override = overrides.addObject();
-            override.putObject("matcher").put("id", "byName").put("options", "client_id");
+            override.putObject("matcher").put("id", "byName").put("options", "client_application");
             override.putArray("properties")
                     .addObject()
                     .put("id", "links")
                     .putArray("value")
-                    .add(clientLink("${__value.raw}"));
+                    .add(instancesLink("__data.fields"));
         }
         return json;
     }
 
-    private static ObjectNode clientLink(String clientId) {
-        return JSON.objectNode()
-                .put("title", "This client")
-                .put(
-                        "url",
-                        "/d/" + Dashboard.uid("client") + "?var-client_id=" + clientId
-                                + "&${datasource:queryparam}&${__url_time_range}");
+    /** Links to the instances of the clicked application. Clients choose the values, so they are percent-encoded. */
+    private static ObjectNode instancesLink(String labels) {
+        String url = "/d/" + Dashboard.uid("instances")
+                + "?var-application=${" + labels + ".client_application:percentencode}"
+                + "&var-principal=${" + labels + ".principal:percentencode}"
+                + "&${cluster:queryparam}&${datasource:queryparam}&${__url_time_range}";
+        return JSON.objectNode().put("title", "Instances of this application").put("url", url);
     }
 
     private static ObjectNode options(Panel.Type type) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * <p>An expression is PromQL in which a metric is an {@code @} with its OpenTelemetry name, without the prefix
  * {@code org.apache.kafka.} of clients' metrics, followed by its selector if there is one:
  * {@code @producer.record.send.total{client_id="x"}}. {@code #bucket}, {@code #sum} and {@code #count} after the name are
- * the series of a histogram. Labels have their OpenTelemetry names.
+ * the series of a histogram. {@code @application.} selects an application metric. Labels have their OpenTelemetry names.
  */
 enum Naming {
     /** Prometheus' default translation, which VictoriaMetrics has by {@code -opentelemetry.usePrometheusNaming}. */
@@ -54,9 +54,9 @@ enum Naming {
         }
     };
 
-    private static final Pattern METRIC = Pattern.compile("@([a-z0-9_.]+)(?:#([a-z]+))?(?:\\{([^}]*)})?");
+    static final Pattern METRIC = Pattern.compile("@([a-z0-9_.]+)(?:#([a-z]+))?(?:\\{([^}]*)})?");
     private static final Pattern DOTTED_LABEL = Pattern.compile(
-            "(?<![\\w.])(error\\.type|client_telemetry\\.(?:reason|exporter)|kafka\\.(?:cluster|node)\\.id)(?![\\w.])");
+            "(?<![\\w.])(error\\.type|client_telemetry\\.(?:reason|exporter|request)|node\\.id|kafka\\.(?:cluster|node)\\.id)(?![\\w.])");
 
     private static final Pattern TEMPLATE_LABEL = Pattern.compile("\\$labels[.]([a-z_.]+)");
 
@@ -69,26 +69,13 @@ enum Naming {
             Map.entry("client_telemetry.plugin.export.duration", "_seconds"),
             Map.entry("client_telemetry.push.size", "_bytes"),
             Map.entry("client_telemetry.request.duration", "_seconds"),
-            Map.entry("client_telemetry.request.size", "_bytes"),
+            Map.entry("client_telemetry.state.limit", "_bytes"),
+Map.entry("client_telemetry.state.usage", "_bytes"),
             Map.entry("client_telemetry.subscription.last_error.time", "_seconds"),
             Map.entry("client_telemetry.subscription.last_success.time", "_seconds"));
 
     /** Counters whose name does not end in {@code total}. */
-    private static final Set<String> COUNTERS = Set.of(
-            "client_telemetry.data_point.dropped",
-            "client_telemetry.instance.ended",
-            "client_telemetry.plugin.errors",
-            "client_telemetry.plugin.exports",
-            "client_telemetry.push.delivered",
-            "client_telemetry.push.dropped",
-            "client_telemetry.push.empty",
-            "client_telemetry.push.received",
-            "client_telemetry.push.size",
-            "client_telemetry.request.sent",
-            "client_telemetry.request.size",
-            "client_telemetry.sequence.restarted",
-            "client_telemetry.subscription.applied",
-            "client_telemetry.throttled.requests");
+    private static final Set<String> COUNTERS = Set.of("client_telemetry.broker.push.errors", "client_telemetry.broker.requests", "client_telemetry.data_point.dropped", "client_telemetry.plugin.errors", "client_telemetry.plugin.exports", "client_telemetry.push.delivered", "client_telemetry.push.dropped", "client_telemetry.push.received", "client_telemetry.push.size", "client_telemetry.state.dropped");
 
     private final String directory;
 
@@ -108,14 +95,17 @@ enum Naming {
         int end = 0;
         while (metric.find()) {
             translated.append(groupedLabels(expression.substring(end, metric.start())));
-            String name = metric.group(1);
-            String full = name.matches("(producer|consumer|stream|app)\\..*") ? "org.apache.kafka." + name : name;
             String series = metric.group(2) == null ? "" : "_" + metric.group(2);
             String selector = metric.group(3) == null ? "" : metric.group(3);
-            translated.append(metric(full, series, selector));
+            translated.append(metric(fullName(metric.group(1)), series, selector));
             end = metric.end();
         }
         return translated.append(groupedLabels(expression.substring(end))).toString();
+    }
+
+    private static String fullName(String name) {
+        return name.replaceFirst("^(application[.])?(?=producer|consumer|stream)", "$1org.apache.kafka.")
+                .replaceFirst("^application[.]", "kafka.application.");
     }
 
     /** Returns a text with Prometheus' templates, in which {@code $labels.x} is a label. */

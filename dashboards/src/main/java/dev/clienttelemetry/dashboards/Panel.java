@@ -19,7 +19,7 @@ import java.util.List;
 record Panel(Type type, String title, String description, String unit, List<Target> targets) {
     /** Visualizations. */
     enum Type {
-        /** Lines over the time. */
+        /** Lines over time. */
         TIMESERIES("timeseries"),
         /** The latest value. */
         STAT("stat"),
@@ -47,10 +47,7 @@ record Panel(Type type, String title, String description, String unit, List<Targ
 
     /** Selects the applications that the variables select, in place of {@code APPLICATION} in a query. */
     private static final String APPLICATION =
-            "principal=~\"$principal\",client_id=~\"$client_id\",client_software_version=~\"$version\"";
-
-    /** Selects the clients that the variables select, in place of {@code CLIENT} in a query. */
-    private static final String CLIENT = "cluster_id=~\"$cluster\"," + APPLICATION;
+            "cluster_id=~\"$cluster\",principal=~\"$principal\",client_application=~\"$application\"";
 
     /** Selects the brokers that the variables select, in place of {@code PLUGIN} in a query. */
     private static final String PLUGIN = "kafka.cluster.id=~\"$cluster\"";
@@ -71,7 +68,6 @@ record Panel(Type type, String title, String description, String unit, List<Targ
     Panel query(String legend, String expression) {
         List<Target> more = new ArrayList<>(targets);
         String complete = expression
-                .replace("CLIENT", CLIENT)
                 .replace("APPLICATION", APPLICATION)
                 .replace("PLUGIN", PLUGIN);
         more.add(new Target(complete.strip().replaceAll("\\s+", " "), legend));

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.dashboards;
 
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A recording rule or an alert of Prometheus.
@@ -15,7 +16,7 @@ import java.util.Locale;
  * @param severity {@code critical}, {@code warning} or {@code info}; null for a recording rule
  * @param summary one line with Prometheus' templates; null for a recording rule
  */
-record Rule(String name, String expression, String hold, String severity, String summary) {
+record Rule(String name, String expression, @Nullable String hold, @Nullable String severity, @Nullable String summary) {
     private static final String RUNBOOK =
             "https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#";
 
@@ -27,15 +28,11 @@ record Rule(String name, String expression, String hold, String severity, String
         return new Rule(name, expression, hold, severity, summary);
     }
 
-    boolean isAlert() {
-        return severity != null;
-    }
-
-    /** Returns the rule in YAML; a JSON string is one in YAML too. */
+    /** Returns the rule in YAML. */
     String yaml(Naming naming) {
         String query = "        expr: |-\n          "
                 + naming.translate(expression.strip().replaceAll("\\s+", " ")) + "\n";
-        if (!isAlert()) {
+        if (summary == null) {
             return "      - record: " + name + "\n" + query;
         }
         return "      - alert: " + name + "\n" + query + "        for: " + hold

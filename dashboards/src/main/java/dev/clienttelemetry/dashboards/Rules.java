@@ -4,9 +4,10 @@
  */
 package dev.clienttelemetry.dashboards;
 
+import java.util.ArrayList;
 import java.util.List;
 
-/** The recording rules and the alerts, of which each has a section in {@code operations.md}. */
+/** The recording rules and the alerts. Each alert has a section in {@code operations.md}. */
 final class Rules {
     /** A group of rules, which Prometheus evaluates in order. */
     record Group(String name, List<Rule> rules) {}
@@ -19,127 +20,57 @@ final class Rules {
             groups:
             """;
 
-    /** Names that survive a client's restart; alerts that compare with an earlier time need them. */
-    static final List<Rule> RECORDED = List.of(
-            Rule.record(
-                    "client_telemetry:clients:count",
-                    "count by (cluster_id, client_software_name, client_software_version) (count by (cluster_id, client_instance_id, client_software_name, client_software_version) (last_over_time(@producer.connection.creation.total[10m])) or count by (cluster_id, client_instance_id, client_software_name, client_software_version) (last_over_time(@consumer.connection.creation.total[10m])))"),
-            Rule.record(
-                    "client_telemetry:producer_records_sent:rate5m",
-                    "sum by (cluster_id, principal, client_id) (rate(@producer.record.send.total[5m]))"),
-            Rule.record(
-                    "client_telemetry:consumer_records_consumed:rate5m",
-                    "sum by (cluster_id, principal, client_id) (rate(@consumer.fetch.manager.records.consumed.total{topic=\"\"}[5m]))"),
-            Rule.record(
-                    "client_telemetry:group_lag:sum",
-                    "sum by (cluster_id, group_id) (@consumer.fetch.manager.records.lag)"),
-            Rule.record(
-                    "client_telemetry:pushing_share:ratio",
-                    "sum by (kafka.cluster.id) (@client_telemetry.active_instances) / (sum by (kafka.cluster.id) (@client_telemetry.instances) > 0)"));
+    // The versions of the command line's harmful-versions.txt.
+    static final String JAVA_VERSIONS = "2[.]8[.].*|3[.][0-8][.].*|3[.]9[.][01]|4[.][01][.][01]";
+    static final String STREAMS_VERSIONS = "4[.][01][.].*|4[.][23][.]0";
+    static final String LIBRDKAFKA_VERSIONS = "2[.][5-9][.].*|2[.]10[.]0";
 
-    /** Whether the metrics of clients arrive. */
-    static final List<Rule> PLUGIN = List.of(
-            Rule.alert(
-                    "ClientTelemetryPushesDropped",
-                    "warning",
-                    "0m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} lost {{ $value | humanize }} pushes in 10 minutes: {{ $labels.error.type }}",
-                    "sum by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter, error.type) (increase(@client_telemetry.push.dropped{error.type!=\"shutdown\"}[10m])) > 0"),
-            Rule.alert(
-                    "ClientTelemetryBackendUnreachable",
-                    "critical",
-                    "5m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} cannot deliver metrics of clients to a backend",
-                    "min by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter) (@client_telemetry.backend.reachable) == 0"),
-            Rule.alert(
-                    "ClientTelemetryBrokerSilent",
-                    "critical",
-                    "0m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} has sent nothing about the plugin for 10 minutes",
-                    "group by (kafka.cluster.id, kafka.node.id) (last_over_time(@client_telemetry.plugin.exports[1h])) unless group by (kafka.cluster.id, kafka.node.id) (last_over_time(@client_telemetry.plugin.exports[10m]))"),
-            Rule.alert(
-                    "ClientTelemetryPushesRefused",
-                    "warning",
-                    "0m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} refused {{ $value | humanize }} pushes in 15 minutes: {{ $labels.error.type }}",
-                    "sum by (kafka.cluster.id, kafka.node.id, error.type) (increase(@client_telemetry.plugin.errors[15m])) > 0"),
-            Rule.alert(
-                    "ClientTelemetryBufferFull",
-                    "warning",
-                    "2m",
-                    "The buffer of broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} is {{ $value | humanizePercentage }} full",
-                    "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.buffer.usage) / max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.buffer.limit) > 0.8"),
-            Rule.alert(
-                    "ClientTelemetrySeriesNearBound",
-                    "warning",
-                    "5m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} has state of {{ $value | humanizePercentage }} of client.telemetry.series.max",
-                    "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.series.count) / max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.series.limit) > 0.9"),
-            Rule.alert(
-                    "ClientTelemetryBoundReached",
-                    "warning",
-                    "0m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} reached a bound in the last 15 minutes: {{ $labels.client_telemetry.reason }}",
-                    "sum by (kafka.cluster.id, kafka.node.id, client_telemetry.reason) (increase(@client_telemetry.data_point.dropped{client_telemetry.reason=~\".*_bound\"}[15m])) > 0 or sum by (kafka.cluster.id, kafka.node.id, client_telemetry.reason) (increase(@client_telemetry.instance.ended{client_telemetry.reason=\"table_full\"}[15m])) > 0"),
-            Rule.alert(
-                    "ClientTelemetrySubscriptionsDrifted",
-                    "warning",
-                    "10m",
-                    "{{ $value }} subscriptions of cluster {{ $labels.kafka.cluster.id }} are not as supplied",
-                    "max by (kafka.cluster.id) (@client_telemetry.subscription.drifted) > 0"),
-            Rule.alert(
-                    "ClientTelemetrySubscriptionSourceFailing",
-                    "warning",
-                    "10m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} cannot read its subscriptions, or compare them with the cluster",
-                    "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.subscription.last_error.time) > max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.subscription.last_success.time)"),
-            Rule.alert(
-                    "ClientTelemetryClientsSilent",
-                    "warning",
-                    "15m",
-                    "Of the clients of cluster {{ $labels.kafka.cluster.id }} only {{ $value | humanizePercentage }} push",
-                    "client_telemetry:pushing_share:ratio < 0.8 * (client_telemetry:pushing_share:ratio offset 1h)"));
+    /** Inputs of the alerts that compare with an earlier time. */
+    static final List<Rule> RECORDED = List.of(Rule.record("client_telemetry:partition_lag:max", "max by (cluster_id, principal, client_application, group_id)" + " (last_over_time(@application.consumer.fetch.manager.records.lag.max[3m]))"), Rule.record("client_telemetry:pushing_share:ratio", "sum by (kafka.cluster.id) (@client_telemetry.active_instances) / (sum by" + " (kafka.cluster.id) (@client_telemetry.instances) > 0)"));
 
-    /** What is wrong with clients. */
-    static final List<Rule> CLIENTS = List.of(
-            Rule.alert(
-                    "KafkaConsumerLagGrowing",
-                    "warning",
-                    "10m",
-                    "Group {{ $labels.group_id }} is {{ $value | humanize }} records further behind than 10 minutes ago",
-                    "(client_telemetry:group_lag:sum - client_telemetry:group_lag:sum offset 10m > 1000) and (client_telemetry:group_lag:sum > 1.1 * (client_telemetry:group_lag:sum offset 10m))"),
-            Rule.alert(
-                    "KafkaProducerRecordErrors",
-                    "critical",
-                    "0m",
-                    "Producer {{ $labels.client_id }} of {{ $labels.principal }} gave up {{ $value | humanize }} records in 10 minutes",
-                    "sum by (cluster_id, principal, client_id) (increase(@producer.record.error.total[10m])) > 0"),
-            Rule.alert(
-                    "KafkaClientThrottled",
-                    "warning",
-                    "5m",
-                    "Quotas delay client {{ $labels.client_id }} of {{ $labels.principal }} by {{ $value | humanize }} ms",
-                    "max by (cluster_id, principal, client_id) (@producer.produce.throttle.time.avg or @consumer.fetch.manager.fetch.throttle.time.avg) > 0"),
-            Rule.alert(
-                    "KafkaConsumerRebalanceStorm",
-                    "warning",
-                    "0m",
-                    "A member of group {{ $labels.group_id }} had {{ $value | humanize }} rebalances in an hour",
-                    "max by (cluster_id, group_id) (sum by (cluster_id, group_id, client_instance_id) (increase(@consumer.coordinator.rebalance.total[1h]))) > 10"),
-            Rule.alert(
-                    "KafkaProducerBufferExhausted",
-                    "critical",
-                    "0m",
-                    "Producer {{ $labels.client_id }} of {{ $labels.principal }} refused {{ $value | humanize }} records in 10 minutes: its buffer is full",
-                    "sum by (cluster_id, principal, client_id) (increase(@producer.buffer.exhausted.total[10m])) > 0"),
-            Rule.alert(
-                    "KafkaClientHarmfulVersion",
-                    "info",
-                    "0m",
-                    "Client {{ $labels.client_id }} of {{ $labels.principal }} runs {{ $labels.client_software_name }} {{ $labels.client_software_version }}",
-                    "count by (cluster_id, principal, client_id, client_software_name, client_software_version) (@producer.connection.creation.total{client_software_name=\"apache-kafka-java\",client_software_version=~\"3[.][78][.].*|3[.]9[.][01]|4[.]0[.][01]|4[.]1[.][01]\"} or @producer.connection.creation.total{client_software_name=\"librdkafka\",client_software_version=~\"2[.][5-9][.].*|2[.]10[.]0\"} or @consumer.connection.creation.total{client_software_name=\"librdkafka\",client_software_version=~\"2[.][5-9][.].*|2[.]10[.]0\"} or @stream.thread.thread.state{client_software_name=\"apache-kafka-java\",client_software_version=~\"4[.][01][.].*|4[.]2[.]0|4[.]3[.]0\"})"));
+    /** Alerts on the delivery of telemetry. */
+    static final List<Rule> PLUGIN = List.of(Rule.alert("ClientTelemetryPushesDropped", "warning", "0m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} lost {{" + " $value | humanize }} pushes in 10 minutes: {{ $labels.error.type }}", "sum by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter, error.type)" + " (increase(@client_telemetry.push.dropped{error.type!=\"shutdown\"}[10m])) > 0"),
+Rule.alert("ClientTelemetryBackendUnreachable", "critical", "5m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} cannot" + " deliver metrics of clients to a backend", "min by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter)" + " (@client_telemetry.backend.reachable) == 0"),
+Rule.alert("ClientTelemetryBrokerSilent", "critical", "0m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} has sent" + " nothing about the plugin for 10 minutes", "group by (kafka.cluster.id, kafka.node.id)" + " (last_over_time(@client_telemetry.plugin.exports[1h])) unless group by (kafka.cluster.id," + " kafka.node.id) (last_over_time(@client_telemetry.plugin.exports[10m]))"),
+Rule.alert("ClientTelemetryPushesRefused", "warning", "0m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} refused" + " pushes as too large or malformed: {{ $labels.error.type }}", "sum by (kafka.cluster.id, kafka.node.id, error.type) (" + newErrors("@client_telemetry.broker.push.errors{error.type=~\"INVALID_RECORD|TELEMETRY_TOO_LARGE\"}") + " or on (kafka.cluster.id, kafka.node.id) " + newErrors("@client_telemetry.plugin.errors") + ")"),
+Rule.alert("ClientTelemetryBufferFull", "warning", "2m", "The buffer of broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }}" + " is {{ $value | humanizePercentage }} full", "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.buffer.usage) / max by" + " (kafka.cluster.id, kafka.node.id) (@client_telemetry.buffer.limit) > 0.8"),
+Rule.alert("ClientTelemetryStateNearlyFull", "warning", "5m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} uses {{" + " $value | humanizePercentage }} of client.telemetry.state.max.bytes", "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.state.usage /" + " @client_telemetry.state.limit) > 0.9"),
+Rule.alert("ClientTelemetryStateDropped", "warning", "0m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} has no memory" + " for the series of some clients", "sum by (kafka.cluster.id, kafka.node.id) " + newErrors("@client_telemetry.state.dropped")),
+Rule.alert("ClientTelemetrySubscriptionsDrifted", "warning", "10m", "{{ $value }} subscriptions of cluster {{ $labels.kafka.cluster.id }} are not as supplied", "max by (kafka.cluster.id) (@client_telemetry.subscription.drifted) > 0"),
+Rule.alert("ClientTelemetrySubscriptionSourceFailing", "warning", "10m", "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} cannot read" + " its subscriptions, or compare them with the cluster", "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.subscription.last_error.time)" + " > max by (kafka.cluster.id, kafka.node.id)" + " (@client_telemetry.subscription.last_success.time)"),
+Rule.alert("ClientTelemetryClientsSilent", "warning", "15m", "Of the clients of cluster {{ $labels.kafka.cluster.id }} only {{ $value |" + " humanizePercentage }} push", "client_telemetry:pushing_share:ratio < 0.8 * (client_telemetry:pushing_share:ratio offset" + " 1h)"));
+
+    /** Alerts on applications. They need no series of instances. */
+    static final List<Rule> CLIENTS = List.of(Rule.alert("KafkaConsumerLagGrowing", "warning", "10m", "The highest pushed lag of a partition of group {{ $labels.group_id }} grew by {{ $value |" + " humanize }} records in 10 minutes", "(client_telemetry:partition_lag:max - client_telemetry:partition_lag:max offset 10m >" + " 1000) and (client_telemetry:partition_lag:max > 1.1 * (client_telemetry:partition_lag:max" + " offset 10m))"),
+Rule.alert("KafkaProducerRecordErrors", "critical", "0m", "{{ $labels.client_application }} of {{ $labels.principal }} failed to send {{ $value |" + " humanize }} records in 10 minutes", "sum by (cluster_id, principal, client_application)" + " (increase(@application.producer.record.error.total[10m])) > 0"),
+Rule.alert("KafkaClientThrottled", "warning", "10m", "Quotas delay {{ $labels.client_application }} of {{ $labels.principal }} by {{ $value |" + " humanize }} ms", "max by (cluster_id, principal, client_application)" + " (max_over_time(@application.producer.produce.throttle.time.avg.max[3m]) > 0 or" + " max_over_time(@application.consumer.fetch.manager.fetch.throttle.time.avg.max[3m]) > 0)"),
+Rule.alert("KafkaConsumerRebalanceStorm", "warning", "45m", "Group {{ $labels.group_id }} has rebalanced repeatedly for 45 minutes", "sum by (cluster_id, principal, client_application, group_id)" + " (increase(@application.consumer.coordinator.rebalance.total[10m])) > 0"),
+Rule.alert("KafkaProducerBufferExhausted", "critical", "0m", "{{ $labels.client_application }} of {{ $labels.principal }} refused {{ $value | humanize" + " }} records in 10 minutes because its buffer was full", "sum by (cluster_id, principal, client_application)" + " (increase(@application.producer.buffer.exhausted.total[10m])) > 0"),
+Rule.alert("KafkaClientHarmfulVersion", "info", "0m", "{{ $labels.client_software_name }} {{ $labels.client_software_version }} is in use and has" + " a known defect", harmfulVersions()));
 
     private Rules() {}
+
+    /** Also finds errors before a counter's first export, which Prometheus' increase() misses. */
+    private static String newErrors(String counter) {
+        return "(increase(%1$s[15m]) > 0 or (%1$s > 0 unless last_over_time(%1$s[1h] offset 15m)))".formatted(counter);
+    }
+
+    /** Connections include clients that do not push. Applications include clients behind a gateway. */
+    private static String harmfulVersions() {
+        List<String> terms = new ArrayList<>();
+        for (String metric : List.of("@client_telemetry.broker.connections", "@application.instances")) {
+            terms.add(inUse(metric, "apache-kafka-java", JAVA_VERSIONS));
+            terms.add(inUse(metric, "librdkafka|confluent-kafka-(go|dotnet)", LIBRDKAFKA_VERSIONS));
+            terms.add(inUse(metric, ".+", ".*rdkafka-v?(" + LIBRDKAFKA_VERSIONS + ")"));
+        }
+        terms.add("(" + inUse("@application.instances", "apache-kafka-java", STREAMS_VERSIONS)
+                + " and on (cluster_id, principal, client_application) @application.stream.thread.process.total)");
+        return "group by (client_software_name, client_software_version) (" + String.join(" or ", terms) + ")";
+    }
+
+    private static String inUse(String metric, String names, String versions) {
+        return metric + "{client_software_name=~\"" + names + "\",client_software_version=~\"" + versions + "\"} > 0";
+    }
 
     static List<Group> groups() {
         return List.of(

@@ -24,7 +24,7 @@ class GeneratedFilesTest {
             + "(bytes\\.consumed|fetch\\.size|records\\.consumed|records\\.per\\.request|records\\.lag\\.max|records\\.lead\\.min)"
             + "[a-z.]*(?!\\{[^}]*topic!?=\"\")[{\\[)]");
 
-    private static final String APPLICATION = "kafka.application.";
+    private static final String APPLICATION = "application.";
 
     @Test
     void theCommittedFilesAreCurrent() throws IOException {
@@ -90,7 +90,7 @@ class GeneratedFilesTest {
                     if (name.startsWith("client_telemetry.")) {
                         assertThat(documented).as(name).contains("`" + name + "`");
                         // A histogram has a line for its count too.
-                        Stream<String> names = matches("`" + Pattern.quote(name) + "`[^|]*[|] `([^`]*)`", documented)
+                        Stream<String> names = matches("`" + Pattern.quote(name) + "`.*?[|] `(By|s|1|[{][a-z_]+})`", documented)
                                 .map(unit -> name.replace('.', '_') + suffixes.getOrDefault(unit, ""));
                         assertThat(names)
                                 .contains(
@@ -99,7 +99,7 @@ class GeneratedFilesTest {
                         String offered = name.substring(APPLICATION.length());
                         assertThat(List.of(offered, offered.replaceAll("[.](min|max|avg|samples)$", "")))
                                 .as(name)
-                                .anyMatch(each -> each.equals("instances") || known.contains(" " + each + "\n"));
+                                .anyMatch(each -> each.equals("instances") || known.contains(" org.apache.kafka." + each + "\n"));
                     } else {
                         assertThat(known).contains(" org.apache.kafka." + name + "\n");
                     }
@@ -129,16 +129,48 @@ class GeneratedFilesTest {
                 .isSubsetOf(lines);
     }
 
+    @Test
+    void onlyTheInstancesDashboardReadsSeriesOfInstances() {
+        Pattern instanceSeries = Pattern.compile("@(producer|consumer|stream)[.]");
+
+        assertThat(expressions().filter(instanceSeries.asPredicate()))
+                .containsExactlyElementsOf(InstancesDashboard.dashboard().expressions());
+    }
+
+    @Test
+    void noQueryAddsGaugesOfInstances() {
+        // The series of a replaced instance stays visible beside its successor's for minutes.
+        assertThat(InstancesDashboard.dashboard().expressions())
+                .noneMatch(Pattern.compile("sum( by [(][^)]*[)] )?[(](last_over_time[(])?@").asPredicate());
+    }
+
+    @Test
+    void linksPercentEncodeValuesOfClients() throws IOException {
+        assertThat(GeneratedFiles.all().values().stream().flatMap(file -> matches("var-[a-z]+=([^&]*)", file)))
+                .isNotEmpty()
+                .allMatch(value -> value.endsWith(":percentencode}"));
+    }
+
+    @Test
+    void theAlertKnowsTheHarmfulVersionsOfTheCommandLine() throws IOException {
+        Map<String, String> byKind =
+                Map.of("*", Rules.LIBRDKAFKA_VERSIONS, "producer", Rules.JAVA_VERSIONS, "streams", Rules.STREAMS_VERSIONS);
+        try (Stream<Path> files = Files.walk(Path.of("../cli/src/main/resources"))) {
+            Path table = files.filter(file -> file.endsWith("harmful-versions.txt")).findAny().orElseThrow();
+
+            assertThat(Files.readAllLines(table)).filteredOn(line -> !line.startsWith("#")).isNotEmpty().allSatisfy(line -> {
+                String[] cells = line.split(" [|] ");
+                assertThat(List.of(cells[1], cells[2])).allMatch(version -> version.matches(byKind.get(cells[3])));
+            });
+        }
+    }
+
     private static Stream<String> matches(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1));
     }
 
     private static Stream<String> expressions() {
-        Stream<String> panels = GeneratedFiles.dashboards().stream()
-                .flatMap(dashboard -> dashboard.rows().stream())
-                .flatMap(row -> row.panels().stream())
-                .flatMap(panel -> panel.targets().stream())
-                .map(Panel.Target::expression);
+        Stream<String> panels = GeneratedFiles.dashboards().stream().flatMap(dashboard -> dashboard.expressions().stream());
         Stream<String> rules =
                 Rules.groups().stream().flatMap(group -> group.rules().stream()).map(Rule::expression);
         return Stream.concat(panels, rules);

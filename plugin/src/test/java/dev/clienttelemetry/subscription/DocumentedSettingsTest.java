@@ -42,13 +42,6 @@ class DocumentedSettingsTest {
         }
     }
 
-    @Test
-    void theQuickstartsFileIsSound() throws Exception {
-        assertThat(SubscriptionReview.of(
-                        SubscriptionFiles.read(Path.of("../examples/client-metrics.yaml"), unterminated -> {}), 2))
-                .isEmpty();
-    }
-
     static Stream<SubscriptionsPage.Block> aBrokerTakesTheSettings() throws IOException {
         return SubscriptionsPage.blocks().stream().filter(block -> block.file().equals("server.properties"));
     }

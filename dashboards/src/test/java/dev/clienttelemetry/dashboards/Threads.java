@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.dashboards.it;
+package dev.clienttelemetry.dashboards;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.dashboards.it;
+package dev.clienttelemetry.dashboards;
 
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.client.RecordedPush;
@@ -38,8 +38,8 @@ import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 
 /**
- * Clients of one cluster: a producer, a consumer and a Streams application without faults, and for each alert one that
- * has the fault. Versions and libraries that cannot run here are simulated by recorded pushes.
+ * Clients of one cluster: a producer, a consumer and a Streams application without faults, and producers that
+ * fail, are throttled or run out of buffer. Versions and libraries that cannot run here are simulated by recorded pushes.
  */
 final class TroubledClients implements AutoCloseable {
     private static final String ORDERS = "orders";
@@ -57,7 +57,6 @@ final class TroubledClients implements AutoCloseable {
         this.broker = broker;
     }
 
-    /** Starts all of them. */
     void start(Path directory) throws Exception {
         prepareCluster();
         startProducers();
@@ -87,23 +86,13 @@ final class TroubledClients implements AutoCloseable {
         sends("orders-writer", Map.of(), ORDERS, 50, "an order");
         sends("failing-writer", Map.of(), SMALL_RECORDS, 1, LARGE);
         sends("throttled-writer", Map.of(), ORDERS, 22, LARGE, BURST_PERIOD_MILLIS);
-        sends("full-writer", Map.of("buffer.memory", 20_000, "max.block.ms", 1), ORDERS, 20, LARGE);
+        // The buffer holds one batch, which lingers while the next record arrives.
+        sends("full-writer", Map.of("buffer.memory", 16_384, "max.block.ms", 0, "linger.ms", 500), ORDERS, 3, LARGE);
     }
 
     private void startConsumers() {
         KafkaConsumer<String, String> reader = reads("orders-reader", Map.of());
         threads.repeat(1, () -> reader.poll(POLL));
-        KafkaConsumer<String, String> slow = reads(
-                "slow-reader", Map.of("fetch.max.bytes", 1, "max.partition.fetch.bytes", 1, "max.poll.records", 2));
-        threads.repeat(PERIOD_MILLIS, () -> slow.poll(POLL));
-        KafkaConsumer<String, String> restless = reads("restless-reader", Map.of());
-        threads.repeat(PERIOD_MILLIS, () -> {
-            restless.poll(POLL);
-            if (!restless.assignment().isEmpty()) {
-                restless.enforceRebalance();
-            }
-            return restless;
-        });
     }
 
     private void startStreams(Path directory) {
@@ -123,11 +112,10 @@ final class TroubledClients implements AutoCloseable {
     }
 
     private void startSimulated() throws IOException {
-        RecordedPush producer = new RecordedPush("java-4.4.0-producer-1");
-        pushes("old-writer", "apache-kafka-java", "3.9.1", producer);
-        pushes("old-rdkafka-writer", "librdkafka", "2.6.1", new RecordedPush("librdkafka-2.15-producer-1"));
-        pushes("old-rdkafka-reader", "librdkafka", "2.10.0", librdkafkaConsumer());
-        pushes("old-streams", "apache-kafka-java", "4.2.0", streamsThread());
+        pushes("old-writer-1", "apache-kafka-java", "3.9.1", new RecordedPush("java-4.4.0-producer-1"));
+        pushes("old-writer-2", "apache-kafka-java", "3.9.1", new RecordedPush("java-4.4.0-producer-1"));
+        RawClient silent = new RawClient(broker.cluster().bootstrapServers(), "rdkafka", "librdkafka", "2.6.1");
+        clients.push(silent::close);
     }
 
     private void pushes(String clientId, String software, String version, RecordedPush recorded) throws IOException {
@@ -160,40 +148,6 @@ final class TroubledClients implements AutoCloseable {
         clients.push(consumer);
         consumer.subscribe(List.of(ORDERS));
         return consumer;
-    }
-
-    /** Of the push of a Java consumer, the metrics that librdkafka's consumers have. */
-    private static RecordedPush librdkafkaConsumer() throws IOException {
-        String known = new String(
-                resource("/dev/clienttelemetry/subscription/client-metric-names.txt"), StandardCharsets.UTF_8);
-        MetricsData java = MetricsData.parseFrom(resource("/payloads/java-4.4.0-consumer-2.otlp"));
-        MetricsData.Builder rest = MetricsData.newBuilder();
-        for (ResourceMetrics resource : java.getResourceMetricsList()) {
-            ResourceMetrics.Builder metrics = rest.addResourceMetricsBuilder();
-            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
-                List<Metric> present = scope.getMetricsList().stream()
-                        .filter(metric -> known.contains("librdkafka-consumer " + metric.getName() + "\n"))
-                        .toList();
-                metrics.addScopeMetrics(ScopeMetrics.newBuilder().addAllMetrics(present));
-            }
-        }
-        return new RecordedPush(rest.build().toByteArray());
-    }
-
-    private static RecordedPush streamsThread() {
-        Metric state = Metric.newBuilder()
-                .setName("org.apache.kafka.stream.thread.thread.state")
-                .setGauge(Gauge.newBuilder()
-                        .addDataPoints(
-                                NumberDataPoint.newBuilder().setTimeUnixNano(1).setAsDouble(4)))
-                .build();
-        return new RecordedPush(TroubledBroker.pushOf(state));
-    }
-
-    private static byte[] resource(String name) throws IOException {
-        try (InputStream in = TroubledClients.class.getResourceAsStream(name)) {
-            return in.readAllBytes();
-        }
     }
 
     @Override

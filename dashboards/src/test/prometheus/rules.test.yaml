@@ -1,0 +1,404 @@
+# Copyright Kafka Client Telemetry authors.
+# SPDX-License-Identifier: Apache-2.0
+#
+# For each alert: series for which it fires, and series for which it does not. src/build/check-rules.sh runs it.
+rule_files:
+  - ../../../../examples/prometheus/client-telemetry-prometheus.rules.yaml
+evaluation_interval: 1m
+group_eval_order: [client_telemetry_recorded, client_telemetry_plugin, client_telemetry_clients]
+tests:
+  - name: ClientTelemetryPushesDropped
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_push_dropped_total{kafka_cluster_id="c",kafka_node_id="1",error_type="buffer_full",client_telemetry_exporter="otlp"}'
+        values: '0x20 3x40'
+      - series: 'client_telemetry_push_dropped_total{kafka_cluster_id="c",kafka_node_id="1",error_type="shutdown",client_telemetry_exporter="otlp"}'
+        values: '0x20 9x40'
+      - series: 'client_telemetry_push_dropped_total{kafka_cluster_id="c",kafka_node_id="2",error_type="buffer_full",client_telemetry_exporter="otlp"}'
+        values: '5x60'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ClientTelemetryPushesDropped
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: ClientTelemetryPushesDropped
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              kafka_cluster_id: 'c'
+              kafka_node_id: '1'
+              error_type: 'buffer_full'
+              client_telemetry_exporter: 'otlp'
+            exp_annotations:
+              summary: 'Broker 1 of cluster c lost 3 pushes in 10 minutes: buffer_full'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesdropped
+      - eval_time: 40m
+        alertname: ClientTelemetryPushesDropped
+        exp_alerts: []
+  - name: ClientTelemetryBackendUnreachable
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_backend_reachable_ratio{kafka_cluster_id="c",kafka_node_id="1",client_telemetry_exporter="otlp"}'
+        values: '1x10 0x20'
+      - series: 'client_telemetry_backend_reachable_ratio{kafka_cluster_id="c",kafka_node_id="2",client_telemetry_exporter="otlp"}'
+        values: '1x5 0x2 1x20'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: ClientTelemetryBackendUnreachable
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: ClientTelemetryBackendUnreachable
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              kafka_cluster_id: 'c'
+              kafka_node_id: '1'
+              client_telemetry_exporter: 'otlp'
+            exp_annotations:
+              summary: 'Broker 1 of cluster c cannot deliver metrics of clients to a backend'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
+  - name: ClientTelemetryBrokerSilent
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_plugin_exports_total{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '1x20'
+      - series: 'client_telemetry_plugin_exports_total{kafka_cluster_id="c",kafka_node_id="2"}'
+        values: '1x100'
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: ClientTelemetryBrokerSilent
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: ClientTelemetryBrokerSilent
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              kafka_cluster_id: 'c'
+              kafka_node_id: '1'
+            exp_annotations:
+              summary: 'Broker 1 of cluster c has sent nothing about the plugin for 10 minutes'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
+  - name: ClientTelemetryBufferFull
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_buffer_usage_bytes{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '10x10 90x10'
+      - series: 'client_telemetry_buffer_limit_bytes{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '100x20'
+      - series: 'client_telemetry_buffer_usage_bytes{kafka_cluster_id="c",kafka_node_id="2"}'
+        values: '80x20'
+      - series: 'client_telemetry_buffer_limit_bytes{kafka_cluster_id="c",kafka_node_id="2"}'
+        values: '100x20'
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: ClientTelemetryBufferFull
+        exp_alerts: []
+      - eval_time: 14m
+        alertname: ClientTelemetryBufferFull
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              kafka_cluster_id: 'c'
+              kafka_node_id: '1'
+            exp_annotations:
+              summary: 'The buffer of broker 1 of cluster c is 90% full'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybufferfull
+  - name: ClientTelemetrySubscriptionsDrifted
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_subscription_drifted{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '0x10 2x20'
+      - series: 'client_telemetry_subscription_drifted{kafka_cluster_id="d",kafka_node_id="1"}'
+        values: '0x5 1x3 0x20'
+    alert_rule_test:
+      - eval_time: 19m
+        alertname: ClientTelemetrySubscriptionsDrifted
+        exp_alerts: []
+      - eval_time: 22m
+        alertname: ClientTelemetrySubscriptionsDrifted
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              kafka_cluster_id: 'c'
+            exp_annotations:
+              summary: '2 subscriptions of cluster c are not as supplied'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsdrifted
+  - name: ClientTelemetrySubscriptionSourceFailing
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_subscription_last_error_time_seconds{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '1000x30'
+      - series: 'client_telemetry_subscription_last_success_time_seconds{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '900x30'
+      - series: 'client_telemetry_subscription_last_error_time_seconds{kafka_cluster_id="c",kafka_node_id="2"}'
+        values: '1000x30'
+      - series: 'client_telemetry_subscription_last_success_time_seconds{kafka_cluster_id="c",kafka_node_id="2"}'
+        values: '1100x30'
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: ClientTelemetrySubscriptionSourceFailing
+        exp_alerts: []
+      - eval_time: 11m
+        alertname: ClientTelemetrySubscriptionSourceFailing
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              kafka_cluster_id: 'c'
+              kafka_node_id: '1'
+            exp_annotations:
+              summary: 'Broker 1 of cluster c cannot read its subscriptions, or compare them with the cluster'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsourcefailing
+  - name: ClientTelemetryClientsSilent
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_instances{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '100x200'
+      - series: 'client_telemetry_active_instances{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '90x80 50x120'
+      - series: 'client_telemetry_instances{kafka_cluster_id="d",kafka_node_id="1"}'
+        values: '100x80 50x120'
+      - series: 'client_telemetry_active_instances{kafka_cluster_id="d",kafka_node_id="1"}'
+        values: '90x80 45x120'
+    alert_rule_test:
+      - eval_time: 94m
+        alertname: ClientTelemetryClientsSilent
+        exp_alerts: []
+      - eval_time: 97m
+        alertname: ClientTelemetryClientsSilent
+        exp_alerts:
+          - exp_labels:
+              severity: warning
+              kafka_cluster_id: 'c'
+            exp_annotations:
+              summary: 'Of the clients of cluster c only 50% push'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryclientssilent
+  - name: ClientTelemetryPushesRefused
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_broker_push_errors_total{kafka_cluster_id="c",kafka_node_id="1",error_type="INVALID_RECORD"}'
+        values: '0x20 1x40'
+      - series: 'client_telemetry_plugin_errors_total{kafka_cluster_id="c",kafka_node_id="1",error_type="truncated"}'
+        values: '0x20 1x40'
+      - series: 'client_telemetry_broker_push_errors_total{kafka_cluster_id="c",kafka_node_id="2",error_type="INVALID_RECORD"}'
+        values: '1x60'
+      - series: 'client_telemetry_broker_push_errors_total{kafka_cluster_id="c",kafka_node_id="2",error_type="UNKNOWN_SUBSCRIPTION_ID"}'
+        values: '0+1x60'
+      - series: 'client_telemetry_plugin_errors_total{kafka_cluster_id="c",kafka_node_id="gateway",error_type="truncated"}'
+        values: '0x20 1x40'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: ClientTelemetryPushesRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'INVALID_RECORD'}
+            exp_annotations:
+              summary: 'Broker 2 of cluster c refused pushes as too large or malformed: INVALID_RECORD'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
+      - eval_time: 25m
+        alertname: ClientTelemetryPushesRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1', error_type: 'INVALID_RECORD'}
+            exp_annotations:
+              summary: 'Broker 1 of cluster c refused pushes as too large or malformed: INVALID_RECORD'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: 'gateway', error_type: 'truncated'}
+            exp_annotations:
+              summary: 'Broker gateway of cluster c refused pushes as too large or malformed: truncated'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
+      - eval_time: 50m
+        alertname: ClientTelemetryPushesRefused
+        exp_alerts: []
+  - name: ClientTelemetryStateNearlyFull
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_state_usage_bytes{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '50x10 95x20'
+      - series: 'client_telemetry_state_limit_bytes{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '100x30'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ClientTelemetryStateNearlyFull
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: ClientTelemetryStateNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+            exp_annotations:
+              summary: 'Broker 1 of cluster c uses 95% of client.telemetry.state.max.bytes'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatenearlyfull
+  - name: ClientTelemetryStateDropped
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_state_dropped_total{kafka_cluster_id="c",kafka_node_id="1"}'
+        values: '0x20 5x40'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: ClientTelemetryStateDropped
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: ClientTelemetryStateDropped
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+            exp_annotations:
+              summary: 'Broker 1 of cluster c has no memory for the series of some clients'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatedropped
+      - eval_time: 50m
+        alertname: ClientTelemetryStateDropped
+        exp_alerts: []
+  - name: KafkaConsumerLagGrowing
+    interval: 1m
+    input_series:
+      - series: 'kafka_application_org_apache_kafka_consumer_fetch_manager_records_lag_max{cluster_id="c",principal="User:a",client_application="slow",group_id="slow",broker_id="1"}'
+        values: '0+500x40'
+      - series: 'kafka_application_org_apache_kafka_consumer_fetch_manager_records_lag_max{cluster_id="c",principal="User:a",client_application="moved",group_id="moved",broker_id="1"}'
+        values: '19891x40'
+      - series: 'kafka_application_org_apache_kafka_consumer_fetch_manager_records_lag_max{cluster_id="c",principal="User:a",client_application="moved",group_id="moved",broker_id="2"}'
+        values: '_x12 19891x28'
+      - series: 'kafka_application_org_apache_kafka_consumer_fetch_manager_records_lag_max{cluster_id="c",principal="User:a",client_application="small",group_id="small",broker_id="1"}'
+        values: '0+50x40'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: KafkaConsumerLagGrowing
+        exp_alerts: []
+      - eval_time: 21m
+        alertname: KafkaConsumerLagGrowing
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'slow', group_id: 'slow'}
+            exp_annotations:
+              summary: 'The highest pushed lag of a partition of group slow grew by 5k records in 10 minutes'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerlaggrowing
+    promql_expr_test:
+      # Two brokers report the same partition after a member has moved.
+      - expr: max(client_telemetry:partition_lag:max{group_id="moved"})
+        eval_time: 13m
+        exp_samples: [{labels: '{}', value: 19891}]
+  - name: KafkaProducerRecordErrors
+    interval: 1m
+    input_series:
+      - series: 'kafka_application_org_apache_kafka_producer_record_error_total{cluster_id="c",principal="User:a",client_application="billing",broker_id="1"}'
+        values: '0x20 0+1x20'
+      - series: 'kafka_application_org_apache_kafka_producer_record_error_total{cluster_id="c",principal="User:a",client_application="billing",broker_id="2"}'
+        values: '0x20 0+2x20'
+      - series: 'kafka_application_org_apache_kafka_producer_record_error_total{cluster_id="c",principal="User:a",client_application="recovered",broker_id="1"}'
+        values: '7x40'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: KafkaProducerRecordErrors
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: KafkaProducerRecordErrors
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
+            exp_annotations:
+              summary: 'billing of User:a failed to send 30 records in 10 minutes'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
+  - name: KafkaProducerBufferExhausted
+    interval: 1m
+    input_series:
+      - series: 'kafka_application_org_apache_kafka_producer_buffer_exhausted_total{cluster_id="c",principal="User:a",client_application="billing",broker_id="1"}'
+        values: '0x20 0+1x20'
+      - series: 'kafka_application_org_apache_kafka_producer_buffer_exhausted_total{cluster_id="c",principal="User:a",client_application="billing",broker_id="2"}'
+        values: '0x20 0+2x20'
+      - series: 'kafka_application_org_apache_kafka_producer_buffer_exhausted_total{cluster_id="c",principal="User:a",client_application="recovered",broker_id="1"}'
+        values: '7x40'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: KafkaProducerBufferExhausted
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: KafkaProducerBufferExhausted
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
+            exp_annotations:
+              summary: 'billing of User:a refused 30 records in 10 minutes because its buffer was full'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerbufferexhausted
+  - name: KafkaClientThrottled
+    interval: 1m
+    input_series:
+      - series: 'kafka_application_org_apache_kafka_producer_produce_throttle_time_avg_max{cluster_id="c",principal="User:a",client_application="writer",broker_id="1"}'
+        values: '200x20'
+      - series: 'kafka_application_org_apache_kafka_producer_produce_throttle_time_avg_max{cluster_id="c",principal="User:a",client_application="reader",broker_id="1"}'
+        values: '0x20'
+      - series: 'kafka_application_org_apache_kafka_consumer_fetch_manager_fetch_throttle_time_avg_max{cluster_id="c",principal="User:a",client_application="reader",broker_id="1"}'
+        values: '300x20'
+      - series: 'kafka_application_org_apache_kafka_producer_produce_throttle_time_avg_max{cluster_id="c",principal="User:a",client_application="burst",broker_id="1"}'
+        values: '0x10 900 0x10'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: KafkaClientThrottled
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: KafkaClientThrottled
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'writer'}
+            exp_annotations:
+              summary: 'Quotas delay writer of User:a by 200 ms'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'reader'}
+            exp_annotations:
+              summary: 'Quotas delay reader of User:a by 300 ms'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
+  - name: KafkaConsumerRebalanceStorm
+    interval: 1m
+    input_series:
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="restless",group_id="restless",broker_id="1"}'
+        values: '0+1x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="deployment",group_id="deployment",broker_id="1"}'
+        values: '0+100x20 2000x40'
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: KafkaConsumerRebalanceStorm
+        exp_alerts: []
+      - eval_time: 50m
+        alertname: KafkaConsumerRebalanceStorm
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'restless', group_id: 'restless'}
+            exp_annotations:
+              summary: 'Group restless has rebalanced repeatedly for 45 minutes'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerrebalancestorm
+  - name: KafkaClientHarmfulVersion
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="3.6.2"}'
+        values: '2x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="2",client_software_name="apache-kafka-java",client_software_version="3.6.2"}'
+        values: '2x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="3.9.1"}'
+        values: '2x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="3.9.2"}'
+        values: '2x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="3.8.0"}'
+        values: '0x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="confluent-kafka-python",client_software_version="2.6.0-rdkafka-2.6.1"}'
+        values: '1x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="librdkafka",client_software_version="2.10.1"}'
+        values: '1x5'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="billing",client_software_name="apache-kafka-java",client_software_version="3.9.1",broker_id="1"}'
+        values: '9x5'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="orders",client_software_name="apache-kafka-java",client_software_version="3.9.1",broker_id="1"}'
+        values: '9x5'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="streams",client_software_name="apache-kafka-java",client_software_version="4.2.0",broker_id="1"}'
+        values: '9x5'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="plain",client_software_name="apache-kafka-java",client_software_version="4.3.0",broker_id="1"}'
+        values: '9x5'
+      - series: 'kafka_application_org_apache_kafka_stream_thread_process_total{cluster_id="c",principal="User:a",client_application="streams",group_id="streams",broker_id="1"}'
+        values: '1x5'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: KafkaClientHarmfulVersion
+        exp_alerts:
+          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '3.6.2'}
+            exp_annotations:
+              summary: 'apache-kafka-java 3.6.2 is in use and has a known defect'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion
+          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '3.9.1'}
+            exp_annotations:
+              summary: 'apache-kafka-java 3.9.1 is in use and has a known defect'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion
+          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '4.2.0'}
+            exp_annotations:
+              summary: 'apache-kafka-java 4.2.0 is in use and has a known defect'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion
+          - exp_labels: {severity: info, client_software_name: 'confluent-kafka-python', client_software_version: '2.6.0-rdkafka-2.6.1'}
+            exp_annotations:
+              summary: 'confluent-kafka-python 2.6.0-rdkafka-2.6.1 is in use and has a known defect'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion
