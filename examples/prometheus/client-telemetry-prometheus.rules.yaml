@@ -5,18 +5,9 @@
 groups:
   - name: client_telemetry_recorded
     rules:
-      - record: client_telemetry:clients:count
+      - record: client_telemetry:partition_lag:max
         expr: |-
-          count by (cluster_id, client_software_name, client_software_version) (count by (cluster_id, client_instance_id, client_software_name, client_software_version) (last_over_time(org_apache_kafka_producer_connection_creation_total[10m])) or count by (cluster_id, client_instance_id, client_software_name, client_software_version) (last_over_time(org_apache_kafka_consumer_connection_creation_total[10m])))
-      - record: client_telemetry:producer_records_sent:rate5m
-        expr: |-
-          sum by (cluster_id, principal, client_id) (rate(org_apache_kafka_producer_record_send_total[5m]))
-      - record: client_telemetry:consumer_records_consumed:rate5m
-        expr: |-
-          sum by (cluster_id, principal, client_id) (rate(org_apache_kafka_consumer_fetch_manager_records_consumed_total{topic=""}[5m]))
-      - record: client_telemetry:group_lag:sum
-        expr: |-
-          sum by (cluster_id, group_id) (org_apache_kafka_consumer_fetch_manager_records_lag)
+          max by (cluster_id, principal, client_application, group_id) (last_over_time(kafka_application_org_apache_kafka_consumer_fetch_manager_records_lag_max[3m]))
       - record: client_telemetry:pushing_share:ratio
         expr: |-
           sum by (kafka_cluster_id) (client_telemetry_active_instances) / (sum by (kafka_cluster_id) (client_telemetry_instances) > 0)
@@ -51,12 +42,12 @@ groups:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
       - alert: ClientTelemetryPushesRefused
         expr: |-
-          sum by (kafka_cluster_id, kafka_node_id, error_type) (increase(client_telemetry_plugin_errors_total[15m])) > 0
+          sum by (kafka_cluster_id, kafka_node_id, error_type) ((increase(client_telemetry_broker_push_errors_total{error_type=~"INVALID_RECORD|TELEMETRY_TOO_LARGE"}[15m]) > 0 or (client_telemetry_broker_push_errors_total{error_type=~"INVALID_RECORD|TELEMETRY_TOO_LARGE"} > 0 unless last_over_time(client_telemetry_broker_push_errors_total{error_type=~"INVALID_RECORD|TELEMETRY_TOO_LARGE"}[1h] offset 15m))) or on (kafka_cluster_id, kafka_node_id) (increase(client_telemetry_plugin_errors_total[15m]) > 0 or (client_telemetry_plugin_errors_total > 0 unless last_over_time(client_telemetry_plugin_errors_total[1h] offset 15m))))
         for: 0m
         labels:
           severity: warning
         annotations:
-          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} refused {{ $value | humanize }} pushes in 15 minutes: {{ $labels.error_type }}'
+          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} refused pushes as too large or malformed: {{ $labels.error_type }}'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
       - alert: ClientTelemetryBufferFull
         expr: |-
@@ -67,24 +58,24 @@ groups:
         annotations:
           summary: 'The buffer of broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} is {{ $value | humanizePercentage }} full'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybufferfull
-      - alert: ClientTelemetrySeriesNearBound
+      - alert: ClientTelemetryStateNearlyFull
         expr: |-
-          max by (kafka_cluster_id, kafka_node_id) (client_telemetry_series_count) / max by (kafka_cluster_id, kafka_node_id) (client_telemetry_series_limit) > 0.9
+          max by (kafka_cluster_id, kafka_node_id) (client_telemetry_state_usage_bytes / client_telemetry_state_limit_bytes) > 0.9
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} has state of {{ $value | humanizePercentage }} of client.telemetry.series.max'
-          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryseriesnearbound
-      - alert: ClientTelemetryBoundReached
+          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} uses {{ $value | humanizePercentage }} of client.telemetry.state.max.bytes'
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatenearlyfull
+      - alert: ClientTelemetryStateDropped
         expr: |-
-          sum by (kafka_cluster_id, kafka_node_id, client_telemetry_reason) (increase(client_telemetry_data_point_dropped_total{client_telemetry_reason=~".*_bound"}[15m])) > 0 or sum by (kafka_cluster_id, kafka_node_id, client_telemetry_reason) (increase(client_telemetry_instance_ended_total{client_telemetry_reason="table_full"}[15m])) > 0
+          sum by (kafka_cluster_id, kafka_node_id) (increase(client_telemetry_state_dropped_total[15m]) > 0 or (client_telemetry_state_dropped_total > 0 unless last_over_time(client_telemetry_state_dropped_total[1h] offset 15m)))
         for: 0m
         labels:
           severity: warning
         annotations:
-          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} reached a bound in the last 15 minutes: {{ $labels.client_telemetry_reason }}'
-          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryboundreached
+          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} has no memory for the series of some clients'
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatedropped
       - alert: ClientTelemetrySubscriptionsDrifted
         expr: |-
           max by (kafka_cluster_id) (client_telemetry_subscription_drifted) > 0
@@ -116,55 +107,55 @@ groups:
     rules:
       - alert: KafkaConsumerLagGrowing
         expr: |-
-          (client_telemetry:group_lag:sum - client_telemetry:group_lag:sum offset 10m > 1000) and (client_telemetry:group_lag:sum > 1.1 * (client_telemetry:group_lag:sum offset 10m))
+          (client_telemetry:partition_lag:max - client_telemetry:partition_lag:max offset 10m > 1000) and (client_telemetry:partition_lag:max > 1.1 * (client_telemetry:partition_lag:max offset 10m))
         for: 10m
         labels:
           severity: warning
         annotations:
-          summary: 'Group {{ $labels.group_id }} is {{ $value | humanize }} records further behind than 10 minutes ago'
+          summary: 'The highest pushed lag of a partition of group {{ $labels.group_id }} grew by {{ $value | humanize }} records in 10 minutes'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerlaggrowing
       - alert: KafkaProducerRecordErrors
         expr: |-
-          sum by (cluster_id, principal, client_id) (increase(org_apache_kafka_producer_record_error_total[10m])) > 0
+          sum by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_record_error_total[10m])) > 0
         for: 0m
         labels:
           severity: critical
         annotations:
-          summary: 'Producer {{ $labels.client_id }} of {{ $labels.principal }} gave up {{ $value | humanize }} records in 10 minutes'
+          summary: '{{ $labels.client_application }} of {{ $labels.principal }} failed to send {{ $value | humanize }} records in 10 minutes'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
       - alert: KafkaClientThrottled
         expr: |-
-          max by (cluster_id, principal, client_id) (org_apache_kafka_producer_produce_throttle_time_avg or org_apache_kafka_consumer_fetch_manager_fetch_throttle_time_avg) > 0
-        for: 5m
+          max by (cluster_id, principal, client_application) (max_over_time(kafka_application_org_apache_kafka_producer_produce_throttle_time_avg_max[3m]) > 0 or max_over_time(kafka_application_org_apache_kafka_consumer_fetch_manager_fetch_throttle_time_avg_max[3m]) > 0)
+        for: 10m
         labels:
           severity: warning
         annotations:
-          summary: 'Quotas delay client {{ $labels.client_id }} of {{ $labels.principal }} by {{ $value | humanize }} ms'
+          summary: 'Quotas delay {{ $labels.client_application }} of {{ $labels.principal }} by {{ $value | humanize }} ms'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
       - alert: KafkaConsumerRebalanceStorm
         expr: |-
-          max by (cluster_id, group_id) (sum by (cluster_id, group_id, client_instance_id) (increase(org_apache_kafka_consumer_coordinator_rebalance_total[1h]))) > 10
-        for: 0m
+          sum by (cluster_id, principal, client_application, group_id) (increase(kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total[10m])) > 0
+        for: 45m
         labels:
           severity: warning
         annotations:
-          summary: 'A member of group {{ $labels.group_id }} had {{ $value | humanize }} rebalances in an hour'
+          summary: 'Group {{ $labels.group_id }} has rebalanced repeatedly for 45 minutes'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerrebalancestorm
       - alert: KafkaProducerBufferExhausted
         expr: |-
-          sum by (cluster_id, principal, client_id) (increase(org_apache_kafka_producer_buffer_exhausted_total[10m])) > 0
+          sum by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_buffer_exhausted_total[10m])) > 0
         for: 0m
         labels:
           severity: critical
         annotations:
-          summary: 'Producer {{ $labels.client_id }} of {{ $labels.principal }} refused {{ $value | humanize }} records in 10 minutes: its buffer is full'
+          summary: '{{ $labels.client_application }} of {{ $labels.principal }} refused {{ $value | humanize }} records in 10 minutes because its buffer was full'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerbufferexhausted
       - alert: KafkaClientHarmfulVersion
         expr: |-
-          count by (cluster_id, principal, client_id, client_software_name, client_software_version) (org_apache_kafka_producer_connection_creation_total{client_software_name="apache-kafka-java",client_software_version=~"3[.][78][.].*|3[.]9[.][01]|4[.]0[.][01]|4[.]1[.][01]"} or org_apache_kafka_producer_connection_creation_total{client_software_name="librdkafka",client_software_version=~"2[.][5-9][.].*|2[.]10[.]0"} or org_apache_kafka_consumer_connection_creation_total{client_software_name="librdkafka",client_software_version=~"2[.][5-9][.].*|2[.]10[.]0"} or org_apache_kafka_stream_thread_thread_state{client_software_name="apache-kafka-java",client_software_version=~"4[.][01][.].*|4[.]2[.]0|4[.]3[.]0"})
+          group by (client_software_name, client_software_version) (client_telemetry_broker_connections{client_software_name=~"apache-kafka-java",client_software_version=~"2[.]8[.].*|3[.][0-8][.].*|3[.]9[.][01]|4[.][01][.][01]"} > 0 or client_telemetry_broker_connections{client_software_name=~"librdkafka|confluent-kafka-(go|dotnet)",client_software_version=~"2[.][5-9][.].*|2[.]10[.]0"} > 0 or client_telemetry_broker_connections{client_software_name=~".+",client_software_version=~".*rdkafka-v?(2[.][5-9][.].*|2[.]10[.]0)"} > 0 or kafka_application_instances{client_software_name=~"apache-kafka-java",client_software_version=~"2[.]8[.].*|3[.][0-8][.].*|3[.]9[.][01]|4[.][01][.][01]"} > 0 or kafka_application_instances{client_software_name=~"librdkafka|confluent-kafka-(go|dotnet)",client_software_version=~"2[.][5-9][.].*|2[.]10[.]0"} > 0 or kafka_application_instances{client_software_name=~".+",client_software_version=~".*rdkafka-v?(2[.][5-9][.].*|2[.]10[.]0)"} > 0 or (kafka_application_instances{client_software_name=~"apache-kafka-java",client_software_version=~"4[.][01][.].*|4[.][23][.]0"} > 0 and on (cluster_id, principal, client_application) kafka_application_org_apache_kafka_stream_thread_process_total))
         for: 0m
         labels:
           severity: info
         annotations:
-          summary: 'Client {{ $labels.client_id }} of {{ $labels.principal }} runs {{ $labels.client_software_name }} {{ $labels.client_software_version }}'
+          summary: '{{ $labels.client_software_name }} {{ $labels.client_software_version }} is in use and has a known defect'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientharmfulversion

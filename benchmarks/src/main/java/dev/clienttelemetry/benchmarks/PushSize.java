@@ -30,10 +30,15 @@ public final class PushSize {
                         .start();
                 Admin admin = broker.admin()) {
             for (String topic : topics) {
-                admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+                admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
+                        .all()
+                        .get();
                 for (int partitions : List.of(10, 100, 300, 1_000)) {
-                    admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions))).all().get();
-                    System.out.printf("%s, %,d partitions: %,.0f bytes%n", topic, partitions, measure(broker, topic, partitions));
+                    admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions)))
+                            .all()
+                            .get();
+                    System.out.printf(
+                            "%s, %,d partitions: %,.0f bytes%n", topic, partitions, measure(broker, topic, partitions));
                 }
             }
         }
@@ -54,7 +59,8 @@ public final class PushSize {
 
     private static long partitionsWithLag(KafkaConsumer<?, ?> consumer, String topic) {
         return consumer.metrics().keySet().stream()
-                .filter(name -> name.name().equals("records-lag") && topic.equals(name.tags().get("topic")))
+                .filter(name -> name.name().equals("records-lag")
+                        && topic.equals(name.tags().get("topic")))
                 .count();
     }
 
@@ -75,7 +81,8 @@ public final class PushSize {
                 latest.merge(point.name(), point.value(), Math::max);
             }
             return new Totals(
-                    latest.getOrDefault("client_telemetry.push.received", 0.0), latest.getOrDefault("client_telemetry.push.size", 0.0));
+                    latest.getOrDefault("client_telemetry.push.received", 0.0),
+                    latest.getOrDefault("client_telemetry.push.size", 0.0));
         }
     }
 }

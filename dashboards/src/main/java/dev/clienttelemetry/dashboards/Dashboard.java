@@ -33,7 +33,11 @@ record Dashboard(String name, String title, String description, List<Variable> v
 
     /** Returns the queries of all panels. */
     List<String> expressions() {
-        return rows.stream().flatMap(row -> row.panels().stream()).flatMap(panel -> panel.targets().stream()).map(Panel.Target::expression).toList();
+        return rows.stream()
+                .flatMap(row -> row.panels().stream())
+                .flatMap(panel -> panel.targets().stream())
+                .map(Panel.Target::expression)
+                .toList();
     }
 
     /** Returns Grafana's uid, which is the same for all namings: links go from one dashboard to another. */

@@ -40,7 +40,9 @@ public final class GeneratedFiles {
 
     static List<Dashboard> dashboards() {
         return List.of(
-                OverviewDashboard.dashboard(), InstancesDashboard.dashboard(), PluginDashboard.dashboard(),
+                OverviewDashboard.dashboard(),
+                InstancesDashboard.dashboard(),
+                PluginDashboard.dashboard(),
                 GatewayDashboard.dashboard());
     }
 

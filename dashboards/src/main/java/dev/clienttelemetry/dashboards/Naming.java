@@ -70,12 +70,22 @@ enum Naming {
             Map.entry("client_telemetry.push.size", "_bytes"),
             Map.entry("client_telemetry.request.duration", "_seconds"),
             Map.entry("client_telemetry.state.limit", "_bytes"),
-Map.entry("client_telemetry.state.usage", "_bytes"),
+            Map.entry("client_telemetry.state.usage", "_bytes"),
             Map.entry("client_telemetry.subscription.last_error.time", "_seconds"),
             Map.entry("client_telemetry.subscription.last_success.time", "_seconds"));
 
     /** Counters whose name does not end in {@code total}. */
-    private static final Set<String> COUNTERS = Set.of("client_telemetry.broker.push.errors", "client_telemetry.broker.requests", "client_telemetry.data_point.dropped", "client_telemetry.plugin.errors", "client_telemetry.plugin.exports", "client_telemetry.push.delivered", "client_telemetry.push.dropped", "client_telemetry.push.received", "client_telemetry.push.size", "client_telemetry.state.dropped");
+    private static final Set<String> COUNTERS = Set.of(
+            "client_telemetry.broker.push.errors",
+            "client_telemetry.broker.requests",
+            "client_telemetry.data_point.dropped",
+            "client_telemetry.plugin.errors",
+            "client_telemetry.plugin.exports",
+            "client_telemetry.push.delivered",
+            "client_telemetry.push.dropped",
+            "client_telemetry.push.received",
+            "client_telemetry.push.size",
+            "client_telemetry.state.dropped");
 
     private final String directory;
 

@@ -13,49 +13,162 @@ import java.util.List;
 
 /** Shows all applications. Reads application metrics only, so it works with OTLP, scrapes and the gateway. */
 final class OverviewDashboard {
-private OverviewDashboard() {}
+    private OverviewDashboard() {}
 
-static Dashboard dashboard() {
-return new Dashboard("overview", "Kafka clients: overview", "Which application has a problem, and which loads the cluster. Click an application to see" + " its instances.", Variables.APPLICATIONS, List.of(summary(), consumers(), producers(), throughput(), connections(), streams(), inventory()));
-}
+    static Dashboard dashboard() {
+        return new Dashboard(
+                "overview",
+                "Kafka clients: overview",
+                "Which application has a problem, and which loads the cluster. Click an application to see"
+                        + " its instances.",
+                Variables.APPLICATIONS,
+                List.of(summary(), consumers(), producers(), throughput(), connections(), streams(), inventory()));
+    }
 
-private static Dashboard.Row summary() {
-return row("Summary", stat("Applications", "none", "Applications with a client instance that pushes.").query("applications", "count(sum by (cluster_id, client_application, principal)" + " (@application.instances{APPLICATION}) > 0)"), stat("Client instances", "none", "An instance that has ended counts for up to three push intervals. One that moves to" + " another broker counts twice for that time.").query("instances", "sum(@application.instances{APPLICATION})"), stat("Failed records", "none", "Records that Java producers failed to send within the window.").query("records", "sum(increase(@application.producer.record.error.total{APPLICATION}[$window]))"), stat("Highest pushed lag of a partition", "none", "In records, as Java consumers report it. client-metrics console shows the total lag.").query("records", "max(@application.consumer.fetch.manager.records.lag.max{APPLICATION})"));
-}
+    private static Dashboard.Row summary() {
+        return row(
+                "Summary",
+                stat("Applications", "none", "Applications with a client instance that pushes.")
+                        .query(
+                                "applications",
+                                "count(sum by (cluster_id, client_application, principal)"
+                                        + " (@application.instances{APPLICATION}) > 0)"),
+                stat(
+                                "Client instances",
+                                "none",
+                                "An instance that has ended counts for up to three push intervals. One that moves to"
+                                        + " another broker counts twice for that time.")
+                        .query("instances", "sum(@application.instances{APPLICATION})"),
+                stat("Failed records", "none", "Records that Java producers failed to send within the window.")
+                        .query(
+                                "records",
+                                "sum(increase(@application.producer.record.error.total{APPLICATION}[$window]))"),
+                stat(
+                                "Highest pushed lag of a partition",
+                                "none",
+                                "In records, as Java consumers report it. client-metrics console shows the total lag.")
+                        .query("records", "max(@application.consumer.fetch.manager.records.lag.max{APPLICATION})"));
+    }
 
-private static Dashboard.Row consumers() {
-return row("Consumers", graph("Highest pushed lag of a partition", "none", "In records. A stuck consumer repeats its last value, and librdkafka pushes none." + " client-metrics console shows the total lag.").query("{{client_application}} {{group_id}} {{topic}}", "topk(10, max by (client_application, principal, group_id, topic)" + " (@application.consumer.fetch.manager.records.lag.max{APPLICATION}))"), graph("Idle time of the busiest consumer", "percentunit", "The share of time spent in poll(). Near 0, processing is the bottleneck.").query("{{client_application}}", lowest("consumer.poll.idle.ratio.avg")), graph("Longest time between polls", "ms", "The group removes a member that exceeds max.poll.interval.ms.").query("{{client_application}}", highest("consumer.time.between.poll.max")), graph("Rebalances", "none", "Rebalances within the window, summed over the members.").query("{{client_application}} {{group_id}}", "topk(10, sum by (client_application, principal, group_id)" + " (increase(@application.consumer.coordinator.rebalance.total{APPLICATION}[$window])))"));
-}
+    private static Dashboard.Row consumers() {
+        return row(
+                "Consumers",
+                graph(
+                                "Highest pushed lag of a partition",
+                                "none",
+                                "In records. A stuck consumer repeats its last value, and librdkafka pushes none."
+                                        + " client-metrics console shows the total lag.")
+                        .query(
+                                "{{client_application}} {{group_id}} {{topic}}",
+                                "topk(10, max by (client_application, principal, group_id, topic)"
+                                        + " (@application.consumer.fetch.manager.records.lag.max{APPLICATION}))"),
+                graph(
+                                "Idle time of the busiest consumer",
+                                "percentunit",
+                                "The share of time spent in poll(). Near 0, processing is the bottleneck.")
+                        .query("{{client_application}}", lowest("consumer.poll.idle.ratio.avg")),
+                graph(
+                                "Longest time between polls",
+                                "ms",
+                                "The group removes a member that exceeds max.poll.interval.ms.")
+                        .query("{{client_application}}", highest("consumer.time.between.poll.max")),
+                graph("Rebalances", "none", "Rebalances within the window, summed over the members.")
+                        .query(
+                                "{{client_application}} {{group_id}}",
+                                "topk(10, sum by (client_application, principal, group_id)"
+                                        + " (increase(@application.consumer.coordinator.rebalance.total{APPLICATION}[$window])))"));
+    }
 
-private static Dashboard.Row producers() {
-return row("Producers", graph("Failed and retried records", "ops", "A failed record is lost unless the application sends it again.").query("{{client_application}} failed", rate("producer.record.error.total")).query("{{client_application}} retried", rate("producer.record.retry.total")), graph("Request latency of the slowest producer", "ms", "The average time from a produce request to its response.").query("{{client_application}}", highest("producer.request.latency.avg")), graph("Queue time of the slowest producer", "ms", "The average time that a batch waits in the producer, including linger.ms.").query("{{client_application}}", highest("producer.record.queue.time.avg")), graph("Least free buffer", "bytes", "The unused part of buffer.memory. At 0, send() blocks.").query("{{client_application}}", lowest("producer.buffer.available.bytes")));
-}
+    private static Dashboard.Row producers() {
+        return row(
+                "Producers",
+                graph(
+                                "Failed and retried records",
+                                "ops",
+                                "A failed record is lost unless the application sends it again.")
+                        .query("{{client_application}} failed", rate("producer.record.error.total"))
+                        .query("{{client_application}} retried", rate("producer.record.retry.total")),
+                graph(
+                                "Request latency of the slowest producer",
+                                "ms",
+                                "The average time from a produce request to its response.")
+                        .query("{{client_application}}", highest("producer.request.latency.avg")),
+                graph(
+                                "Queue time of the slowest producer",
+                                "ms",
+                                "The average time that a batch waits in the producer, including linger.ms.")
+                        .query("{{client_application}}", highest("producer.record.queue.time.avg")),
+                graph("Least free buffer", "bytes", "The unused part of buffer.memory. At 0, send() blocks.")
+                        .query("{{client_application}}", lowest("producer.buffer.available.bytes")));
+    }
 
-private static Dashboard.Row throughput() {
-return row("Throughput of Java clients", graph("Records sent", "ops", "Records per second, including retries.").query("{{client_application}}", rate("producer.record.send.total")), graph("Bytes sent", "Bps", "Bytes per second, after compression.").query("{{client_application}}", rate("producer.topic.byte.total")), graph("Records consumed", "ops", "Records per second, over all topics.").query("{{client_application}}", rate("consumer.fetch.manager.records.consumed.total")), graph("Bytes consumed", "Bps", "Bytes per second, over all topics.").query("{{client_application}}", rate("consumer.fetch.manager.bytes.consumed.total")));
-}
+    private static Dashboard.Row throughput() {
+        return row(
+                "Throughput of Java clients",
+                graph("Records sent", "ops", "Records per second, including retries.")
+                        .query("{{client_application}}", rate("producer.record.send.total")),
+                graph("Bytes sent", "Bps", "Bytes per second, after compression.")
+                        .query("{{client_application}}", rate("producer.topic.byte.total")),
+                graph("Records consumed", "ops", "Records per second, over all topics.")
+                        .query("{{client_application}}", rate("consumer.fetch.manager.records.consumed.total")),
+                graph("Bytes consumed", "Bps", "Bytes per second, over all topics.")
+                        .query("{{client_application}}", rate("consumer.fetch.manager.bytes.consumed.total")));
+    }
 
-private static Dashboard.Row connections() {
-return row("Quotas and connections", graph("Throttling", "ms", "The average delay that quotas impose on the most throttled instance.").query("{{client_application}} produce", highest("producer.produce.throttle.time.avg")).query("{{client_application}} fetch", highest("consumer.fetch.manager.fetch.throttle.time.avg")), graph("New connections", "ops", "A healthy client keeps its connections open.").query("{{client_application}} producers", rate("producer.connection.creation.total")).query("{{client_application}} consumers", rate("consumer.connection.creation.total")), graph("Failed authentications", "ops", "Check the credentials and their expiry.").query("{{client_application}} producers", rate("producer.failed.authentication.total")).query("{{client_application}} consumers", rate("consumer.failed.authentication.total")));
-}
+    private static Dashboard.Row connections() {
+        return row(
+                "Quotas and connections",
+                graph("Throttling", "ms", "The average delay that quotas impose on the most throttled instance.")
+                        .query("{{client_application}} produce", highest("producer.produce.throttle.time.avg"))
+                        .query(
+                                "{{client_application}} fetch",
+                                highest("consumer.fetch.manager.fetch.throttle.time.avg")),
+                graph("New connections", "ops", "A healthy client keeps its connections open.")
+                        .query("{{client_application}} producers", rate("producer.connection.creation.total"))
+                        .query("{{client_application}} consumers", rate("consumer.connection.creation.total")),
+                graph("Failed authentications", "ops", "Check the credentials and their expiry.")
+                        .query("{{client_application}} producers", rate("producer.failed.authentication.total"))
+                        .query("{{client_application}} consumers", rate("consumer.failed.authentication.total")));
+    }
 
-private static Dashboard.Row streams() {
-return row("Kafka Streams 4.0 and later", graph("Dropped records", "ops", "Late records, records without a key, and records that cannot be deserialized.").query("{{client_application}}", rate("stream.task.dropped.records.total")), graph("Processing time of the busiest thread", "percentunit", "Near 100 %, add threads or instances.").query("{{client_application}}", highest("stream.thread.process.ratio")), graph("Failed threads", "none", "The most threads that failed in one instance since its start.").query("{{client_application}}", highest("stream.failed.stream.threads")));
-}
+    private static Dashboard.Row streams() {
+        return row(
+                "Kafka Streams 4.0 and later",
+                graph(
+                                "Dropped records",
+                                "ops",
+                                "Late records, records without a key, and records that cannot be deserialized.")
+                        .query("{{client_application}}", rate("stream.task.dropped.records.total")),
+                graph("Processing time of the busiest thread", "percentunit", "Near 100 %, add threads or instances.")
+                        .query("{{client_application}}", highest("stream.thread.process.ratio")),
+                graph("Failed threads", "none", "The most threads that failed in one instance since its start.")
+                        .query("{{client_application}}", highest("stream.failed.stream.threads")));
+    }
 
-private static Dashboard.Row inventory() {
-return row("Inventory", table("Applications", "none", "Client instances by application and software. client-metrics clients also lists software" + " that does not push.").query("instances", "sum by (client_application, principal, client_software_name, client_software_version)" + " (@application.instances{APPLICATION}) > 0"));
-}
+    private static Dashboard.Row inventory() {
+        return row(
+                "Inventory",
+                table(
+                                "Applications",
+                                "none",
+                                "Client instances by application and software. client-metrics clients also lists software"
+                                        + " that does not push.")
+                        .query(
+                                "instances",
+                                "sum by (client_application, principal, client_software_name, client_software_version)"
+                                        + " (@application.instances{APPLICATION}) > 0"));
+    }
 
-private static String rate(String metric) {
-return "topk(10, sum by (client_application, principal) (rate(@application." + metric + "{APPLICATION}[$window])))";
-}
+    private static String rate(String metric) {
+        return "topk(10, sum by (client_application, principal) (rate(@application." + metric
+                + "{APPLICATION}[$window])))";
+    }
 
-private static String highest(String metric) {
-return "topk(10, max by (client_application, principal) (@application." + metric + ".max{APPLICATION}))";
-}
+    private static String highest(String metric) {
+        return "topk(10, max by (client_application, principal) (@application." + metric + ".max{APPLICATION}))";
+    }
 
-private static String lowest(String metric) {
-return "bottomk(10, min by (client_application, principal) (@application." + metric + ".min{APPLICATION}))";
-}
+    private static String lowest(String metric) {
+        return "bottomk(10, min by (client_application, principal) (@application." + metric + ".min{APPLICATION}))";
+    }
 }

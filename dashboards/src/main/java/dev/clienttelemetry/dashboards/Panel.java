@@ -67,9 +67,7 @@ record Panel(Type type, String title, String description, String unit, List<Targ
     /** Returns this panel with another query. */
     Panel query(String legend, String expression) {
         List<Target> more = new ArrayList<>(targets);
-        String complete = expression
-                .replace("APPLICATION", APPLICATION)
-                .replace("PLUGIN", PLUGIN);
+        String complete = expression.replace("APPLICATION", APPLICATION).replace("PLUGIN", PLUGIN);
         more.add(new Target(complete.strip().replaceAll("\\s+", " "), legend));
         return new Panel(type, title, description, unit, List.copyOf(more));
     }

@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param severity {@code critical}, {@code warning} or {@code info}; null for a recording rule
  * @param summary one line with Prometheus' templates; null for a recording rule
  */
-record Rule(String name, String expression, @Nullable String hold, @Nullable String severity, @Nullable String summary) {
+record Rule(
+        String name,
+        String expression,
+        @Nullable String hold,
+        @Nullable String severity,
+        @Nullable String summary) {
     private static final String RUNBOOK =
             "https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#";
 

@@ -12,7 +12,10 @@ final class Variables {
     static final List<Dashboard.Variable> APPLICATIONS = List.of(
             new Dashboard.Variable("cluster", "Cluster", applications("cluster_id", "")),
             new Dashboard.Variable("principal", "Principal", applications("principal", "{cluster_id=~\"$cluster\"}")),
-            new Dashboard.Variable("application", "Application", applications("client_application", "{cluster_id=~\"$cluster\",principal=~\"$principal\"}")));
+            new Dashboard.Variable(
+                    "application",
+                    "Application",
+                    applications("client_application", "{cluster_id=~\"$cluster\",principal=~\"$principal\"}")));
 
     static final List<Dashboard.Variable> BROKERS = List.of(new Dashboard.Variable(
             "cluster",

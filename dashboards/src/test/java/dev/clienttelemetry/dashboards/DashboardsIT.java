@@ -44,12 +44,14 @@ class DashboardsIT {
 
     private record Backend(String name, Naming naming, boolean hasInstances, QueryApi api) {
         static Backend of(VictoriaMetrics server, Naming naming) {
-            return new Backend("OTLP " + naming, naming, true, promql -> PromqlAnswer.of(server.query(promql)).values());
+            return new Backend("OTLP " + naming, naming, true, promql -> PromqlAnswer.of(server.query(promql))
+                    .values());
         }
 
         /** Evaluates an expression with every variable set to "All". */
         Map<Map<String, String>, Double> query(String expression) throws Exception {
-            return api.query(naming.translate(expression).replace("$window", "5m").replaceAll("\"[$][a-z]+\"", "\".+\""));
+            return api.query(
+                    naming.translate(expression).replace("$window", "5m").replaceAll("\"[$][a-z]+\"", "\".+\""));
         }
     }
 
@@ -64,8 +66,8 @@ class DashboardsIT {
                 Files.readString(Path.of("../examples/client-metrics.yaml")).replace("interval: 60s", "interval: 1s"));
         int port = FreePorts.next();
         try (VictoriaMetrics dots = VictoriaMetrics.start(victoria, directory.resolve("dots"));
-                VictoriaMetrics underscores =
-                        VictoriaMetrics.start(victoria, directory.resolve("underscores"), "-opentelemetry.usePrometheusNaming");
+                VictoriaMetrics underscores = VictoriaMetrics.start(
+                        victoria, directory.resolve("underscores"), "-opentelemetry.usePrometheusNaming");
                 Prometheus prometheus = Prometheus.start(Prometheus.binaries(), directory, "127.0.0.1:" + port);
                 BrokerWithPlugin broker = startBroker(subscriptions, port);
                 TroubledClients clients = new TroubledClients(broker)) {
@@ -99,7 +101,9 @@ class DashboardsIT {
                 .property("otel.metric.export.interval", "2000")
                 .property("client.telemetry.applications.interval.ms", "2000")
                 .property("config.providers", "telemetry")
-                .property("config.providers.telemetry.class", "dev.clienttelemetry.subscription.ClientMetricsConfigProvider")
+                .property(
+                        "config.providers.telemetry.class",
+                        "dev.clienttelemetry.subscription.ClientMetricsConfigProvider")
                 .property("config.providers.telemetry.param.poll.ms", "200")
                 .property("client.telemetry.subscriptions.provider", "telemetry")
                 .property("client.telemetry.subscriptions.path", subscriptions.toString())
@@ -130,7 +134,8 @@ class DashboardsIT {
     }
 
     private static void assertEveryQueryFindsData(Backend backend) {
-        List<Dashboard> dashboards = new ArrayList<>(List.of(OverviewDashboard.dashboard(), PluginDashboard.dashboard()));
+        List<Dashboard> dashboards =
+                new ArrayList<>(List.of(OverviewDashboard.dashboard(), PluginDashboard.dashboard()));
         if (backend.hasInstances()) {
             dashboards.add(InstancesDashboard.dashboard());
         }
@@ -162,7 +167,12 @@ class DashboardsIT {
         assertAlert(backend, "ClientTelemetryPushesRefused", node, "1");
         assertAlert(backend, "ClientTelemetrySubscriptionSourceFailing", node, "1");
         for (String quiet : List.of(
-                "PushesDropped", "BackendUnreachable", "BrokerSilent", "BufferFull", "StateNearlyFull", "StateDropped")) {
+                "PushesDropped",
+                "BackendUnreachable",
+                "BrokerSilent",
+                "BufferFull",
+                "StateNearlyFull",
+                "StateDropped")) {
             assertAlert(backend, "ClientTelemetry" + quiet, node);
         }
     }
@@ -180,6 +190,9 @@ class DashboardsIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(2)).untilAsserted(assertion);
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(assertion);
     }
 }

@@ -28,10 +28,15 @@ class GeneratedFilesTest {
 
     @Test
     void theCommittedFilesAreCurrent() throws IOException {
+        if (Boolean.getBoolean("dashboards.update")) {
+            GeneratedFiles.main(new String[] {EXAMPLES.toString()});
+        }
         Map<String, String> committed = new TreeMap<>();
         for (String directory : List.of("grafana", "prometheus")) {
             try (Stream<Path> files = Files.walk(EXAMPLES.resolve(directory))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                for (Path file : files.filter(
+                                path -> path.getFileName().toString().matches(".*[.]json|client-telemetry-.*"))
+                        .toList()) {
                     committed.put(
                             EXAMPLES.relativize(file).toString().replace('\\', '/'),
                             Files.readString(file).replace("\r\n", "\n"));
@@ -40,7 +45,7 @@ class GeneratedFilesTest {
         }
 
         assertThat(committed)
-                .as("run %s, see examples/README.md", GeneratedFiles.class.getName())
+                .as("regenerate the files: see dashboards/README.md")
                 .isEqualTo(GeneratedFiles.all());
     }
 
@@ -79,7 +84,7 @@ class GeneratedFilesTest {
     @Test
     void eachQueryNamesMetricsThatClientsPushOrThePluginDocuments() throws IOException {
         String known = Files.readString(EXAMPLES.resolve(
-                "../plugin/src/main/resources/dev/clienttelemetry/subscription/client-metric-names.txt"));
+                "../core/src/main/resources/dev/clienttelemetry/core/subscription/client-metric-names.txt"));
         String documented = Files.readString(EXAMPLES.resolve("../src/site/markdown/metrics.md"));
         String gateway = Files.readString(EXAMPLES.resolve("../src/site/markdown/gateway.md"));
         Map<String, String> suffixes = Map.of("By", "_bytes", "s", "_seconds", "1", "_ratio");
@@ -90,7 +95,8 @@ class GeneratedFilesTest {
                     if (name.startsWith("client_telemetry.")) {
                         assertThat(documented).as(name).contains("`" + name + "`");
                         // A histogram has a line for its count too.
-                        Stream<String> names = matches("`" + Pattern.quote(name) + "`.*?[|] `(By|s|1|[{][a-z_]+})`", documented)
+                        Stream<String> names = matches(
+                                        "`" + Pattern.quote(name) + "`.*?[|] `(By|s|1|[{][a-z_]+})`", documented)
                                 .map(unit -> name.replace('.', '_') + suffixes.getOrDefault(unit, ""));
                         assertThat(names)
                                 .contains(
@@ -99,7 +105,8 @@ class GeneratedFilesTest {
                         String offered = name.substring(APPLICATION.length());
                         assertThat(List.of(offered, offered.replaceAll("[.](min|max|avg|samples)$", "")))
                                 .as(name)
-                                .anyMatch(each -> each.equals("instances") || known.contains(" org.apache.kafka." + each + "\n"));
+                                .anyMatch(each ->
+                                        each.equals("instances") || known.contains(" org.apache.kafka." + each + "\n"));
                     } else {
                         assertThat(known).contains(" org.apache.kafka." + name + "\n");
                     }
@@ -141,7 +148,8 @@ class GeneratedFilesTest {
     void noQueryAddsGaugesOfInstances() {
         // The series of a replaced instance stays visible beside its successor's for minutes.
         assertThat(InstancesDashboard.dashboard().expressions())
-                .noneMatch(Pattern.compile("sum( by [(][^)]*[)] )?[(](last_over_time[(])?@").asPredicate());
+                .noneMatch(Pattern.compile("sum( by [(][^)]*[)] )?[(](last_over_time[(])?@")
+                        .asPredicate());
     }
 
     @Test
@@ -153,15 +161,21 @@ class GeneratedFilesTest {
 
     @Test
     void theAlertKnowsTheHarmfulVersionsOfTheCommandLine() throws IOException {
-        Map<String, String> byKind =
-                Map.of("*", Rules.LIBRDKAFKA_VERSIONS, "producer", Rules.JAVA_VERSIONS, "streams", Rules.STREAMS_VERSIONS);
+        Map<String, String> byKind = Map.of(
+                "*", Rules.LIBRDKAFKA_VERSIONS, "producer", Rules.JAVA_VERSIONS, "streams", Rules.STREAMS_VERSIONS);
         try (Stream<Path> files = Files.walk(Path.of("../cli/src/main/resources"))) {
-            Path table = files.filter(file -> file.endsWith("harmful-versions.txt")).findAny().orElseThrow();
+            Path table = files.filter(file -> file.endsWith("harmful-versions.txt"))
+                    .findAny()
+                    .orElseThrow();
 
-            assertThat(Files.readAllLines(table)).filteredOn(line -> !line.startsWith("#")).isNotEmpty().allSatisfy(line -> {
-                String[] cells = line.split(" [|] ");
-                assertThat(List.of(cells[1], cells[2])).allMatch(version -> version.matches(byKind.get(cells[3])));
-            });
+            assertThat(Files.readAllLines(table))
+                    .filteredOn(line -> !line.startsWith("#"))
+                    .isNotEmpty()
+                    .allSatisfy(line -> {
+                        String[] cells = line.split(" [|] ");
+                        assertThat(List.of(cells[1], cells[2]))
+                                .allMatch(version -> version.matches(byKind.get(cells[3])));
+                    });
         }
     }
 
@@ -170,7 +184,8 @@ class GeneratedFilesTest {
     }
 
     private static Stream<String> expressions() {
-        Stream<String> panels = GeneratedFiles.dashboards().stream().flatMap(dashboard -> dashboard.expressions().stream());
+        Stream<String> panels =
+                GeneratedFiles.dashboards().stream().flatMap(dashboard -> dashboard.expressions().stream());
         Stream<String> rules =
                 Rules.groups().stream().flatMap(group -> group.rules().stream()).map(Rule::expression);
         return Stream.concat(panels, rules);

@@ -172,7 +172,7 @@ public enum Instrument {
             "Points of histograms and summaries, passed on unchanged"),
     SERIES(
             "ClientMetricsSeriesCount",
-            "client_telemetry.series.count",
+            "client_telemetry.series",
             Kind.UP_DOWN_COUNTER,
             Source.PROVIDED,
             "{series}",
@@ -186,14 +186,14 @@ public enum Instrument {
             "The maximum number of series with cumulative state"),
     APPLICATIONS(
             "ClientMetricsApplicationCount",
-            "client_telemetry.application.count",
+            "client_telemetry.applications",
             Kind.UP_DOWN_COUNTER,
             Source.PROVIDED,
             "{application}",
             "Applications with metrics, those that ended within the last five minutes included"),
     APPLICATION_SERIES(
             "ClientMetricsApplicationSeriesCount",
-            "client_telemetry.application.series.count",
+            "client_telemetry.application.series",
             Kind.UP_DOWN_COUNTER,
             Source.PROVIDED,
             "{series}",

@@ -148,6 +148,8 @@ class OpenTelemetryExpositionTest {
             assertThat(metric.getInstrumentationScopeInfo().getName()).isEqualTo("dev.clienttelemetry");
             assertThat(metric.getInstrumentationScopeInfo().getVersion()).isEqualTo("1.2.3");
         }
+        // A scrape drops this suffix and OTLP keeps it, so no query would work for both.
+        assertThat(names).noneMatch(name -> name.endsWith(".count"));
         // No name is the namespace of another.
         assertThat(names).noneMatch(name -> names.stream().anyMatch(other -> other.startsWith(name + ".")));
         for (Instrument instrument : Instrument.values()) {

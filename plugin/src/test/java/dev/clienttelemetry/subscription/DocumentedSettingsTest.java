@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.core.subscription.SubscriptionFiles;
-import dev.clienttelemetry.core.subscription.SubscriptionReview;
 import dev.clienttelemetry.reporter.ClientTelemetryReporter;
 import dev.clienttelemetry.testing.product.SubscriptionsPage;
 import java.io.IOException;
