@@ -77,6 +77,8 @@
 
         <!-- Provided by the broker. -->
         <kafka.version>4.4.0</kafka.version>
+        <!-- The version that kafka-clients brings. -->
+        <zstd-jni.version>1.5.7-17</zstd-jni.version>
         <jackson.version>2.21.7</jackson.version>
         <slf4j.version>1.7.36</slf4j.version>
         <yammer.version>2.2.0</yammer.version>
@@ -84,6 +86,7 @@
         <!-- Bundled and relocated. -->
         <okhttp.version>5.5.1</okhttp.version>
         <opentelemetry.version>1.68.0</opentelemetry.version>
+        <jline.version>4.6.0</jline.version>
         <picocli.version>4.7.7</picocli.version>
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>

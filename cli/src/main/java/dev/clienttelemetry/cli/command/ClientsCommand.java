@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
 import dev.clienttelemetry.cli.fleet.SeenClients;
 import dev.clienttelemetry.cli.fleet.SkippedRecords;
-import dev.clienttelemetry.cli.terminal.HarmfulVersions;
-import dev.clienttelemetry.cli.terminal.HarmfulVersions.Harm;
 import dev.clienttelemetry.cli.terminal.Inventory;
 import dev.clienttelemetry.cli.terminal.NumberText;
 import dev.clienttelemetry.cli.terminal.TerminalText;

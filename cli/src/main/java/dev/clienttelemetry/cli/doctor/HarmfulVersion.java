@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.fleet.ClientHistory;
-import dev.clienttelemetry.cli.terminal.HarmfulVersions;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
 import dev.clienttelemetry.otlp.Label;
 import java.util.List;
 import java.util.Set;

@@ -26,8 +26,8 @@ public final class PushReading {
     private static final byte[] THREAD_ID = "thread_id".getBytes(StandardCharsets.UTF_8);
     private static final List<Signal> RATIOS =
             List.of(Signal.PROCESS_RATIO, Signal.PUNCTUATE_RATIO, Signal.COMMIT_RATIO);
-    private static final Map<String, Signal> BY_METRIC =
-            Arrays.stream(SIGNALS).collect(Collectors.toMap(Signal::metric, signal -> signal));
+    private static final Map<String, Signal> BY_METRIC = Arrays.stream(SIGNALS)
+            .collect(Collectors.toMap(Signal::metric, signal -> signal, (first, second) -> first));
 
     private final PointReader reader = new PointReader();
     private final double[] values = new double[SIGNALS.length];

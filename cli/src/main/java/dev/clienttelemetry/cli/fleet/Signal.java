@@ -15,6 +15,12 @@ public enum Signal {
     PRODUCER_REQUESTS(Prefix.PRODUCER + "request.total", Form.COUNTER),
     BATCH_SIZE(Prefix.PRODUCER + "batch.size.avg", Form.PLAIN),
     RECORD_SIZE(Prefix.PRODUCER + "record.size.avg", Form.PLAIN),
+    RECORD_SIZE_MAX(Prefix.PRODUCER + "record.size.max", Form.PLAIN),
+    TOPIC_RECORDS_SENT(Prefix.PRODUCER + "topic.record.send.total", Form.COUNTER_BY_TOPIC),
+    TOPIC_BYTES_SENT(Prefix.PRODUCER + "topic.byte.total", Form.COUNTER_BY_TOPIC),
+    TOPIC_ERRORS(Prefix.PRODUCER + "topic.record.error.total", Form.COUNTER_BY_TOPIC),
+    TOPIC_RETRIES(Prefix.PRODUCER + "topic.record.retry.total", Form.COUNTER_BY_TOPIC),
+    NODE_LATENCY(Prefix.PRODUCER + "node.request.latency.avg", Form.BY_NODE),
     COMPRESSION_RATE(Prefix.PRODUCER + "compression.rate.avg", Form.PLAIN),
     PRODUCER_BYTES(Prefix.PRODUCER + "outgoing.byte.total", Form.COUNTER),
     BUFFER_EXHAUSTED(Prefix.PRODUCER + "buffer.exhausted.total", Form.COUNTER),
@@ -40,8 +46,10 @@ public enum Signal {
     FETCHES(Prefix.FETCH + "fetch.total", Form.COUNTER),
     FETCH_LATENCY(Prefix.FETCH + "fetch.latency.avg", Form.PLAIN),
     FETCH_THROTTLE(Prefix.FETCH + "fetch.throttle.time.avg", Form.PLAIN),
-    /** Added up over the partitions; this name has no other form. */
-    LAG(Prefix.FETCH + "records.lag", Form.SUM),
+    LAG(Prefix.FETCH + "records.lag", Form.BY_PARTITION),
+    LEAD(Prefix.FETCH + "records.lead", Form.BY_PARTITION),
+    TOPIC_RECORDS_CONSUMED(Prefix.FETCH + "records.consumed.total", Form.COUNTER_BY_TOPIC),
+    TOPIC_BYTES_CONSUMED(Prefix.FETCH + "bytes.consumed.total", Form.COUNTER_BY_TOPIC),
     CONSUMER_CONNECTIONS(Prefix.CONSUMER + "connection.creation.total", Form.COUNTER),
     CONSUMER_FAILED_AUTH(Prefix.CONSUMER + "failed.authentication.total", Form.COUNTER),
     CONSUMER_FAILED_REAUTH(Prefix.CONSUMER + "failed.reauthentication.total", Form.COUNTER),
@@ -74,16 +82,18 @@ public enum Signal {
     ADMIN_REQUESTS(Prefix.ADMIN + "request.total", Form.COUNTER),
     ADMIN_BYTES(Prefix.ADMIN + "outgoing.byte.total", Form.COUNTER),
 
-    /** Of the busiest thread of Kafka Streams. */
     PROCESS_RATIO(Prefix.STREAM_THREAD + "process.ratio", Form.THREAD),
     PUNCTUATE_RATIO(Prefix.STREAM_THREAD + "punctuate.ratio", Form.THREAD),
     COMMIT_RATIO(Prefix.STREAM_THREAD + "commit.ratio", Form.THREAD),
     /** Of a thread that does not run, if there is one. */
     THREAD_STATE(Prefix.STREAM_THREAD + "thread.state", Form.THREAD),
-    /** The average of the threads. */
+    /** The sum of the threads. */
     BLOCKED_NS(Prefix.STREAM_THREAD + "blocked.time.ns.total", Form.COUNTER_SUM),
     /** Added up over the tasks; this name has no other form. */
     DROPPED_RECORDS("org.apache.kafka.stream.task.dropped.records.total", Form.COUNTER_SUM);
+
+    /** The value of {@link #THREAD_STATE} for a running thread. */
+    public static final int THREAD_RUNNING = 4;
 
     private static final class Prefix {
         private static final String PRODUCER = "org.apache.kafka.producer.";
@@ -105,7 +115,13 @@ public enum Signal {
         SUM,
         /** The sum of the points with attributes, of a counter. */
         COUNTER_SUM,
-        /** A point for each thread. */
+        /** A counter for each topic. */
+        COUNTER_BY_TOPIC,
+        /** A value for each partition. */
+        BY_PARTITION,
+        /** A value for each broker. */
+        BY_NODE,
+        /** The highest value of the threads of Kafka Streams. */
         THREAD
     }
 
@@ -124,12 +140,12 @@ public enum Signal {
 
     /** Returns whether this is a counter. */
     public boolean isCounter() {
-        return form == Form.COUNTER || form == Form.COUNTER_SUM;
+        return form == Form.COUNTER || form == Form.COUNTER_BY_TOPIC || form == Form.COUNTER_SUM;
     }
 
     /** Returns whether points with attributes are read, not the one without. */
     boolean hasAttributes() {
-        return form == Form.SUM || form == Form.COUNTER_SUM || form == Form.THREAD;
+        return form != Form.PLAIN && form != Form.COUNTER;
     }
 
     Form form() {

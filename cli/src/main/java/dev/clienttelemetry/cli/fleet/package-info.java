@@ -1,5 +1,11 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
 /**
- * Reads the telemetry topic: from Kafka's records to the values that commands use. Trusts nothing in the topic. May use
- * {@code otlp} and {@code message}, and nothing else of {@code cli}.
+ * Joins pushes and samples of the Admin API into one model of applications, instances, groups and topics. One thread
+ * writes a {@link dev.clienttelemetry.cli.fleet.Fleet} and publishes immutable snapshots. Uses only {@code source}.
+ *
+ * <p>Times are in milliseconds since the epoch. An unknown number is NaN, and an unknown text is empty.
  */
 package dev.clienttelemetry.cli.fleet;

@@ -5,7 +5,9 @@
 package dev.clienttelemetry.cli.terminal;
 
 import dev.clienttelemetry.cli.fleet.ClientHistory;
-import dev.clienttelemetry.cli.terminal.HarmfulVersions.Harm;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
+import dev.clienttelemetry.cli.fleet.VersionOrder;
 import dev.clienttelemetry.otlp.Label;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.terminal;
 
 import dev.clienttelemetry.cli.fleet.ClientHistory;
+import dev.clienttelemetry.cli.fleet.VersionOrder;
 import dev.clienttelemetry.otlp.Label;
 import java.util.ArrayList;
 import java.util.Arrays;

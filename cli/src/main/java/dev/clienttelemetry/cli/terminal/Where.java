@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.terminal;
 
+import dev.clienttelemetry.cli.fleet.VersionOrder;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClientAttribute;

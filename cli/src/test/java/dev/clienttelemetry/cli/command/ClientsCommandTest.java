@@ -6,11 +6,11 @@ package dev.clienttelemetry.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
 import dev.clienttelemetry.cli.fleet.PushBytes;
 import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.SeenClients;
 import dev.clienttelemetry.cli.fleet.SkippedRecords;
-import dev.clienttelemetry.cli.terminal.HarmfulVersions;
 import dev.clienttelemetry.cli.terminal.Inventory;
 import dev.clienttelemetry.otlp.Label;
 import java.io.PrintWriter;

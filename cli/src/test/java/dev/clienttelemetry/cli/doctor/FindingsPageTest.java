@@ -6,8 +6,8 @@ package dev.clienttelemetry.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.terminal.HarmfulVersions;
-import dev.clienttelemetry.cli.terminal.HarmfulVersions.Harm;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -12,7 +12,13 @@ import java.util.List;
  * @param name the value of {@link Label#CLIENT_APPLICATION}
  * @param principal the value of {@link Label#PRINCIPAL}; empty if it is unknown
  */
-public record ApplicationId(String name, String principal) {
+public record ApplicationId(String name, String principal) implements Comparable<ApplicationId> {
     /** The labels of an application's identity. */
     public static final List<Label> LABELS = List.of(Label.CLIENT_APPLICATION, Label.PRINCIPAL);
+
+    @Override
+    public int compareTo(ApplicationId other) {
+        int byName = name.compareTo(other.name);
+        return byName != 0 ? byName : principal.compareTo(other.principal);
+    }
 }

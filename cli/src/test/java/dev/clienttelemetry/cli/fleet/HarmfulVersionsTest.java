@@ -2,11 +2,10 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.terminal;
+package dev.clienttelemetry.cli.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.fleet.ClientKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.terminal;
+package dev.clienttelemetry.cli.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.terminal;
+package dev.clienttelemetry.cli.fleet;
 
 /**
  * Compares texts as versions: numbers in them by their value, so that 3.10 comes after 3.9, and a version with a suffix

@@ -2,9 +2,8 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.terminal;
+package dev.clienttelemetry.cli.fleet;
 
-import dev.clienttelemetry.cli.fleet.ClientKind;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,0 +1,31 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import java.util.Map;
+
+/**
+ * The metrics of the plugin in one broker. Counters are totals that start at 0 with the first record that was read. Immutable.
+ *
+ * @param lastMs the time of the last record
+ * @param connections the open connections by client software, including those of brokers
+ */
+public record Broker(int nodeId, long lastMs, Map<Counter, Series> counters, Map<Software, Integer> connections) {
+    /** The counters that the model reads. */
+    public enum Counter {
+        /** Successful InitProducerId requests. */
+        INIT_PRODUCER_ID,
+        /** Successful GetTelemetrySubscriptions requests. */
+        GET_SUBSCRIPTIONS,
+        /** Pushes that Kafka refused as too large or malformed. */
+        PUSHES_REFUSED,
+        /** Pushes that the plugin dropped, over all exporters. */
+        PUSHES_DROPPED
+    }
+
+    public Series series(Counter counter) {
+        return counters.getOrDefault(counter, Series.EMPTY);
+    }
+}

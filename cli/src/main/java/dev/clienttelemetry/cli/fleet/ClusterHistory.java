@@ -1,0 +1,141 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
+import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
+import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.Transaction;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Accumulates the samples of the Admin API within a budget. If it is full, topics that no group reads, empty groups and
+ * closed transactions are dropped first. For one thread.
+ */
+final class ClusterHistory {
+    private final Map<String, Topic> topics = new TreeMap<>();
+    private final Map<String, GroupHistory> groups = new TreeMap<>();
+    private final Map<String, Transaction> transactions = new TreeMap<>();
+    private final Retention retention;
+    private final long maxBytes;
+    private long bytes;
+    private long evicted;
+    private boolean complete;
+
+    ClusterHistory(Retention retention, long maxBytes) {
+        this.retention = retention;
+        this.maxBytes = maxBytes;
+    }
+
+    void add(ClusterSample sample) {
+        long evictedBefore = evicted;
+        bytes = 0;
+        transactions.clear();
+        sample.transactions().forEach(transaction -> transactions.put(transaction.id(), transaction));
+        fit(transactions, transaction -> !transaction.open(), ClusterHistory::bytes, maxBytes / 10);
+
+        topics.keySet().retainAll(sample.topicNames());
+        sample.topics().forEach(topic -> topics.put(topic.name(), next(sample.timeMs(), topic)));
+        Set<String> consumed = new HashSet<>();
+        sample.groups()
+                .forEach(group -> group.committed().keySet().forEach(partition -> consumed.add(partition.topic())));
+        fit(topics, topic -> !consumed.contains(topic.name()), ClusterHistory::bytes, maxBytes / 10 * 6);
+
+        groups.keySet().retainAll(sample.groupIds());
+        for (GroupSample group : sample.groups()) {
+            groups.computeIfAbsent(group.id(), id -> new GroupHistory(id, sample.timeMs()))
+                    .add(sample.timeMs(), group, topics, retention);
+        }
+        fit(groups, GroupHistory::isEmpty, GroupHistory::bytes, maxBytes);
+        complete = sample.gaps().isEmpty()
+                && evicted == evictedBefore
+                && groups.size() == sample.groupIds().size();
+    }
+
+    private Topic next(long timeMs, TopicSample sample) {
+        Topic before = topics.get(sample.name());
+        if (before == null || !before.id().equals(sample.id())) {
+            before = new Topic(sample.name(), sample.id(), Map.of(), Map.of());
+        }
+        Map<Integer, Partition> partitions = new TreeMap<>(before.partitions());
+        for (PartitionSample each : sample.partitions()) {
+            Partition partition = partitions.getOrDefault(
+                    each.partition(), Partition.empty(new TopicPartition(before.name(), each.partition())));
+            partitions.put(each.partition(), partition.plus(timeMs, each, retention));
+        }
+        return new Topic(
+                before.name(),
+                before.id(),
+                Collections.unmodifiableMap(partitions),
+                sample.configs().isEmpty() ? before.configs() : sample.configs());
+    }
+
+    /** Counts items, and drops those that would raise the total above a limit: the idle ones first, then the largest. */
+    private <T> void fit(Map<String, T> items, Predicate<T> isIdle, ToLongFunction<T> size, long limit) {
+        record Item(String key, boolean idle, long bytes) {}
+        List<Item> order = new ArrayList<>();
+        items.forEach((key, item) -> order.add(new Item(key, isIdle.test(item), size.applyAsLong(item))));
+        order.sort(Comparator.comparing(Item::idle).thenComparingLong(Item::bytes));
+        for (Item item : order) {
+            if (bytes + item.bytes() <= limit) {
+                bytes += item.bytes();
+            } else {
+                items.remove(item.key());
+                evicted++;
+            }
+        }
+    }
+
+    private static long bytes(Topic topic) {
+        return 768
+                + Texts.bytes(topic.name())
+                + topic.partitions().values().stream()
+                        .mapToLong(Partition::bytes)
+                        .sum();
+    }
+
+    private static long bytes(Transaction transaction) {
+        return 128
+                + Texts.bytes(transaction.id())
+                + 128L * transaction.partitions().size();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    Map<String, Topic> topics() {
+        return Collections.unmodifiableMap(new TreeMap<>(topics));
+    }
+
+    Map<String, Transaction> transactions() {
+        return Collections.unmodifiableMap(new TreeMap<>(transactions));
+    }
+
+    Collection<GroupHistory> groups() {
+        return groups.values();
+    }
+
+    /** Returns whether everything that the last sample listed is known. */
+    boolean isComplete() {
+        return complete;
+    }
+
+    long evicted() {
+        return evicted;
+    }
+}

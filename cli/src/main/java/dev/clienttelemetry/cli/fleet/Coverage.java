@@ -1,0 +1,41 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.source.Gap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says how complete and how recent a snapshot is.
+ *
+ * @param loaded whether the replay of the topic and the first sample have both ended, with or without success
+ * @param pushes the number of pushes that were read
+ * @param remaining the number of records of the topic that are still to be read
+ * @param skipped the number of invalid records
+ * @param evicted the number of instances, groups and topics that were dropped because the memory budget was full
+ * @param bytes the estimated size of the model
+ * @param gaps everything that could not be read, including the failures of the two sources
+ * @param missingStep the step of the setup to take next, if no client has pushed
+ */
+public record Coverage(
+        boolean loaded,
+        SourceState topic,
+        SourceState admin,
+        long pushes,
+        long remaining,
+        long skipped,
+        long evicted,
+        long bytes,
+        List<Gap> gaps,
+        @Nullable SetupStep missingStep) {
+    /**
+     * The state of one source.
+     *
+     * @param lastSuccessMs when the source was last up to date, 0 if it never was
+     * @param failure why it cannot be read now
+     */
+    public record SourceState(long lastSuccessMs, @Nullable Gap failure) {}
+}

@@ -1,0 +1,246 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.fleet.Coverage.SourceState;
+import dev.clienttelemetry.cli.fleet.Instances.Entry;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.source.Transaction;
+import dev.clienttelemetry.core.label.ApplicationId;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Builds the model from observations. It has no clock and does no I/O, so a recording gives the same snapshots as the
+ * live cluster did. For one thread; its snapshots are for any thread.
+ */
+public final class Fleet {
+    private static final int RECENT_SAMPLES = 14;
+    private static final int SAMPLE_STEPS = 20;
+    /** How far this machine's clock may be ahead of the brokers' before instances seem silent. */
+    private static final long CLOCK_TOLERANCE_MS = 60_000;
+
+    private final Duration window;
+    private final Instances instances;
+    private final Brokers brokers;
+    private final ClusterHistory cluster;
+    private final Applications applications;
+
+    private SourceState topic = new SourceState(0, null);
+    private SourceState admin = new SourceState(0, null);
+    private List<Gap> sampleGaps = List.of();
+    private boolean replayed;
+    private long statusMs;
+    private long newestRecordMs;
+    private long remaining;
+    private long skipped;
+    private long evicted;
+    private long lastSkippedMs;
+    private long lastEvictedMs;
+
+    public Fleet(FleetSettings settings) {
+        window = settings.window();
+        long historyMs = Math.max(window.toMillis(), FleetSettings.DEFAULT_WINDOW.toMillis());
+        Retention samples = new Retention(historyMs, historyMs / SAMPLE_STEPS, RECENT_SAMPLES);
+        // Each part has its own share, so that a flood of one kind cannot displace the others.
+        long percent = settings.maxBytes() / 100;
+        instances = new Instances(settings, 65 * percent);
+        cluster = new ClusterHistory(samples, 28 * percent);
+        applications = new Applications(5 * percent);
+        brokers = new Brokers(samples, 2 * percent);
+    }
+
+    /** Adds an observation. A malformed record is counted and skipped. */
+    public void add(Observation observation) {
+        if (observation instanceof TopicRecord record) {
+            addRecord(record.record());
+        } else if (observation instanceof TopicStatus status) {
+            addStatus(status);
+        } else if (observation instanceof ClusterSample sample) {
+            addSample(sample);
+        }
+    }
+
+    private void addRecord(TelemetryRecord record) {
+        newestRecordMs = Math.max(newestRecordMs, record.receivedMs());
+        long nowMs = statusMs > 0 ? statusMs : newestRecordMs;
+        try {
+            if (record.isOfBroker()) {
+                brokers.add(record, nowMs);
+            } else {
+                instances.add(record, nowMs);
+            }
+        } catch (MalformedPushException e) {
+            skipped++;
+            lastSkippedMs = nowMs;
+        }
+    }
+
+    private void addStatus(TopicStatus status) {
+        statusMs = status.timeMs();
+        remaining = status.remaining();
+        replayed |= remaining == 0;
+        topic = new SourceState(
+                remaining == 0 && status.failure() == null ? statusMs : topic.lastSuccessMs(), status.failure());
+        if (status.invalid() > 0) {
+            skipped += status.invalid();
+            lastSkippedMs = statusMs;
+        }
+    }
+
+    private void addSample(ClusterSample sample) {
+        admin = new SourceState(sample.failure() == null ? sample.timeMs() : admin.lastSuccessMs(), sample.failure());
+        sampleGaps = sample.gaps();
+        if (sample.failure() == null) {
+            cluster.add(sample);
+        }
+    }
+
+    boolean isLoaded() {
+        return replayed && (admin.lastSuccessMs() > 0 || admin.failure() != null);
+    }
+
+    void report(FleetReader.Progress progress) {
+        progress.update(instances.pushes(), remaining);
+    }
+
+    /** Expires old state, extends the history of applications, and returns the fleet as it is now. */
+    public Snapshot snapshot(long nowMs) {
+        long pushClockMs = pushClockMs(nowMs);
+        instances.expire(pushClockMs);
+        Map<String, Topic> topics = cluster.topics();
+        Map<String, Group> groups = joinGroups(pushClockMs);
+        Map<String, Instance> joined = joinInstances(groups.values(), new TopicNames(topics.keySet()), pushClockMs);
+        Map<String, Transaction> transactions = cluster.transactions();
+        Map<Integer, Broker> currentBrokers = brokers.current(pushClockMs);
+        Map<ApplicationId, Application> byId = applications.update(
+                nowMs, joined.values(), groups.values(), isLoaded() && !isStale(topic) && !isStale(admin));
+
+        List<Gap> gaps = gaps(nowMs);
+        if (cluster.isComplete()) {
+            gaps.addAll(HiddenResources.find(joined.values(), groups, transactions, admin.lastSuccessMs()));
+        }
+        Coverage coverage = new Coverage(
+                isLoaded(),
+                topic,
+                admin,
+                instances.pushes(),
+                remaining,
+                skipped,
+                evicted,
+                instances.bytes() + cluster.bytes() + applications.bytes() + brokers.bytes(),
+                List.copyOf(gaps),
+                replayed && joined.isEmpty() ? missingStep(!currentBrokers.isEmpty()) : null);
+        return new Snapshot(nowMs, window, byId, joined, groups, topics, transactions, currentBrokers, coverage);
+    }
+
+    private static boolean isStale(SourceState source) {
+        return source.failure() != null && source.lastSuccessMs() > 0;
+    }
+
+    /** Returns the time by which silence is judged. It stands still while the topic cannot be read. */
+    private long pushClockMs(long nowMs) {
+        long readUntilMs = topic.lastSuccessMs() > 0 ? topic.lastSuccessMs() : nowMs;
+        return Math.max(readUntilMs - CLOCK_TOLERANCE_MS, Math.min(readUntilMs, newestRecordMs));
+    }
+
+    private Map<String, Group> joinGroups(long nowMs) {
+        Map<String, List<Entry>> byGroup = new HashMap<>();
+        Map<String, ApplicationId> byName = new HashMap<>();
+        for (Entry entry : instances.all()) {
+            Identity identity = entry.history().identity();
+            byGroup.computeIfAbsent(identity.groupId(), id -> new ArrayList<>()).add(entry);
+            byName.merge(
+                    identity.application().name(),
+                    identity.application(),
+                    (one, other) -> one.equals(other) ? one : new ApplicationId(one.name(), ""));
+        }
+        // The Admin API reports no principal. A member joins the application of its name if there is exactly one.
+        Function<String, ApplicationId> named = name -> byName.getOrDefault(name, new ApplicationId(name, ""));
+        Map<String, Group> groups = new TreeMap<>();
+        for (GroupHistory group : cluster.groups()) {
+            groups.put(
+                    group.id(),
+                    group.join(new MemberJoin(group.id(), byGroup.getOrDefault(group.id(), List.of()), named, nowMs)));
+        }
+        return Collections.unmodifiableMap(groups);
+    }
+
+    private Map<String, Instance> joinInstances(Collection<Group> groups, TopicNames topicNames, long nowMs) {
+        Map<String, List<GroupPartition>> assigned = new HashMap<>();
+        for (Group group : groups) {
+            for (GroupPartition partition : group.partitions()) {
+                Member owner = partition.owner();
+                if (owner != null && owner.instanceId() != null) {
+                    assigned.computeIfAbsent(owner.instanceId(), id -> new ArrayList<>())
+                            .add(partition);
+                }
+            }
+        }
+        Map<String, Instance> joined = new TreeMap<>();
+        for (Entry entry : instances.all()) {
+            joined.put(
+                    entry.id(),
+                    new Instance(
+                            entry.id(),
+                            entry.history(),
+                            entry.state(nowMs),
+                            topicNames,
+                            assigned.getOrDefault(entry.id(), List.of())));
+        }
+        return Collections.unmodifiableMap(joined);
+    }
+
+    private List<Gap> gaps(long nowMs) {
+        List<Gap> gaps = new ArrayList<>();
+        Stream.of(topic.failure(), admin.failure()).filter(Objects::nonNull).forEach(gaps::add);
+        gaps.addAll(sampleGaps);
+        if (instances.evicted() + cluster.evicted() > evicted) {
+            evicted = instances.evicted() + cluster.evicted();
+            lastEvictedMs = nowMs;
+        }
+        if (evicted > 0 && nowMs - lastEvictedMs <= window.toMillis()) {
+            gaps.add(new Gap(
+                    Gap.Kind.SKIPPED,
+                    "The memory budget is full. Dropped instances, ended ones first: " + instances.evicted()
+                            + "; groups, topics and transactions: " + cluster.evicted() + ". Raise the heap (-Xmx)."));
+        }
+        if (skipped > 0 && nowMs - lastSkippedMs <= window.toMillis()) {
+            gaps.add(new Gap(
+                    Gap.Kind.SKIPPED,
+                    "Skipped records of the telemetry topic that are malformed or dated in the future: " + skipped
+                            + "."));
+        }
+        return gaps;
+    }
+
+    private SetupStep missingStep(boolean brokersReport) {
+        Gap failure = topic.failure();
+        if (failure == null) {
+            return brokersReport ? SetupStep.SUBSCRIPTION : SetupStep.SUBSCRIPTION_OR_EXPORTER;
+        }
+        return switch (failure.kind()) {
+            case DENIED -> SetupStep.PERMISSION;
+            case NO_PLUGIN -> SetupStep.PLUGIN;
+            case NO_TOPIC -> SetupStep.EXPORTER;
+            case UNAVAILABLE, SKIPPED -> SetupStep.CONNECTION;
+        };
+    }
+}

@@ -1,0 +1,79 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.Source;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Feeds a fleet from a source, on the caller's thread. Failures of the cluster appear in {@link Coverage}. For one thread. */
+public final class FleetReader implements AutoCloseable {
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int MANY_PRODUCERS_PER_MINUTE = 10;
+
+    private final Source source;
+    private final Fleet fleet;
+    private final Clock clock;
+
+    /** Receives the progress of the replay. */
+    public interface Progress {
+        void update(long pushesRead, long recordsRemaining);
+    }
+
+    /** Creates a reader that owns the source. */
+    public FleetReader(Source source, FleetSettings settings, Clock clock) {
+        this.source = source;
+        this.fleet = new Fleet(settings);
+        this.clock = clock;
+    }
+
+    /** Replays the window of the topic, and waits for the first sample of the Admin API. */
+    public Snapshot load(Progress progress) throws InterruptedException {
+        while (!fleet.isLoaded()) {
+            source.poll(POLL).forEach(fleet::add);
+            fleet.report(progress);
+        }
+        return snapshot();
+    }
+
+    /** Reads both sources for a period. May be called without {@link #load}. */
+    public Snapshot follow(Duration period) throws InterruptedException {
+        long deadline = System.nanoTime() + period.toNanos();
+        for (long left = period.toNanos(); left > 0; left = deadline - System.nanoTime()) {
+            source.poll(Duration.ofNanos(left)).forEach(fleet::add);
+        }
+        return snapshot();
+    }
+
+    /** Reads until the next sample of the Admin API. From now on, only the given groups and their topics are sampled. */
+    public Snapshot sampleAgain(Set<String> groupIds) throws InterruptedException {
+        source.focus(groupIds);
+        List<Observation> observations;
+        do {
+            observations = source.poll(POLL);
+            observations.forEach(fleet::add);
+        } while (observations.stream().noneMatch(ClusterSample.class::isInstance));
+        return snapshot();
+    }
+
+    private Snapshot snapshot() {
+        Snapshot snapshot = fleet.snapshot(clock.millis());
+        double producersPerMinute = snapshot.brokers().values().stream()
+                .mapToDouble(broker ->
+                        60 * broker.series(Broker.Counter.INIT_PRODUCER_ID).rate())
+                .reduce(0, Load::sum);
+        source.describeProducers(producersPerMinute >= MANY_PRODUCERS_PER_MINUTE);
+        return snapshot;
+    }
+
+    @Override
+    public void close() {
+        source.close();
+    }
+}

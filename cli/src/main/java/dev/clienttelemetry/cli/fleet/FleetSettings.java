@@ -1,0 +1,29 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.core.topic.TelemetryRecord;
+import java.time.Duration;
+import java.util.function.Predicate;
+
+/**
+ * Bounds a fleet.
+ *
+ * @param window how long the history of instances, members and offsets is kept
+ * @param maxBytes the budget for the estimated size of the model
+ * @param keepsMetrics selects the records of which all metrics are kept, not only the signals
+ */
+public record FleetSettings(Duration window, long maxBytes, Predicate<TelemetryRecord> keepsMetrics) {
+    public static final Duration DEFAULT_WINDOW = Duration.ofMinutes(10);
+
+    /** Returns settings that keep only signals, in at most 40 % of the heap. Snapshots and buffers need the rest. */
+    public static FleetSettings of(Duration window) {
+        return new FleetSettings(window, Runtime.getRuntime().maxMemory() / 5 * 2, record -> false);
+    }
+
+    public FleetSettings keepingMetrics(Predicate<TelemetryRecord> records) {
+        return new FleetSettings(window, maxBytes, records);
+    }
+}

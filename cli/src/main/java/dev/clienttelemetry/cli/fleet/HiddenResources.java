@@ -1,0 +1,66 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.Transaction;
+import dev.clienttelemetry.core.message.Quoted;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Detects missing permissions. Kafka omits a denied resource without an error, so the only evidence is that a client
+ * uses a resource which the Admin API does not list.
+ */
+final class HiddenResources {
+    private HiddenResources() {}
+
+    static List<Gap> find(
+            Collection<Instance> instances,
+            Map<String, Group> groups,
+            Map<String, Transaction> transactions,
+            long sampleMs) {
+        SortedSet<String> groupIds = new TreeSet<>();
+        SortedSet<String> transactionalIds = new TreeSet<>();
+        SortedSet<String> topics = new TreeSet<>();
+        for (Instance instance : instances) {
+            if (!instance.isActive() || instance.firstMs() >= sampleMs) {
+                continue;
+            }
+            // A consumer that assigns partitions itself may name a group that does not exist.
+            if (!instance.groupId().isEmpty()
+                    && !groups.containsKey(instance.groupId())
+                    && instance.latest(Signal.ASSIGNED_PARTITIONS) > 0
+                    && !instance.memberIds().isEmpty()) {
+                groupIds.add(instance.groupId());
+            }
+            if (!instance.transactionalId().isEmpty()
+                    && !transactions.containsKey(instance.transactionalId())
+                    && instance.pushed(Signal.RECORDS_SENT) > 0) {
+                transactionalIds.add(instance.transactionalId());
+            }
+        }
+        groups.values().forEach(group -> topics.addAll(group.unknownTopics()));
+        List<Gap> gaps = new ArrayList<>();
+        add(gaps, "the members and lag", "group", groupIds);
+        add(gaps, "the offsets", "topic", topics);
+        add(gaps, "the transactions", "transactional id", transactionalIds);
+        return gaps;
+    }
+
+    private static void add(List<Gap> gaps, String subject, String resource, SortedSet<String> names) {
+        if (!names.isEmpty()) {
+            gaps.add(new Gap(
+                    Gap.Kind.DENIED,
+                    "Cannot read " + subject + " of the " + resource + " " + Quoted.text(names.first())
+                            + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
+                            + ", which the cluster does not list. The principal needs DESCRIBE on " + resource + "s."));
+        }
+    }
+}

@@ -1,0 +1,192 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.core.label.ApplicationId;
+import dev.clienttelemetry.core.label.Label;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A client instance with its pushes within the window: the last four, and one for each tenth of the window. Counters
+ * are totals that start at 0 with the first push that was read, and continue across restarts. Immutable.
+ */
+public final class Instance {
+    private final String id;
+    private final PushHistory history;
+    private final State state;
+    private final TopicNames topicNames;
+    private final List<GroupPartition> partitions;
+
+    /** Says whether an instance still pushes. */
+    public enum State {
+        ACTIVE,
+        /** The broker expired the instance, or it missed three pushes and a minute has passed. */
+        SILENT,
+        /** The client closed and said so in its last push. */
+        TERMINATED
+    }
+
+    Instance(String id, PushHistory history, State state, TopicNames topicNames, List<GroupPartition> partitions) {
+        this.id = id;
+        this.history = history;
+        this.state = state;
+        this.topicNames = topicNames;
+        this.partitions = List.copyOf(partitions);
+    }
+
+    public String id() {
+        return id;
+    }
+
+    /** Returns a label of the last push. */
+    public String label(Label label) {
+        return history.identity().label(label);
+    }
+
+    public String clientId() {
+        return label(Label.CLIENT_ID);
+    }
+
+    public String host() {
+        return label(Label.CLIENT_SOURCE_ADDRESS);
+    }
+
+    public Software software() {
+        return new Software(label(Label.CLIENT_SOFTWARE_NAME), label(Label.CLIENT_SOFTWARE_VERSION));
+    }
+
+    public ApplicationId application() {
+        return history.identity().application();
+    }
+
+    public ClientKind kind() {
+        return ClientKind.of(history.identity().kinds());
+    }
+
+    /** Returns whether the instance pushed metrics of a kind. A Streams consumer has two kinds. */
+    public boolean is(ClientKind kind) {
+        return (history.identity().kinds() & (1 << kind.ordinal())) != 0;
+    }
+
+    public String groupId() {
+        return history.identity().groupId();
+    }
+
+    public String transactionalId() {
+        return history.identity().transactionalId();
+    }
+
+    /** Returns the distinct member ids in the retained pushes, oldest first. */
+    public List<String> memberIds() {
+        return history.memberIds();
+    }
+
+    /** Returns the partitions that the cluster has assigned to this instance. */
+    public List<GroupPartition> partitions() {
+        return partitions;
+    }
+
+    public State state() {
+        return state;
+    }
+
+    public boolean isActive() {
+        return state == State.ACTIVE;
+    }
+
+    /** Returns the push interval. If the broker does not report it, it is estimated from the pushes. */
+    public long pushIntervalMs() {
+        return history.intervalMs();
+    }
+
+    /** Returns the time of the first push that was read, which may be before the window. */
+    public long firstMs() {
+        return history.firstMs();
+    }
+
+    /** Returns the time of the last push. */
+    public long lastMs() {
+        return history.last().timeMs();
+    }
+
+    /** Returns the retained pushes, oldest first. There is at least one. */
+    public List<PushSample> pushes() {
+        return history.pushes();
+    }
+
+    /** Returns the value of a signal in the last push. */
+    public double latest(Signal signal) {
+        return history.last().value(signal);
+    }
+
+    /** Returns a signal as the last push had it. For a cumulative counter, this includes the time before the window. */
+    public double pushed(Signal signal) {
+        return history.pushed(SeriesKey.of(signal));
+    }
+
+    /** Returns the values of a signal that has one value per instance. */
+    public Series series(Signal signal) {
+        return history.series(SeriesKey.of(signal));
+    }
+
+    /** Returns the values of a signal for each partition of the last push, under the cluster's topic names. */
+    public Map<TopicPartition, Series> byPartition(Signal signal) {
+        return by(signal, key -> new TopicPartition(topic(key), key.number()));
+    }
+
+    /** Returns the values of a signal for each topic of the last push, under the cluster's topic names. */
+    public Map<String, Series> byTopic(Signal signal) {
+        return by(signal, this::topic);
+    }
+
+    /** Returns the values of a signal for each broker of the last push, by node id. */
+    public Map<Integer, Series> byNode(Signal signal) {
+        return by(signal, SeriesKey::number);
+    }
+
+    private String topic(SeriesKey key) {
+        return is(ClientKind.PRODUCER) ? key.topic() : topicNames.resolve(key.topic());
+    }
+
+    private <K> Map<K, Series> by(Signal signal, Function<SeriesKey, K> name) {
+        Map<K, Series> all = new LinkedHashMap<>();
+        for (SeriesKey key : history.last().keys()) {
+            if (key.signal() == signal) {
+                all.putIfAbsent(name.apply(key), history.series(key));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the rates between the last two pushes if the instance is active, and the lag of its partitions. */
+    public Load load() {
+        Load pushed = isActive() ? history.load() : Load.unknown(lastMs());
+        Load offsets = Load.of(lastMs(), partitions);
+        return pushed.plus(
+                Double.isNaN(pushed.consumed())
+                        ? offsets
+                        : Load.ofOffsets(lastMs(), Double.NaN, offsets.lag(), offsets.lagSeconds()));
+    }
+
+    /** Returns the load between the two pushes around a time. */
+    Load pushedLoadAt(long timeMs) {
+        List<PushSample> pushes = pushes();
+        for (int i = 0; i < pushes.size(); i++) {
+            if (pushes.get(i).timeMs() > timeMs) {
+                return i == 0 ? Load.unknown(timeMs) : history.load(i);
+            }
+        }
+        return isActive() ? history.load() : Load.unknown(timeMs);
+    }
+
+    /** Returns all metrics of the last push, if {@link FleetSettings#keepsMetrics} selects the instance. */
+    public List<MetricValue> metrics() {
+        return history.payloads().metrics();
+    }
+}

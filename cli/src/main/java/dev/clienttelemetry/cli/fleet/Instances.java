@@ -1,0 +1,153 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.fleet.Instance.State;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps the push histories of all instances within a budget. For one thread. */
+final class Instances {
+    private static final int RECENT_PUSHES = 4;
+    private static final int STEPS = 10;
+    private static final long MIN_SILENCE_MS = 60_000;
+
+    private final Map<String, Entry> entries = new HashMap<>();
+    private final SignalReader reader = new SignalReader();
+    private final FleetSettings settings;
+    private final Retention retention;
+    private final long maxBytes;
+    private long bytes;
+    private long pushes;
+    private long evicted;
+
+    /** A history, with the state that its last record reported. */
+    record Entry(String id, PushHistory history, State reported, long bytes) {
+        State state(long nowMs) {
+            boolean overdue = nowMs - lastMs() > Math.max(3 * history.intervalMs(), MIN_SILENCE_MS);
+            return reported == State.ACTIVE && overdue ? State.SILENT : reported;
+        }
+
+        long lastMs() {
+            return history.last().timeMs();
+        }
+    }
+
+    Instances(FleetSettings settings, long maxBytes) {
+        this.settings = settings;
+        this.maxBytes = maxBytes;
+        long windowMs = settings.window().toMillis();
+        this.retention = new Retention(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
+    }
+
+    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
+        Entry entry = entries.get(record.key());
+        if (record.isEnd()) {
+            if (entry != null) {
+                end(entry, record);
+            }
+            return;
+        }
+        Arrival arrival = entry == null ? Arrival.FIRST : Arrival.of(record.receivedMs(), entry.lastMs(), nowMs);
+        if (arrival == Arrival.REPEATED) {
+            return;
+        }
+        PushHistory previous = entry == null || arrival == Arrival.FIRST ? null : entry.history();
+        PushHistory history = new PushHistory(
+                previous,
+                record,
+                reader.read(record.value()),
+                retention,
+                settings.keepsMetrics().test(record));
+        pushes++;
+        put(new Entry(record.key(), history, record.terminating() ? State.TERMINATED : State.ACTIVE, history.bytes()));
+        if (bytes > maxBytes) {
+            evict(nowMs);
+        }
+    }
+
+    private void end(Entry entry, TelemetryRecord end) {
+        // After a client has moved to another broker, the old broker still expires it.
+        boolean ofCurrentBroker =
+                end.nodeId() >= 0 && end.nodeId() == entry.history().identity().nodeId();
+        if (entry.reported() == State.ACTIVE
+                && end.receivedMs() >= entry.lastMs()
+                && (end.terminating() || ofCurrentBroker)) {
+            put(new Entry(
+                    entry.id(), entry.history(), end.terminating() ? State.TERMINATED : State.SILENT, entry.bytes()));
+        }
+    }
+
+    private void put(Entry entry) {
+        Entry replaced = entries.put(entry.id(), entry);
+        bytes += entry.bytes() - (replaced == null ? 0 : replaced.bytes());
+    }
+
+    private void remove(Entry entry) {
+        entries.remove(entry.id());
+        bytes -= entry.bytes();
+    }
+
+    /** Frees a tenth of the budget, so that sorting is rare. */
+    private void evict(long nowMs) {
+        Iterator<Entry> victims = evictionOrder(nowMs).iterator();
+        while (bytes > maxBytes - maxBytes / 10) {
+            remove(victims.next());
+            evicted++;
+        }
+    }
+
+    /** Returns the ended instances, then the silent ones, then the newest of the principals that hold the most. */
+    private List<Entry> evictionOrder(long nowMs) {
+        List<Entry> order = new ArrayList<>();
+        List<Entry> active = new ArrayList<>();
+        entries.values().forEach(entry -> (entry.state(nowMs) == State.ACTIVE ? active : order).add(entry));
+        order.sort(Comparator.comparing((Entry entry) -> entry.reported() == State.ACTIVE)
+                .thenComparingLong(Entry::lastMs));
+
+        active.sort(Comparator.comparingLong(entry -> entry.history().firstMs()));
+        Map<String, Long> byPrincipal = new HashMap<>();
+        Map<String, Long> heldUpTo = new HashMap<>();
+        for (Entry entry : active) {
+            heldUpTo.put(
+                    entry.id(),
+                    byPrincipal.merge(entry.history().identity().application().principal(), entry.bytes(), Long::sum));
+        }
+        active.sort(Comparator.comparingLong(entry -> -heldUpTo.getOrDefault(entry.id(), 0L)));
+        order.addAll(active);
+        return order;
+    }
+
+    /** Forgets the instances that ended before the window. */
+    void expire(long nowMs) {
+        entries.values().stream()
+                .filter(entry -> nowMs - entry.lastMs() > retention.windowMs() && entry.state(nowMs) != State.ACTIVE)
+                .toList()
+                .forEach(this::remove);
+    }
+
+    Collection<Entry> all() {
+        return entries.values();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    long pushes() {
+        return pushes;
+    }
+
+    long evicted() {
+        return evicted;
+    }
+}

@@ -1,0 +1,78 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import java.util.List;
+
+/**
+ * The main numbers of an instance or application at one time.
+ *
+ * @param instances the number of active instances that push
+ * @param produced records per second
+ * @param consumed records per second; from committed offsets for members that push no count
+ * @param bytes bytes per second, sent and consumed
+ * @param errors failed records or acknowledgements per second
+ * @param retries retried records per second
+ * @param latencyMs the highest average latency of produce requests. Fetch latency is omitted, because it is mostly the wait for new records
+ * @param throttleMs the highest average delay by quotas
+ * @param lag the records between the committed and the end offsets
+ * @param lagSeconds the highest estimated lag in time
+ */
+public record Load(
+        long timeMs,
+        int instances,
+        double produced,
+        double consumed,
+        double bytes,
+        double errors,
+        double retries,
+        double latencyMs,
+        double throttleMs,
+        double lag,
+        double lagSeconds) {
+    private static final double UNKNOWN = Double.NaN;
+
+    static Load unknown(long timeMs) {
+        return ofOffsets(timeMs, UNKNOWN, UNKNOWN, UNKNOWN);
+    }
+
+    static Load ofOffsets(long timeMs, double consumed, double lag, double lagSeconds) {
+        return new Load(timeMs, 0, UNKNOWN, consumed, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, lag, lagSeconds);
+    }
+
+    /** Returns the load of some partitions, by their committed offsets. */
+    public static Load of(long timeMs, List<GroupPartition> partitions) {
+        Load load = unknown(timeMs);
+        for (GroupPartition each : partitions) {
+            load = load.plus(ofOffsets(timeMs, each.commitRate(), each.lag().latest(), each.lagSeconds()));
+        }
+        return load;
+    }
+
+    Load plus(Load other) {
+        return new Load(
+                timeMs,
+                instances + other.instances,
+                sum(produced, other.produced),
+                sum(consumed, other.consumed),
+                sum(bytes, other.bytes),
+                sum(errors, other.errors),
+                sum(retries, other.retries),
+                max(latencyMs, other.latencyMs),
+                max(throttleMs, other.throttleMs),
+                sum(lag, other.lag),
+                max(lagSeconds, other.lagSeconds));
+    }
+
+    /** Adds two numbers, and ignores an unknown one. */
+    public static double sum(double one, double other) {
+        return Double.isNaN(one) ? other : Double.isNaN(other) ? one : one + other;
+    }
+
+    /** Returns the larger of two numbers, and ignores an unknown one. */
+    public static double max(double one, double other) {
+        return Double.isNaN(one) || other > one ? other : one;
+    }
+}

@@ -1,0 +1,100 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import com.github.luben.zstd.Zstd;
+import dev.clienttelemetry.core.otlp.AttributeReader;
+import dev.clienttelemetry.core.otlp.PushReader;
+import dev.clienttelemetry.core.otlp.PushedMetric;
+import dev.clienttelemetry.core.otlp.PushedPoint;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the last two pushes of an instance compressed, and decodes all their metrics on demand. Immutable. */
+final class Payloads {
+    static final Payloads NONE = new Payloads(new byte[0], new byte[0]);
+
+    private static final int FASTEST_LEVEL = 1;
+
+    private final byte[] previous;
+    private final byte[] last;
+
+    private record Value(MetricValue metric, long startNanos, long timeNanos) {}
+
+    private Payloads(byte[] previous, byte[] last) {
+        this.previous = previous;
+        this.last = last;
+    }
+
+    /** Adds a push that was checked. */
+    Payloads plus(byte[] push) {
+        return new Payloads(last, Zstd.compress(push, FASTEST_LEVEL));
+    }
+
+    long bytes() {
+        return 64L + previous.length + last.length;
+    }
+
+    /** Returns the metrics of the last push, sorted by name and attributes. */
+    List<MetricValue> metrics() {
+        return read(last, read(previous, Map.of())).values().stream()
+                .map(Value::metric)
+                .toList();
+    }
+
+    private static Map<String, Value> read(byte[] compressed, Map<String, Value> before) {
+        Map<String, Value> values = new TreeMap<>();
+        if (compressed.length == 0) {
+            return values;
+        }
+        byte[] push = Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
+        for (PushedMetric metric : new PushReader().readChecked(push).metrics()) {
+            String name = Texts.truncate(metric.name().toString());
+            boolean isNumber = metric.isNumber();
+            for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                if (!isNumber || point.hasValue()) {
+                    SortedMap<String, String> attributes = attributes(point);
+                    String key = attributes.isEmpty() ? name : name + " " + attributes;
+                    double value = isNumber ? point.doubleValue() : (double) point.count();
+                    double rate = metric.isMonotonic() ? rate(metric, point, before.get(key)) : Double.NaN;
+                    values.put(
+                            key,
+                            new Value(new MetricValue(name, attributes, value, rate), point.startTime(), point.time()));
+                }
+            }
+        }
+        return values;
+    }
+
+    static SortedMap<String, String> attributes(PushedPoint point) {
+        SortedMap<String, String> attributes = new TreeMap<>();
+        AttributeReader reader = point.attributes();
+        while (reader.next()) {
+            attributes.put(Texts.truncate(reader.key().toString()), Texts.truncate(reader.valueText()));
+        }
+        return attributes;
+    }
+
+    private static double rate(PushedMetric metric, PushedPoint point, @Nullable Value before) {
+        double sinceStart = point.doubleValue() / seconds(point.startTime(), point.time());
+        if (metric.isDelta()) {
+            return sinceStart;
+        }
+        if (before == null) {
+            return Double.NaN;
+        }
+        double increase = point.doubleValue() - before.metric().value();
+        return increase < 0 || point.startTime() != before.startNanos()
+                ? sinceStart
+                : increase / seconds(before.timeNanos(), point.time());
+    }
+
+    private static double seconds(long fromNanos, long toNanos) {
+        return fromNanos == 0 || toNanos <= fromNanos ? Double.NaN : (toNanos - fromNanos) / 1e9;
+    }
+}

@@ -1,0 +1,145 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import java.util.Arrays;
+import java.util.function.IntPredicate;
+import java.util.stream.DoubleStream;
+
+/** A sequence of values over time, oldest first. Methods return NaN if there are too few values. Immutable. */
+public final class Series {
+    public static final Series EMPTY = new Series(new long[0], new double[0]);
+
+    private final long[] timesMs;
+    private final double[] values;
+
+    Series(long[] timesMs, double[] values) {
+        this.timesMs = timesMs;
+        this.values = values;
+    }
+
+    /** Returns a series with one more value. Ignores a value that is not finite or not later than the last one. */
+    public Series plus(long timeMs, double value) {
+        if (!Double.isFinite(value) || (!isEmpty() && timeMs <= timeMs(size() - 1))) {
+            return this;
+        }
+        Series longer = new Series(Arrays.copyOf(timesMs, size() + 1), Arrays.copyOf(values, size() + 1));
+        longer.timesMs[size()] = timeMs;
+        longer.values[size()] = value;
+        return longer;
+    }
+
+    public int size() {
+        return values.length;
+    }
+
+    public boolean isEmpty() {
+        return values.length == 0;
+    }
+
+    public long timeMs(int index) {
+        return timesMs[index];
+    }
+
+    public double value(int index) {
+        return values[index];
+    }
+
+    public DoubleStream values() {
+        return Arrays.stream(values);
+    }
+
+    public double first() {
+        return isEmpty() ? Double.NaN : values[0];
+    }
+
+    public double latest() {
+        return isEmpty() ? Double.NaN : values[size() - 1];
+    }
+
+    public double min() {
+        return values().min().orElse(Double.NaN);
+    }
+
+    public double max() {
+        return values().max().orElse(Double.NaN);
+    }
+
+    /** Returns the latest value minus the first. */
+    public double increase() {
+        return size() < 2 ? Double.NaN : latest() - first();
+    }
+
+    /** Returns the time from the first value to the latest, 0 if there are fewer than two. */
+    public long spanMs() {
+        return isEmpty() ? 0 : timesMs[size() - 1] - timesMs[0];
+    }
+
+    /** Returns the increase per second. */
+    public double rate() {
+        return increase() * 1000 / spanMs();
+    }
+
+    /** Returns the increase per second over the last minute, or between the last two values if that is longer. */
+    public double currentRate() {
+        return isEmpty()
+                ? Double.NaN
+                : last(Math.max(2, since(timeMs(size() - 1) - 60_000).size())).rate();
+    }
+
+    /** Returns the last {@code count} values, or all if there are fewer. */
+    public Series last(int count) {
+        return filter(index -> index >= size() - count);
+    }
+
+    /** Returns the values at or after a time. */
+    public Series since(long timeMs) {
+        return filter(index -> timesMs[index] >= timeMs);
+    }
+
+    /** Returns the time of the first value from which all equal the latest. The series must not be empty. */
+    public long unchangedSinceMs() {
+        int index = size() - 1;
+        while (index > 0 && values[index - 1] == values[index]) {
+            index--;
+        }
+        return timesMs[index];
+    }
+
+    /** Returns this series, preceded by the earlier values of another. This series must not be empty. */
+    Series precededBy(Series other) {
+        Series before = other.filter(index -> other.timesMs[index] < timesMs[0]);
+        if (before.isEmpty()) {
+            return this;
+        }
+        int size = before.size() + size();
+        Series joined = new Series(Arrays.copyOf(before.timesMs, size), Arrays.copyOf(before.values, size));
+        System.arraycopy(timesMs, 0, joined.timesMs, before.size(), size());
+        System.arraycopy(values, 0, joined.values, before.size(), size());
+        return joined;
+    }
+
+    Series filter(IntPredicate keepsIndex) {
+        long[] keptTimes = new long[size()];
+        double[] keptValues = new double[size()];
+        int kept = 0;
+        for (int i = 0; i < size(); i++) {
+            if (keepsIndex.test(i)) {
+                keptTimes[kept] = timesMs[i];
+                keptValues[kept++] = values[i];
+            }
+        }
+        return kept == size() ? this : new Series(Arrays.copyOf(keptTimes, kept), Arrays.copyOf(keptValues, kept));
+    }
+
+    long bytes() {
+        return 56 + 16L * size();
+    }
+
+    @Override
+    public String toString() {
+        return Arrays.toString(values);
+    }
+}

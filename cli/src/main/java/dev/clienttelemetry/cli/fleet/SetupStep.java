@@ -1,0 +1,47 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+/** A step of the setup without which no push reaches the command line. */
+public enum SetupStep {
+    CONNECTION(
+            "The cluster does not answer. Check --bootstrap-server and --command-config.",
+            "kafka-broker-api-versions.sh --bootstrap-server BROKER --command-config FILE"),
+    PERMISSION(
+            "The principal may not read the telemetry topic. Allow it:",
+            "kafka-acls.sh --bootstrap-server BROKER --add --allow-principal User:NAME --operation Read --topic client-telemetry"),
+    PLUGIN(
+            "The brokers do not accept client telemetry. Copy the plugin's jar to libs/, add this line to"
+                    + " server.properties, and restart them (before Kafka 4.2 the class is ClientTelemetryReceiverReporter):",
+            "metric.reporters=org.apache.kafka.common.metrics.JmxReporter,dev.clienttelemetry.reporter.ClientTelemetryReporter"),
+    EXPORTER(
+            "No broker writes the telemetry topic. Add 'topic' to the plugin's exporters in server.properties:",
+            "client.telemetry.exporters=otlp,topic"),
+    SUBSCRIPTION(
+            "No client pushes. Apply a subscription that matches the clients; running clients notice it within five minutes:",
+            "client-metrics apply client-metrics.yaml --bootstrap-server BROKER"),
+    SUBSCRIPTION_OR_EXPORTER(
+            "The telemetry topic has no recent record. Check that client.telemetry.exporters on the brokers contains"
+                    + " 'topic', and apply a subscription; running clients notice it within five minutes:",
+            SUBSCRIPTION.command);
+
+    private final String message;
+    private final String command;
+
+    SetupStep(String message, String command) {
+        this.message = message;
+        this.command = command;
+    }
+
+    /** Returns what is missing and what to do. */
+    public String message() {
+        return message;
+    }
+
+    /** Returns the command to run, or the line to configure. */
+    public String command() {
+        return command;
+    }
+}

@@ -1,0 +1,171 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.core.otlp.AttributeReader;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.Push;
+import dev.clienttelemetry.core.otlp.PushReader;
+import dev.clienttelemetry.core.otlp.PushedMetric;
+import dev.clienttelemetry.core.otlp.PushedPoint;
+import dev.clienttelemetry.core.otlp.PushedResource;
+import dev.clienttelemetry.core.otlp.Utf8;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts the signals from pushes. It knows the attribute names of both the Java client and librdkafka. For one thread. */
+final class SignalReader {
+    private static final Map<String, List<Signal>> BY_METRIC =
+            Arrays.stream(Signal.values()).collect(Collectors.groupingBy(Signal::metric));
+    private static final Comparator<Point> BY_KEY = Comparator.comparing(Point::key);
+    private static final int NAME_SLOTS = 1 << 14;
+
+    private static final byte[] GROUP_ID = utf8("group_id");
+    private static final byte[] MEMBER_ID = utf8("group_member_id");
+    private static final byte[] LIBRDKAFKA_MEMBER_ID = utf8("member_id");
+    private static final byte[] TRANSACTIONAL_ID = utf8("transactional_id");
+    private static final byte[] TOPIC = utf8("topic");
+    private static final byte[] PARTITION = utf8("partition");
+    private static final byte[] NODE_ID = utf8("node_id");
+    private static final byte[] LIBRDKAFKA_NODE_ID = utf8("node.id");
+    private static final String NODE_PREFIX = "node-";
+
+    private final PushReader reader = new PushReader();
+    /** A direct-mapped cache by the keyed 64-bit hash, which saves decoding each name of each push. */
+    private final Name[] names = new Name[NAME_SLOTS];
+
+    private record Name(long hash, int kindBit, List<Signal> signals) {}
+
+    record Point(SeriesKey key, double value, long startTime, boolean delta) {}
+
+    /** The content of a push. The points are sorted by key, and each key occurs once. */
+    record Reading(String groupId, String memberId, String transactionalId, int kinds, List<Point> points) {}
+
+    Reading read(byte[] payload) throws MalformedPushException {
+        try (Push push = reader.read(payload)) {
+            List<Point> points = new ArrayList<>();
+            int kinds = 0;
+            for (PushedMetric metric : push.metrics()) {
+                Name name = name(metric);
+                kinds |= name.kindBit();
+                for (int i = 0; i < name.signals().size() && metric.isNumber(); i++) {
+                    readPoints(metric, name.signals().get(i), points);
+                }
+            }
+            return reading(push, kinds, merged(points));
+        }
+    }
+
+    private Name name(PushedMetric metric) {
+        int slot = (int) metric.nameHash() & (NAME_SLOTS - 1);
+        if (names[slot] == null || names[slot].hash() != metric.nameHash()) {
+            String text = metric.name().toString();
+            names[slot] = new Name(metric.nameHash(), ClientKind.bitOf(text), BY_METRIC.getOrDefault(text, List.of()));
+        }
+        return names[slot];
+    }
+
+    private static Reading reading(Push push, int kinds, List<Point> points) {
+        String groupId = "";
+        String memberId = "";
+        String transactionalId = "";
+        for (PushedResource resource : push.resources()) {
+            AttributeReader attributes = resource.attributes();
+            while (attributes.next()) {
+                Utf8 key = attributes.key();
+                if (key.is(GROUP_ID)) {
+                    groupId = text(attributes);
+                } else if (key.is(MEMBER_ID) || key.is(LIBRDKAFKA_MEMBER_ID)) {
+                    memberId = text(attributes);
+                } else if (key.is(TRANSACTIONAL_ID)) {
+                    transactionalId = text(attributes);
+                }
+            }
+        }
+        return new Reading(groupId, memberId, transactionalId, kinds, points);
+    }
+
+    private static void readPoints(PushedMetric metric, Signal signal, List<Point> points) {
+        for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+            SeriesKey key = point.hasValue() && point.isFinite() ? key(signal, point.attributes()) : null;
+            if (key != null && !(signal.isCounter() && point.doubleValue() < 0)) {
+                points.add(new Point(key, point.doubleValue(), point.startTime(), metric.isDelta()));
+            }
+        }
+    }
+
+    /** Returns the key of a point, if the point has the form that the signal reads. */
+    private static @Nullable SeriesKey key(Signal signal, AttributeReader attributes) {
+        String topic = "";
+        int number = -1;
+        while (attributes.next()) {
+            Utf8 key = attributes.key();
+            if (key.is(TOPIC)) {
+                topic = text(attributes);
+            } else if (key.is(PARTITION) || key.is(NODE_ID) || key.is(LIBRDKAFKA_NODE_ID)) {
+                number = number(text(attributes));
+            }
+        }
+        return switch (signal.form()) {
+            case PLAIN, COUNTER -> topic.isEmpty() ? SeriesKey.of(signal) : null;
+            case SUM, COUNTER_SUM, THREAD -> SeriesKey.of(signal);
+            case COUNTER_BY_TOPIC -> topic.isEmpty() ? null : new SeriesKey(signal, topic, -1);
+            case BY_PARTITION -> topic.isEmpty() || number < 0 ? null : new SeriesKey(signal, topic, number);
+            case BY_NODE -> number < 0 ? null : new SeriesKey(signal, "", number);
+        };
+    }
+
+    /** Parses a partition or node id, which Java writes as {@code node-1}. Bootstrap connections have negative ids. */
+    private static int number(String text) {
+        try {
+            return Integer.parseInt(text, text.startsWith(NODE_PREFIX) ? NODE_PREFIX.length() : 0, text.length(), 10);
+        } catch (NumberFormatException e) {
+            return -1;
+        }
+    }
+
+    private static List<Point> merged(List<Point> points) {
+        points.sort(BY_KEY);
+        List<Point> merged = new ArrayList<>(points.size());
+        for (Point point : points) {
+            int last = merged.size() - 1;
+            if (last >= 0 && merged.get(last).key().compareTo(point.key()) == 0) {
+                merged.set(
+                        last,
+                        new Point(
+                                point.key(),
+                                combine(merged.get(last).value(), point),
+                                point.startTime(),
+                                point.delta()));
+            } else {
+                merged.add(point);
+            }
+        }
+        return merged;
+    }
+
+    private static double combine(double earlier, Point point) {
+        Signal signal = point.key().signal();
+        if (signal == Signal.THREAD_STATE) {
+            return earlier == Signal.THREAD_RUNNING ? point.value() : earlier;
+        }
+        boolean adds = signal.form() == Signal.Form.SUM || signal.form() == Signal.Form.COUNTER_SUM || point.delta();
+        return adds ? earlier + point.value() : Math.max(earlier, point.value());
+    }
+
+    private static String text(AttributeReader attribute) {
+        return Texts.truncate(attribute.valueText());
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}

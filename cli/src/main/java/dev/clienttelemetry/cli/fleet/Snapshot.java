@@ -1,0 +1,32 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import dev.clienttelemetry.cli.source.Transaction;
+import dev.clienttelemetry.core.label.ApplicationId;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * The fleet at one time. All commands and the console read only this. Immutable; the maps are sorted by key.
+ *
+ * @param window how far the history of instances, members and offsets reaches back at most
+ * @param applications the applications with an instance or a group
+ * @param instances the instances that pushed within the window, also ended ones, by client instance id
+ * @param groups the groups that could be described
+ * @param topics the topics that could be described
+ * @param transactions the transactional ids that could be described
+ * @param brokers the plugin's own metrics, by node id
+ */
+public record Snapshot(
+        long timeMs,
+        Duration window,
+        Map<ApplicationId, Application> applications,
+        Map<String, Instance> instances,
+        Map<String, Group> groups,
+        Map<String, Topic> topics,
+        Map<String, Transaction> transactions,
+        Map<Integer, Broker> brokers,
+        Coverage coverage) {}

@@ -1,0 +1,26 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.fleet;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Restores the dots in topic names. Java consumers before 4.1 push {@code orders_v1} for {@code orders.v1}. Immutable. */
+final class TopicNames {
+    private final Map<String, String> byPushedName = new HashMap<>();
+
+    TopicNames(Collection<String> clusterTopics) {
+        for (String topic : clusterTopics) {
+            String pushed = topic.replace('.', '_');
+            byPushedName.merge(pushed, topic, (one, other) -> pushed);
+        }
+    }
+
+    /** Returns the cluster's topic if exactly one fits, otherwise the name as pushed. */
+    String resolve(String pushed) {
+        return byPushedName.getOrDefault(pushed, pushed);
+    }
+}

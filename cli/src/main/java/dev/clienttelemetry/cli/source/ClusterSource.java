@@ -1,0 +1,119 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import dev.clienttelemetry.core.message.Causes;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes a live cluster. One thread follows the telemetry topic and another samples the Admin API, so that neither
+ * delays the other. Both reconnect after a failure. Thread-safe.
+ */
+public final class ClusterSource implements Source {
+    private static final int QUEUED_BATCHES = 4;
+    private static final long RETRY_MS = 2_000;
+    private static final long CLOSE_TIMEOUT_MS = 2_000;
+
+    private final BlockingQueue<List<Observation>> queue = new ArrayBlockingQueue<>(QUEUED_BATCHES);
+    private final List<Thread> threads;
+    private volatile @Nullable Set<String> focus;
+    private volatile boolean describeProducers;
+    private volatile boolean closed;
+    private volatile @Nullable Throwable crash;
+
+    private ClusterSource(Connection connection, String topic, Duration window, Duration samplePeriod) {
+        Clock clock = Clock.systemUTC();
+        threads = List.of(
+                new Thread(() -> follow(new TopicFollower(connection, topic, window, clock)), "client-metrics-topic"),
+                new Thread(() -> sample(new ClusterSampler(connection, clock), samplePeriod), "client-metrics-admin"));
+    }
+
+    /**
+     * Starts to observe a cluster.
+     *
+     * @param topic the name of the telemetry topic
+     * @param window how much of the topic is replayed
+     * @param samplePeriod the pause between two samples of the Admin API
+     */
+    public static ClusterSource open(Connection connection, String topic, Duration window, Duration samplePeriod) {
+        ClusterSource source = new ClusterSource(connection, topic, window, samplePeriod);
+        for (Thread thread : source.threads) {
+            thread.setDaemon(true);
+            thread.setUncaughtExceptionHandler((failed, e) -> source.crash = e);
+            thread.start();
+        }
+        return source;
+    }
+
+    /** Starts to observe a cluster, and reports failures in the words of Kafka's client. */
+    public static ClusterSource open(Map<String, ?> settings, String topic, Duration window, Duration samplePeriod) {
+        return open(new Connection(settings, Causes::text), topic, window, samplePeriod);
+    }
+
+    private void follow(TopicFollower follower) {
+        try (follower) {
+            while (!closed) {
+                queue.put(follower.poll());
+                if (!follower.isConnected()) {
+                    Thread.sleep(RETRY_MS);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void sample(ClusterSampler sampler, Duration period) {
+        try (sampler) {
+            while (!closed) {
+                queue.put(List.of(sampler.sample(focus, describeProducers)));
+                Thread.sleep(period.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public List<Observation> poll(Duration timeout) throws InterruptedException {
+        if (crash != null) {
+            throw new IllegalStateException("A thread that reads the cluster failed", crash);
+        }
+        List<Observation> batch = queue.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        return batch == null ? List.of() : batch;
+    }
+
+    @Override
+    public void focus(Set<String> groupIds) {
+        focus = Set.copyOf(groupIds);
+    }
+
+    @Override
+    public void describeProducers(boolean enabled) {
+        describeProducers = enabled;
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        threads.forEach(Thread::interrupt);
+        queue.clear();
+        try {
+            for (Thread thread : threads) {
+                thread.join(CLOSE_TIMEOUT_MS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * Creates the Kafka clients of a source, and explains their failures.
+ *
+ * @param settings the settings that the Admin client and the consumer share. They contain secrets
+ * @param explanation turns a failure into a sentence for the operator
+ */
+public record Connection(Map<String, ?> settings, Function<Throwable, String> explanation) {
+    private static final int FETCH_BYTES = 16 << 20;
+    /** Small, because a push can have a megabyte after decompression. */
+    private static final int POLL_RECORDS = 64;
+
+    private static final Duration PLUGIN_TIMEOUT = Duration.ofSeconds(3);
+
+    Admin admin() {
+        return Admin.create(withPush(false));
+    }
+
+    KafkaConsumer<byte[], byte[]> consumer() {
+        Map<String, Object> all = withPush(false);
+        all.keySet().removeIf(key -> key.startsWith("group."));
+        all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+        all.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+        // Retention may delete records before they are read.
+        all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
+        all.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
+        all.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_RECORDS);
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+    }
+
+    /** Returns whether a broker assigns a client instance id, which it does only with a telemetry plugin. */
+    boolean acceptsTelemetry() {
+        Admin admin = Admin.create(withPush(true));
+        try {
+            get(admin.describeCluster().clusterId());
+            return admin.clientInstanceId(PLUGIN_TIMEOUT) != null;
+        } finally {
+            admin.close(Duration.ZERO);
+        }
+    }
+
+    private Map<String, Object> withPush(boolean enabled) {
+        Map<String, Object> all = new HashMap<>(settings);
+        all.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, enabled);
+        return all;
+    }
+
+    /** Waits for a result, at most for the client's {@code default.api.timeout.ms}, and throws its failure unwrapped. */
+    static <T> T get(KafkaFuture<T> future) {
+        try {
+            return future.get();
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "Connection to " + settings.get(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG);
+    }
+}

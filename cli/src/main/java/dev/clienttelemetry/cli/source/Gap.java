@@ -1,0 +1,26 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+/**
+ * Names something that could not be read.
+ *
+ * @param message what is missing and why, as a sentence for the operator
+ */
+public record Gap(Kind kind, String message) {
+    /** The cause of a gap. */
+    public enum Kind {
+        /** The cluster, or a part of it, did not answer. */
+        UNAVAILABLE,
+        /** The principal lacks a permission. */
+        DENIED,
+        /** The telemetry topic does not exist. */
+        NO_TOPIC,
+        /** The telemetry topic does not exist, and the brokers do not accept telemetry. */
+        NO_PLUGIN,
+        /** Records were invalid, or did not fit into memory. */
+        SKIPPED
+    }
+}

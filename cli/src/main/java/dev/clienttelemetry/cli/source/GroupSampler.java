@@ -1,0 +1,141 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
+import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupDescription;
+import org.apache.kafka.clients.admin.StreamsGroupMemberAssignment;
+import org.apache.kafka.clients.admin.StreamsGroupMemberDescription;
+import org.apache.kafka.clients.admin.StreamsGroupSubtopologyDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
+
+/** Reads the members and committed offsets of consumer, streams and share groups, for one sample. */
+final class GroupSampler {
+    private static final String SUBJECT = "the group";
+
+    private final Admin admin;
+    private final PartialResults results;
+
+    GroupSampler(Admin admin, PartialResults results) {
+        this.admin = admin;
+        this.results = results;
+    }
+
+    /** Returns the groups that could be read completely. Without its offsets, a group would seem never to commit. */
+    List<GroupSample> sample(Map<String, GroupType> types) {
+        List<GroupSample> groups = new ArrayList<>();
+        results.required(
+                        SUBJECT,
+                        admin.describeConsumerGroups(ids(types, GroupType.CLASSIC, GroupType.CONSUMER))
+                                .describedGroups())
+                .forEach((id, group) ->
+                        groups.add(new GroupSample(id, group.type(), group.groupState(), members(group), Map.of())));
+        results.required(
+                        SUBJECT,
+                        admin.describeStreamsGroups(ids(types, GroupType.STREAMS))
+                                .describedGroups())
+                .forEach((id, group) -> groups.add(
+                        new GroupSample(id, GroupType.STREAMS, group.groupState(), members(group), Map.of())));
+        List<GroupSample> complete = withOffsets(groups);
+        results.required(
+                        SUBJECT,
+                        admin.describeShareGroups(ids(types, GroupType.SHARE)).describedGroups())
+                .forEach((id, group) -> complete.add(
+                        new GroupSample(id, GroupType.SHARE, group.groupState(), members(group), Map.of())));
+        return List.copyOf(complete);
+    }
+
+    private static List<String> ids(Map<String, GroupType> types, GroupType... wanted) {
+        return types.keySet().stream()
+                .filter(id -> Arrays.asList(wanted).contains(types.get(id)))
+                .toList();
+    }
+
+    private List<GroupSample> withOffsets(List<GroupSample> groups) {
+        Map<String, ListConsumerGroupOffsetsSpec> specs = new HashMap<>();
+        groups.forEach(group -> specs.put(group.id(), new ListConsumerGroupOffsetsSpec()));
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets = results.required(
+                "the offsets of the group",
+                PartialResults.byKey(
+                        specs.keySet(), admin.listConsumerGroupOffsets(specs)::partitionsToOffsetAndMetadata));
+        List<GroupSample> complete = new ArrayList<>();
+        for (GroupSample group : groups) {
+            Map<TopicPartition, OffsetAndMetadata> ofGroup = offsets.get(group.id());
+            if (ofGroup != null) {
+                Map<TopicPartition, Long> committed = ofGroup.entrySet().stream()
+                        .filter(entry -> entry.getValue() != null)
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, entry -> entry.getValue().offset()));
+                complete.add(new GroupSample(group.id(), group.type(), group.state(), group.members(), committed));
+            }
+        }
+        return complete;
+    }
+
+    private static List<MemberSample> members(ConsumerGroupDescription group) {
+        return group.members().stream()
+                .map(each -> member(
+                        each.consumerId(),
+                        each.groupInstanceId().orElse(""),
+                        each.clientId(),
+                        each.host(),
+                        each.assignment().topicPartitions()))
+                .toList();
+    }
+
+    private static List<MemberSample> members(ShareGroupDescription group) {
+        return group.members().stream()
+                .map(each -> member(
+                        each.consumerId(),
+                        "",
+                        each.clientId(),
+                        each.host(),
+                        each.assignment().topicPartitions()))
+                .toList();
+    }
+
+    private static List<MemberSample> members(StreamsGroupDescription group) {
+        Map<String, Set<String>> inputs = new HashMap<>();
+        for (StreamsGroupSubtopologyDescription subtopology : group.subtopologies()) {
+            Set<String> topics = new HashSet<>(subtopology.sourceTopics());
+            topics.addAll(subtopology.repartitionSourceTopics().keySet());
+            inputs.put(subtopology.subtopologyId(), topics);
+        }
+        List<MemberSample> members = new ArrayList<>();
+        for (StreamsGroupMemberDescription each : group.members()) {
+            Set<TopicPartition> assignment = new HashSet<>();
+            for (StreamsGroupMemberAssignment.TaskIds tasks : each.assignment().activeTasks()) {
+                for (String topic : inputs.getOrDefault(tasks.subtopologyId(), Set.of())) {
+                    tasks.partitions().forEach(partition -> assignment.add(new TopicPartition(topic, partition)));
+                }
+            }
+            members.add(member(
+                    each.memberId(), each.instanceId().orElse(""), each.clientId(), each.clientHost(), assignment));
+        }
+        return members;
+    }
+
+    private static MemberSample member(
+            String id, String groupInstanceId, String clientId, String host, Set<TopicPartition> assignment) {
+        // Kafka formats the host as InetAddress does: an optional name, a slash, the address.
+        return new MemberSample(
+                id, groupInstanceId, clientId, host.substring(host.indexOf('/') + 1), List.copyOf(assignment));
+    }
+}

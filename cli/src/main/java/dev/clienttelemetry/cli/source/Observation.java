@@ -1,0 +1,11 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+/** A fact that a source reports. Immutable. */
+public sealed interface Observation permits TopicRecord, TopicStatus, ClusterSample {
+    /** Returns the time of the fact, in milliseconds since the epoch. */
+    long timeMs();
+}

@@ -1,0 +1,24 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/** Supplies observations. Failures are observations too: a source does not throw if the cluster is away. */
+public interface Source extends AutoCloseable {
+    /** Returns the next observations in order, or none after the timeout. For one thread. */
+    List<Observation> poll(Duration timeout) throws InterruptedException;
+
+    /** Restricts further samples to some groups and their topics. Thread-safe. */
+    default void focus(Set<String> groupIds) {}
+
+    /** Sets whether samples describe the producer ids of partitions, which is expensive. Thread-safe. */
+    default void describeProducers(boolean enabled) {}
+
+    @Override
+    void close();
+}

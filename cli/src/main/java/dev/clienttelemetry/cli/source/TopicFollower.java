@@ -1,0 +1,222 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.topic.MalformedRecordException;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.LeaderNotAvailableException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replays a window of the telemetry topic and then follows it, without a consumer group. After a failure, or if the
+ * topic is recreated or its partitions change, it seeks by time again; the fleet ignores the repeated records. For one thread.
+ */
+final class TopicFollower implements AutoCloseable {
+    private static final Duration POLL = Duration.ofSeconds(1);
+    private static final long CHECK_PERIOD_MS = 5_000;
+    private static final long PLUGIN_CHECK_PERIOD_MS = 60_000;
+    private static final long STALL_TIMEOUT_MS = 30_000;
+    /** Covers pushes that waited in a broker, and differences between clocks. */
+    private static final long OVERLAP_MS = 60_000;
+    /** How far the clock of a broker may be ahead of this machine's. */
+    private static final long MAX_AHEAD_MS = 300_000;
+
+    private final Connection connection;
+    private final String topic;
+    private final long windowMs;
+    private final Clock clock;
+
+    private @Nullable Admin admin;
+    private @Nullable KafkaConsumer<byte[], byte[]> consumer;
+    private Layout layout = new Layout(Uuid.ZERO_UUID, List.of(), 0);
+    private Map<TopicPartition, Long> ends = Map.of();
+    private long remaining;
+    private long oldestMs;
+    private long checkedMs;
+    private long progressMs;
+    private long upToDateMs;
+    private long pluginCheckedMs;
+    private boolean hasPlugin = true;
+
+    private record Layout(Uuid topicId, List<TopicPartition> online, int offline) {}
+
+    TopicFollower(Connection connection, String topic, Duration window, Clock clock) {
+        this.connection = connection;
+        this.topic = topic;
+        this.windowMs = window.toMillis();
+        this.clock = clock;
+    }
+
+    /** Returns the next records, followed by a status. */
+    List<Observation> poll() {
+        try {
+            if (consumer == null || (remaining == 0 && clock.millis() - checkedMs >= CHECK_PERIOD_MS)) {
+                return List.of(check());
+            }
+            return read(consumer);
+        } catch (InterruptException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            close();
+            Gap failure = explain(e);
+            return List.of(new TopicStatus(clock.millis(), 0, 0, failure));
+        }
+    }
+
+    boolean isConnected() {
+        return consumer != null;
+    }
+
+    /** Asks for the partitions and their ends. A consumer alone would not notice that the cluster is away. */
+    private TopicStatus check() {
+        Layout current = describe();
+        if (consumer == null || !current.equals(layout)) {
+            closeConsumer();
+            layout = current;
+            consumer = connection.consumer();
+            seek(consumer);
+        }
+        ends = consumer.endOffsets(layout.online());
+        checkedMs = clock.millis();
+        progressMs = checkedMs;
+        return status(consumer, 0);
+    }
+
+    private Layout describe() {
+        if (admin == null) {
+            admin = connection.admin();
+        }
+        TopicDescription description = Objects.requireNonNull(
+                Connection.get(admin.describeTopics(List.of(topic)).allTopicNames())
+                        .get(topic));
+        List<TopicPartition> online = description.partitions().stream()
+                .filter(TopicSampler::hasLeader)
+                .map(partition -> new TopicPartition(topic, partition.partition()))
+                .toList();
+        if (online.isEmpty()) {
+            throw new LeaderNotAvailableException("no partition of the telemetry topic has a leader");
+        }
+        return new Layout(
+                description.topicId(), online, description.partitions().size() - online.size());
+    }
+
+    private void seek(KafkaConsumer<byte[], byte[]> reader) {
+        oldestMs = Math.max(0, clock.millis() - windowMs);
+        long fromMs = Math.max(oldestMs, upToDateMs - OVERLAP_MS);
+        reader.assign(layout.online());
+        reader.endOffsets(layout.online()).forEach(reader::seek);
+        Map<TopicPartition, Long> times = new HashMap<>();
+        layout.online().forEach(partition -> times.put(partition, fromMs));
+        reader.offsetsForTimes(times).forEach((partition, first) -> {
+            if (first != null) {
+                reader.seek(partition, first.offset());
+            }
+        });
+    }
+
+    private List<Observation> read(KafkaConsumer<byte[], byte[]> reader) {
+        List<Observation> observations = new ArrayList<>();
+        long invalid = 0;
+        for (ConsumerRecord<byte[], byte[]> record : reader.poll(POLL)) {
+            if (record.timestamp() > clock.millis() + MAX_AHEAD_MS) {
+                invalid++;
+            } else if (record.timestamp() >= oldestMs) {
+                try {
+                    observations.add(new TopicRecord(TelemetryRecord.parse(record)));
+                } catch (MalformedRecordException e) {
+                    invalid++;
+                }
+            }
+        }
+        observations.add(status(reader, invalid));
+        return observations;
+    }
+
+    private TopicStatus status(KafkaConsumer<byte[], byte[]> reader, long invalid) {
+        long nowMs = clock.millis();
+        long before = remaining;
+        remaining = 0;
+        ends.forEach((partition, end) -> remaining += Math.max(0, end - reader.position(partition)));
+        if (remaining == 0 || remaining < before) {
+            progressMs = nowMs;
+        } else if (nowMs - progressMs > STALL_TIMEOUT_MS) {
+            throw new LeaderNotAvailableException("no broker delivered the last " + remaining
+                    + " records of the telemetry topic within " + STALL_TIMEOUT_MS / 1000 + " s");
+        }
+        if (layout.offline() > 0) {
+            String message = "Some clients are missing, because the telemetry topic has no leader for "
+                    + layout.offline() + " of its partitions.";
+            return new TopicStatus(nowMs, remaining, invalid, new Gap(Gap.Kind.UNAVAILABLE, message));
+        }
+        if (remaining == 0) {
+            upToDateMs = checkedMs;
+        }
+        return new TopicStatus(nowMs, remaining, invalid, null);
+    }
+
+    private Gap explain(RuntimeException failure) {
+        if (failure instanceof AuthorizationException) {
+            return new Gap(
+                    Gap.Kind.DENIED,
+                    "Cannot read pushes: the principal needs READ on the topic " + Quoted.text(topic) + ".");
+        }
+        if (failure instanceof UnknownTopicOrPartitionException || failure instanceof InvalidTopicException) {
+            return new Gap(
+                    hasPlugin() ? Gap.Kind.NO_TOPIC : Gap.Kind.NO_PLUGIN,
+                    "Cannot read pushes: there is no topic " + Quoted.text(topic) + "; --topic names another one.");
+        }
+        return new Gap(
+                Gap.Kind.UNAVAILABLE,
+                "Cannot read pushes: " + connection.explanation().apply(failure));
+    }
+
+    private boolean hasPlugin() {
+        if (clock.millis() - pluginCheckedMs >= PLUGIN_CHECK_PERIOD_MS) {
+            try {
+                hasPlugin = connection.acceptsTelemetry();
+                pluginCheckedMs = clock.millis();
+            } catch (KafkaException e) {
+                // The previous answer stays; the next attempt reports why the cluster is away.
+            }
+        }
+        return hasPlugin;
+    }
+
+    private void closeConsumer() {
+        if (consumer != null) {
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
+            consumer = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (admin != null) {
+            admin.close(Duration.ZERO);
+            admin = null;
+        }
+        closeConsumer();
+    }
+}

@@ -1,0 +1,26 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import dev.clienttelemetry.core.topic.TelemetryRecord;
+
+/** A record of the telemetry topic with a valid key and headers. Its value is not checked yet. */
+public record TopicRecord(TelemetryRecord record) implements Observation {
+    @Override
+    public long timeMs() {
+        return record.receivedMs();
+    }
+
+    TopicRecord withValue(byte[] value) {
+        return new TopicRecord(new TelemetryRecord(
+                record.key(),
+                record.receivedMs(),
+                record.labels(),
+                record.pushIntervalMs(),
+                record.terminating(),
+                record.nodeId(),
+                value));
+    }
+}

@@ -1,0 +1,9 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+/**
+ * Reads the telemetry topic and samples the Admin API; a recording can take their place. Uses no other package of the
+ * command line.
+ */
+package dev.clienttelemetry.cli.source;
