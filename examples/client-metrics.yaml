@@ -3,7 +3,7 @@
 #
 #     client-metrics apply client-metrics.yaml --bootstrap-server localhost:9092
 #
-# If one Java consumer reads more than 300 partitions, first raise telemetry.max.bytes: see "Large pushes" in subscriptions.md.
+# If one Java consumer reads more than 200 partitions, first raise telemetry.max.bytes: see "Large pushes" in subscriptions.md.
 subscriptions:
   # Includes Spring, Kafka Connect, MirrorMaker 2 and Kafka Streams. Omits the many metrics of state stores and processor nodes.
   - name: java

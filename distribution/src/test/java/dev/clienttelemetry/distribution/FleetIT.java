@@ -17,10 +17,10 @@ import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.fleet.RealFleet;
 import dev.clienttelemetry.testing.fleet.RealFleet.Program;
-import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import dev.clienttelemetry.testing.proxy.KroxyliciousProxy;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -46,8 +47,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
- * Installs the product in front of a healthy {@link RealFleet}: the jar, the sample settings, and {@code client-metrics apply} with
- * the recommended subscriptions at a shorter interval. The tests are steps of one scenario. The logs stay in {@code target/fleet-*}.
+ * Installs the product by README's steps, with shorter intervals, in front of a healthy {@link RealFleet}.
+ * The tests are steps of one scenario. The logs stay in {@code target/fleet-*}.
  */
 @Tag("extended")
 @EnabledIf(
@@ -59,7 +60,7 @@ class FleetIT {
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("fleet.patience.seconds", 400));
     private static final String INTERVAL_MS = "5000";
     /** The documented value for a consumer of 1,000 partitions. */
-    private static final String TELEMETRY_MAX_BYTES = "4194304";
+    private static final String TELEMETRY_MAX_BYTES = "8388608";
 
     private static final String APPLICATION = "kafka_application_org_apache_kafka_";
     private static final String SENT = "producer_topic_record_send_total";
@@ -105,10 +106,11 @@ class FleetIT {
         VictoriaMetrics victoria = startVictoriaMetrics("broker-backend");
         otlp = Backend.of(victoria);
         int scrapePort = FreePorts.next();
+        Properties readme = new Properties();
+        readme.load(new StringReader(Operator.block(Operator.README, "metric.reporters=")));
         cluster = own(KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
-                .jars(BrokerWithPlugin.pluginJar())
                 .jvmOptions("-Xmx1g")
-                .properties(Utils.propsToStringMap(Utils.loadProps("src/config/client-telemetry.properties")))
+                .properties(Utils.propsToStringMap(readme))
                 .property("telemetry.max.bytes", TELEMETRY_MAX_BYTES)
                 .property("client.telemetry.exporters", "otlp,topic,prometheus")
                 .property("client.telemetry.prometheus.port", Integer.toString(scrapePort))
@@ -116,11 +118,10 @@ class FleetIT {
                 .property("otel.metric.export.interval", INTERVAL_MS)
                 .property("otel.exporter.otlp.protocol", "http/protobuf")
                 .property("otel.exporter.otlp.endpoint", victoria.otlpEndpoint())
-                .start());
-        Files.writeString(
-                directory.resolve("client-metrics.yaml"),
-                Files.readString(Path.of("../examples/client-metrics.yaml")).replace("60s", INTERVAL_MS + "ms"));
-        clientMetrics("apply", "client-metrics.yaml");
+                .build());
+        Operator.run(cluster.node(1).directory(), Operator.block(Operator.README, "libs/*.jar"));
+        cluster.start();
+        Operator.subscribe(Operator.README, directory, cluster.bootstrapServers(), INTERVAL_MS + "ms");
 
         Admin admin = own(Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers())));
         fleet = own(new RealFleet(directory, Path.of(System.getenv("CONFLUENT_KAFKA_PYTHON")), admin));
@@ -160,11 +161,14 @@ class FleetIT {
 
     @Test
     @Order(3)
-    void theWideConsumerAppearsInFull() {
+    void theWideConsumerAppearsInFull() throws Exception {
         eventually(() -> assertThat(otlp.query(
                                 "count(last_over_time(org_apache_kafka_consumer_fetch_manager_records_lag{client_application='archiver'}[5m]))")
                         .values())
                 .containsExactly((double) RealFleet.WIDE_PARTITIONS));
+        assertThat(scrape.query("sum by (client_telemetry_exporter) (client_telemetry_push_dropped_total)")
+                        .values())
+                .containsExactly(0.0, 0.0);
     }
 
     @Test
@@ -254,7 +258,7 @@ class FleetIT {
                   config:
                     clusterId: fleet
                     telemetryMaxBytes: %4$s
-                    subscriptions: {path: client-metrics.yaml}
+                    subscriptions: {path: client-metrics-%7$s/config/client-metrics.yaml}
                     exporterConfig:
                       client.telemetry.exporters: otlp,topic
                       client.telemetry.instances.export: none
@@ -270,7 +274,8 @@ class FleetIT {
                         FreePorts.next(),
                         TELEMETRY_MAX_BYTES,
                         INTERVAL_MS,
-                        victoria.otlpEndpoint());
+                        victoria.otlpEndpoint(),
+                        Operator.VERSION);
         own(KroxyliciousProxy.start(
                 directory,
                 configuration,

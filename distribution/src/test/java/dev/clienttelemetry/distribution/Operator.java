@@ -38,12 +38,16 @@ final class Operator {
 
     /** Runs a page's command that applies the recommended subscriptions, with a push interval of one second. */
     static void subscribe(Path page, Path directory, String connection) throws Exception {
+        subscribe(page, directory, connection, "1s");
+    }
+
+    static void subscribe(Path page, Path directory, String connection, String interval) throws Exception {
         String apply = "bin/client-metrics apply";
         run(
                 directory,
                 block(page, apply)
                         .replace("localhost:9092", connection)
-                        .replace(apply, "sed -i.orig s/60s/1s/ config/client-metrics.yaml; " + apply));
+                        .replace(apply, "sed -i.orig s/60s/" + interval + "/ config/client-metrics.yaml; " + apply));
     }
 
     /** Unpacks an archive, without its top directory. */

@@ -140,7 +140,7 @@ final class BrokerNetworkMetrics {
                     "Kafka refused pushes as too large or malformed (" + refused
                             + " since its start), so their clients are"
                             + " missing. The usual cause is a Java consumer of several hundred partitions. Raise telemetry.max.bytes"
-                            + " to 4 KiB for each partition of the largest consumer, then restart the brokers and that client");
+                            + " to 8 KiB for each partition of the largest consumer, then restart the brokers and that client");
         }
     }
 

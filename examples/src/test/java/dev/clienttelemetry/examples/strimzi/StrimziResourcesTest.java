@@ -94,12 +94,12 @@ class StrimziResourcesTest {
                         .getConfigMap()
                         .getName())
                 .isEqualTo("client-metrics");
-        assertThat(subscriptions).containsOnlyKeys("java.yaml");
+        assertThat(subscriptions).containsOnlyKeys("client-metrics.yaml");
         assertThat(metrics).containsOnlyKeys("kafka-metrics.yaml");
         assertThat(yaml.readTree(metrics.get("kafka-metrics.yaml")).get("rules"))
                 .hasSize(3);
-        assertThat(yaml.readTree(subscriptions.get("java.yaml")).get("subscriptions"))
-                .hasSize(1);
+        assertThat(yaml.readTree(subscriptions.get("client-metrics.yaml")))
+                .isEqualTo(yaml.readTree(Path.of("client-metrics.yaml").toFile()));
     }
 
     private Map<String, String> configMap(String file, String name) throws IOException {
