@@ -34,10 +34,10 @@ mvn -B -ntp -q -Pfuzz -pl plugin -am test-compile dependency:build-classpath \
     -Dmdep.outputFile="$work/classpath" -Dmdep.includeScope=test
 jazzer=(java -Xmx2g -cp "plugin/target/test-classes:plugin/target/classes:$(cat "$work/classpath")"
     com.code_intelligence.jazzer.Jazzer
-    "--target_class=dev.clienttelemetry.otlp.$target"
-    "--instrumentation_includes=dev.clienttelemetry.otlp.**"
-    "--instrumentation_excludes=dev.clienttelemetry.otlp.WireRules**:dev.clienttelemetry.otlp.DecodedPoints**"
-    "--custom_hook_includes=dev.clienttelemetry.otlp.**"
+    "--target_class=dev.clienttelemetry.convert.$target"
+    "--instrumentation_includes=dev.clienttelemetry.convert.**:dev.clienttelemetry.core.otlp.**"
+    "--instrumentation_excludes=dev.clienttelemetry.convert.WireRules**:dev.clienttelemetry.convert.DecodedPoints**"
+    "--custom_hook_includes=dev.clienttelemetry.convert.**:dev.clienttelemetry.core.otlp.**"
     "--reproducer_path=$work"
     "-artifact_prefix=$work/")
 

@@ -33,6 +33,7 @@ class LayersTest {
             "reporter",
             "subscription",
             "application",
+            "convert",
             "otlp",
             "export",
             "instance",
@@ -54,7 +55,7 @@ class LayersTest {
     @MethodSource
     void eachLayerUsesOnlyThoseBelow(String layer) {
         List<String> allowed = new ArrayList<>(LAYERS.subList(LAYERS.indexOf(layer), LAYERS.size()));
-        if (layer.equals("otlp")) {
+        if (layer.equals("convert")) {
             allowed.remove("export");
         }
         String[] packages = allowed.stream().map(LayersTest::within).toArray(String[]::new);

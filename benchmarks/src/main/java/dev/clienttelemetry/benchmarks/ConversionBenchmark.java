@@ -5,13 +5,13 @@
 package dev.clienttelemetry.benchmarks;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.clienttelemetry.convert.ConvertedPush;
+import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConvertedPush;
-import dev.clienttelemetry.otlp.MalformedPushException;
-import dev.clienttelemetry.otlp.PushCheck;
-import dev.clienttelemetry.otlp.PushConverter;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

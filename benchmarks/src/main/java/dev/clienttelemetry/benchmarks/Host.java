@@ -4,10 +4,12 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.Exclusion;
+import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.Label;
-import dev.clienttelemetry.otlp.Temporality;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
 import java.util.EnumSet;
 
 /** What every benchmark assumes of the host: its default settings and a client as brokers see one. */
@@ -29,8 +31,8 @@ final class Host {
             null,
             Temporality.CUMULATIVE,
             true,
-            1_000_000,
-            5000);
+            Exclusion.NONE,
+            ApplicationRules.BUILT_IN);
 
     private Host() {}
 }

@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ReasonCounter;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.PushConverter;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.gateway;
 
 import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.otlp.Label;
+import dev.clienttelemetry.core.label.Label;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

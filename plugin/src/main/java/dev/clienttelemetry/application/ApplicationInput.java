@@ -60,7 +60,7 @@ public final class ApplicationInput {
      *
      * @param instance whose push it is
      * @param client the client as the host knew it when it pushed
-     * @param payload a payload that {@link dev.clienttelemetry.otlp.PushCheck} accepted; it is not changed
+     * @param payload a payload that {@link dev.clienttelemetry.core.otlp.PushCheck} accepted; it is not changed
      * @return whether the instance is also exported by itself
      */
     public boolean add(ClientInstance instance, Client client, byte[] payload) {

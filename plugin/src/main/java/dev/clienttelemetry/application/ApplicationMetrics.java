@@ -4,13 +4,14 @@
  */
 package dev.clienttelemetry.application;
 
+import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.instance.Labels;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.Label;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
@@ -135,7 +136,7 @@ public final class ApplicationMetrics {
 
     /** Reserves a series of an application; returns false if there is no room. */
     boolean reserveSeries(Application application) {
-        if (application.rows.size() >= settings.seriesMax() || series.get() >= host.maxSeries()) {
+        if (application.rows.size() >= settings.seriesMax()) {
             return false;
         }
         series.incrementAndGet();
@@ -158,7 +159,7 @@ public final class ApplicationMetrics {
     Application join(ClientInstance instance, Client client) {
         List<String> key = new ArrayList<>(labels.size());
         for (Label label : labels) {
-            String value = label.value(host.brokerId(), host.clusterId(), instance, client);
+            String value = Labels.value(label, host.brokerId(), host.clusterId(), instance, client);
             key.add(value == null || value.isEmpty() ? null : value);
         }
         synchronized (this) {

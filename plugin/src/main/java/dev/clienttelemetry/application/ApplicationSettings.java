@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.otlp.Label;
+import dev.clienttelemetry.core.label.Label;
 import java.util.List;
 import java.util.Set;
 

@@ -6,6 +6,7 @@ package dev.clienttelemetry.instance;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.memory.HeapSize;
 import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.StateBudget;
@@ -35,12 +36,16 @@ public final class ClientInstance {
 
     private static final int KEPT_BYTES = 32;
 
+    /** Reserved until the application is named, so that a full budget cannot refuse the name. */
+    private static final long MAX_NAME_BYTES = HeapSize.of("x".repeat(ApplicationRules.MAX_NAME_LENGTH));
+
     private static final AtomicLongFieldUpdater<ClientInstance> LAST_PUSH =
             AtomicLongFieldUpdater.newUpdater(ClientInstance.class, "lastPush");
 
     private final long idMostSignificantBits;
     private final long idLeastSignificantBits;
     private volatile Client client;
+    private volatile @Nullable String application;
 
     /**
      * The time of the latest push in nanoseconds since the table was created, or its bitwise complement after the
@@ -117,6 +122,21 @@ public final class ClientInstance {
         return attachment;
     }
 
+    /** Returns the value of {@code client_application}. It is known after the first push with points was read. */
+    public @Nullable String application() {
+        return application;
+    }
+
+    /** Names the instance's application. Only the first call has an effect. */
+    public synchronized void nameApplication(String name) {
+        if (application == null) {
+            application = name;
+            if (lease != null) {
+                lease.grow(HeapSize.of(name) - MAX_NAME_BYTES);
+            }
+        }
+    }
+
     /** Returns whether the instance can keep state. It cannot if it was refused, evicted or released, or has expired. */
     public synchronized boolean hasState() {
         return lease != null;
@@ -169,7 +189,7 @@ public final class ClientInstance {
 
     /** Reserves the memory of a new instance; returns false if the budget refuses it. */
     synchronized boolean lease(StateBudget budget, Runnable evict) {
-        lease = budget.lease(Owner.of(client), INSTANCE_BYTES + HeapSize.of(client), evict);
+        lease = budget.lease(Owner.of(client), INSTANCE_BYTES + MAX_NAME_BYTES + HeapSize.of(client), evict);
         return lease != null;
     }
 

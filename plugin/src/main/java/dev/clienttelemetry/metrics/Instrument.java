@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.metrics;
 
+import dev.clienttelemetry.core.otlp.RefusalReason;
+
 /**
  * All metrics of the plugin, with their names: in JMX those of KIP-714 and others in its style, in OpenTelemetry names
  * by the semantic conventions. {@code src/site/markdown/metrics.md} lists them.
@@ -177,13 +179,6 @@ public enum Instrument {
             Source.PROVIDED,
             "{series}",
             "Series with cumulative state"),
-    SERIES_LIMIT(
-            "ClientMetricsSeriesLimit",
-            "client_telemetry.series.limit",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
-            "{series}",
-            "The maximum number of series with cumulative state"),
     APPLICATIONS(
             "ClientMetricsApplicationCount",
             "client_telemetry.applications",

@@ -14,7 +14,7 @@ public enum PointDropReason {
     NO_DATA,
     /** A gauge that is NaN: no measurement. */
     NAN_GAUGE,
-    /** A NaN, infinite or missing value of a sum. */
+    /** A NaN, infinite or missing value of a sum, or a delta that would make its total infinite. */
     NON_FINITE,
     /** A sum with unspecified temporality. */
     UNSPECIFIED_TEMPORALITY,
@@ -25,10 +25,10 @@ public enum PointDropReason {
      * the series' state lasts.
      */
     CLOCK_BACK,
-    /** A new series beyond {@code client.telemetry.series.max}. */
-    SERIES_BOUND,
-    /** A new series beyond {@code client.telemetry.series.max.per.instance}. */
-    INSTANCE_SERIES_BOUND,
+    /** A duplicate of another point, with underscores instead of the dots in the topic's name (KIP-1109). */
+    TOPIC_TWIN,
+    /** A new series that does not fit in {@code client.telemetry.state.max.bytes}. */
+    STATE_FULL,
     /** A resource beyond the most resources, or the most bytes of labels, that a push may result in. */
     RESOURCE_BOUND
 }

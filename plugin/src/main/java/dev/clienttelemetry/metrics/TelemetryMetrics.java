@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.ArrayList;
 import java.util.EnumMap;

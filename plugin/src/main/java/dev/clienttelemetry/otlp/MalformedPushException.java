@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.otlp;
 
-import dev.clienttelemetry.metrics.RefusalReason;
+import dev.clienttelemetry.core.otlp.RefusalReason;
 
 /**
  * Reports malformed OTLP. Carries no stack trace: a hostile client decides how often it is thrown. Its message is

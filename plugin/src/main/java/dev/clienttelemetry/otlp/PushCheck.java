@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.otlp;
 
-import dev.clienttelemetry.metrics.RefusalReason;
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import java.util.Arrays;
 
 /**

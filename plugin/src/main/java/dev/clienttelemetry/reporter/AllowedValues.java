@@ -4,8 +4,9 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.NearestName;
-import dev.clienttelemetry.otlp.Label;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -43,6 +44,18 @@ final class AllowedValues {
                         || value instanceof String name
                                 && name.startsWith("=")
                                 && !name.substring(1).isBlank());
+    }
+
+    static ConfigDef.Validator applicationRules() {
+        return ConfigDef.LambdaValidator.with(
+                (name, value) -> {
+                    try {
+                        ApplicationRules.parse(String.valueOf(value));
+                    } catch (IllegalArgumentException e) {
+                        throw new ConfigException(name, value, e.getMessage());
+                    }
+                },
+                () -> "rules separated by semicolons");
     }
 
     private record Tested(String description, Predicate<Object> test) implements ConfigDef.Validator {

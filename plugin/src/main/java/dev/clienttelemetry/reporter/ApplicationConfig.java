@@ -6,10 +6,10 @@ package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.application.ApplicationSettings;
 import dev.clienttelemetry.application.InstanceExport;
+import dev.clienttelemetry.convert.Exclusion;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.subscription.InvalidSubscriptionException;
 import dev.clienttelemetry.core.subscription.Subscription;
-import dev.clienttelemetry.otlp.Exclusion;
-import dev.clienttelemetry.otlp.Label;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -7,13 +7,13 @@ package dev.clienttelemetry.reporter;
 import dev.clienttelemetry.application.ApplicationInput;
 import dev.clienttelemetry.application.ApplicationMetrics;
 import dev.clienttelemetry.application.ApplicationSender;
+import dev.clienttelemetry.convert.ClientPushReader;
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.export.Destination;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.PushConverter;
-import dev.clienttelemetry.otlp.PushExclusion;
-import dev.clienttelemetry.otlp.Temporality;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,9 +56,8 @@ final class ApplicationStage {
      *
      * @param converter null if no exporter takes pushes
      */
-    Conversion conversion(PushConverter converter) {
-        return new PushConversion(
-                new ApplicationInput(applications, config.export()), new PushExclusion(config.exclusion()), converter);
+    Conversion conversion(ClientPushReader reader, PushConverter converter) {
+        return new PushConversion(new ApplicationInput(applications, config.export()), reader, converter);
     }
 
     /** Starts to send to the destinations that take application metrics. */

@@ -6,9 +6,10 @@ package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.connection.ConfigText;
 import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.export.prometheus.PrometheusSettings;
 import dev.clienttelemetry.export.topic.TopicSettings;
-import dev.clienttelemetry.otlp.Label;
 import dev.clienttelemetry.subscription.SynchronizerSettings;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -43,8 +44,7 @@ final class ClientTelemetryConfig {
     static final String BATCH_MAX_AGE_MS = PREFIX + "batch.max.age.ms";
     static final String REQUESTS_IN_FLIGHT_MAX = PREFIX + "requests.in.flight.max";
     static final String STATE_MAX_BYTES = PREFIX + "state.max.bytes";
-    static final String SERIES_MAX = PREFIX + "series.max";
-    static final String SERIES_MAX_PER_INSTANCE = PREFIX + "series.max.per.instance";
+    static final String APPLICATION_RULES = ApplicationRules.CONFIG_KEY;
     static final String NAN_GAUGES = PREFIX + "nan.gauges";
     static final String SUBSCRIPTIONS_PROVIDER = PREFIX + "subscriptions.provider";
     static final String SUBSCRIPTIONS_PATH = PREFIX + "subscriptions.path";
@@ -68,11 +68,13 @@ final class ClientTelemetryConfig {
     private static final List<Label> DEFAULT_LABELS = List.of(
             Label.CLIENT_INSTANCE_ID,
             Label.CLIENT_ID,
+            Label.CLIENT_APPLICATION,
             Label.CLIENT_SOFTWARE_NAME,
             Label.CLIENT_SOFTWARE_VERSION,
             Label.CLIENT_SOURCE_ADDRESS,
             Label.PRINCIPAL,
-            Label.BROKER_ID);
+            Label.BROKER_ID,
+            Label.CLUSTER_ID);
 
     private static final ConfigDef DEFINITION = TopicConfig.define(ExporterKeys.definition())
             .define(
@@ -85,11 +87,18 @@ final class ClientTelemetryConfig {
             .define(
                     SERVICE_NAME,
                     Type.STRING,
-                    Label.CLIENT_ID.key(),
+                    Label.CLIENT_APPLICATION.key(),
                     AllowedValues.serviceName(),
                     Importance.HIGH,
                     "The source of service.name: a label, or a literal after =. unknown_service if the value is"
                             + " empty.")
+            .define(
+                    APPLICATION_RULES,
+                    Type.STRING,
+                    "",
+                    AllowedValues.applicationRules(),
+                    Importance.MEDIUM,
+                    "Rules for the label client_application, tried before the built-in rules.")
             .define(
                     BUFFER_MAX_BYTES,
                     Type.LONG,
@@ -135,22 +144,6 @@ final class ClientTelemetryConfig {
                     AllowedValues.wholeNumber(1024 * 1024, Long.MAX_VALUE, "bytes"),
                     Importance.MEDIUM,
                     "The memory for the state of client instances and applications. The default is at most 1/8 of the heap.")
-            .define(
-                    SERIES_MAX,
-                    Type.INT,
-                    1_000_000,
-                    AllowedValues.wholeNumber(1, Integer.MAX_VALUE, "series"),
-                    Importance.MEDIUM,
-                    "The maximum number of series with cumulative state. Further series are dropped and counted.")
-            .define(
-                    SERIES_MAX_PER_INSTANCE,
-                    Type.INT,
-                    5000,
-                    AllowedValues.wholeNumber(1, Integer.MAX_VALUE, "series"),
-                    Importance.LOW,
-                    "The same for one client instance, so that none can use up client.telemetry.series.max. A"
-                            + " client that keeps changing its instance id still can: find it by its client_id or principal"
-                            + " in the backend and stop it at the broker.")
             .define(
                     NAN_GAUGES,
                     Type.STRING,
@@ -302,6 +295,10 @@ final class ClientTelemetryConfig {
     /** Returns a label's key, or {@code =} and a literal. */
     String serviceName() {
         return string(SERVICE_NAME);
+    }
+
+    ApplicationRules applicationRules() {
+        return ApplicationRules.parse(string(APPLICATION_RULES));
     }
 
     boolean dropNanGauges() {

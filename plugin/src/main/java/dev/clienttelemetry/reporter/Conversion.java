@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.otlp.ConvertedPush;
 
 /** Converts the pushes of one worker. For one thread. */
 interface Conversion {

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
-import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.export.queue.OutgoingPush;
@@ -12,14 +12,12 @@ import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.export.queue.SendQueues;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.InstanceEnd;
-import dev.clienttelemetry.otlp.ConvertedPush;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +43,7 @@ final class ConversionWorker implements Runnable {
     private final Conversion conversion;
     private final FirstPush firstPush;
     private final Runnable everySecond;
-    private final ToIntFunction<String> settings;
+
     private final LongSupplier nanoClock;
     private final LongSupplier epochMillis;
     private final RateLimitedLog limitedLog;
@@ -59,7 +57,6 @@ final class ConversionWorker implements Runnable {
      *
      * @param number which of the intake's workers this is, from 0
      * @param everySecond called on this thread about once a second
-     * @param settings returns the value of a key, for messages
      */
     ConversionWorker(
             int number,
@@ -68,7 +65,6 @@ final class ConversionWorker implements Runnable {
             Conversion conversion,
             FirstPush firstPush,
             Runnable everySecond,
-            ToIntFunction<String> settings,
             LongSupplier nanoClock,
             LongSupplier epochMillis) {
         this.intake = intake;
@@ -77,7 +73,7 @@ final class ConversionWorker implements Runnable {
         this.conversion = conversion;
         this.firstPush = firstPush;
         this.everySecond = everySecond;
-        this.settings = settings;
+
         this.nanoClock = nanoClock;
         this.epochMillis = epochMillis;
         this.limitedLog = new RateLimitedLog(LOG, nanoClock);
@@ -146,7 +142,7 @@ final class ConversionWorker implements Runnable {
         boolean converted = false;
         try {
             ConvertedPush left = conversion.convert(push);
-            logSeriesLimits(push, left);
+
             if (left == ConvertedPush.ADDED_UP) {
                 firstPush.received(push);
             } else if (left.points() > 0) {
@@ -171,24 +167,6 @@ final class ConversionWorker implements Runnable {
                 sendEnd(push.instance());
             }
         }
-    }
-
-    private void logSeriesLimits(ReceivedPush push, ConvertedPush left) {
-        if (left.droppedBySeriesMax() > 0) {
-            logSeriesLimit(ClientTelemetryConfig.SERIES_MAX, push);
-        }
-        if (left.droppedBySeriesMaxPerInstance() > 0) {
-            logSeriesLimit(ClientTelemetryConfig.SERIES_MAX_PER_INSTANCE, push);
-        }
-    }
-
-    private void logSeriesLimit(String key, ReceivedPush push) {
-        limitedLog.warn(
-                key,
-                () -> "Data points are dropped, because " + key + "=" + settings.applyAsInt(key)
-                        + " is reached; for example of client id "
-                        + Quoted.orUnknown(push.client().clientId())
-                        + ". Raise it, or subscribe clients to fewer metrics");
     }
 
     private OutgoingPush outgoing(ReceivedPush push, ConvertedPush converted) {

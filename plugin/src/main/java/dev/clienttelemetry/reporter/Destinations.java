@@ -6,14 +6,15 @@ package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.connection.ConfigText;
 import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.export.Destination;
 import dev.clienttelemetry.export.otlp.OtelProperties;
 import dev.clienttelemetry.export.otlp.OtlpDestination;
 import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.export.topic.TopicDestination;
 import dev.clienttelemetry.export.topic.TopicSettings;
+import dev.clienttelemetry.instance.Labels;
 import dev.clienttelemetry.metrics.ServiceIdentity;
-import dev.clienttelemetry.otlp.Label;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -61,7 +62,7 @@ final class Destinations {
     private static Map<String, String> labels(ServiceIdentity host, OutgoingPush push) {
         Map<String, String> labels = new LinkedHashMap<>();
         for (Label label : Label.values()) {
-            String value = label.value(host.nodeId(), host.clusterId(), push.instance(), push.client());
+            String value = Labels.value(label, host.nodeId(), host.clusterId(), push.instance(), push.client());
             if (value != null && !value.isEmpty()) {
                 labels.put(label.key(), value);
             }

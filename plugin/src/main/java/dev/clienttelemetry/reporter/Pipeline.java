@@ -4,6 +4,11 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.convert.ClientPushReader;
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.export.DeliverySettings;
 import dev.clienttelemetry.export.Destination;
 import dev.clienttelemetry.export.budget.MemoryBudget;
@@ -22,17 +27,12 @@ import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.Label;
-import dev.clienttelemetry.otlp.PushConverter;
-import dev.clienttelemetry.otlp.Temporality;
 import dev.clienttelemetry.subscription.SubscriptionSynchronizer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -153,12 +153,11 @@ final class Pipeline implements AutoCloseable {
                 clusterId,
                 Temporality.valueOf(otel.temporalityPreference().toUpperCase(Locale.ROOT)),
                 config.dropNanGauges(),
-                config.integer(ClientTelemetryConfig.SERIES_MAX),
-                config.integer(ClientTelemetryConfig.SERIES_MAX_PER_INSTANCE));
-        AtomicInteger series = new AtomicInteger();
+                config.applications().exclusion(),
+                config.applicationRules());
         applications = new ApplicationStage(config.applications(), conversion, version(), metrics, System::nanoTime);
-        ConversionWorkers starting = workers(conversion, series);
-        provideGauges(series);
+        ConversionWorkers starting = workers(conversion);
+        provideGauges();
         if (synchronizer != null) {
             synchronizer.start(nodeId, metrics, instances::size);
         }
@@ -173,7 +172,7 @@ final class Pipeline implements AutoCloseable {
         logStart();
     }
 
-    private ConversionWorkers workers(ConversionSettings conversion, AtomicInteger series) {
+    private ConversionWorkers workers(ConversionSettings conversion) {
         FirstPush firstPush = new FirstPush(LOG, System::nanoTime, metrics);
         DropLog backlogLog = new DropLog(
                 PushDropReason.CONVERSION_BACKLOG,
@@ -193,10 +192,10 @@ final class Pipeline implements AutoCloseable {
                         intake,
                         queues,
                         applications.conversion(
-                                destinations.isEmpty() ? null : new PushConverter(conversion, metrics, series)),
+                                new ClientPushReader(conversion, metrics),
+                                destinations.isEmpty() ? null : new PushConverter(conversion, metrics)),
                         firstPush,
                         number == 0 ? everySecond : () -> {},
-                        config::integer,
                         System::nanoTime,
                         System::currentTimeMillis),
                 instances,
@@ -213,10 +212,9 @@ final class Pipeline implements AutoCloseable {
                         : destinations.get(0).name());
     }
 
-    private void provideGauges(AtomicInteger series) {
+    private void provideGauges() {
         metrics.provide(Instrument.ACTIVE_INSTANCES, instances::size);
-        metrics.provide(Instrument.SERIES, series::get);
-        metrics.provide(Instrument.SERIES_LIMIT, () -> config.integer(ClientTelemetryConfig.SERIES_MAX));
+        metrics.provide(Instrument.SERIES, () -> PushConverter.series(instances));
         metrics.provide(Instrument.BUFFER_BYTES, budget::bytes);
         metrics.provide(Instrument.BUFFER_LIMIT, budget::maxBytes);
         for (DeliveryLoop loop : loops) {

@@ -5,12 +5,13 @@
 package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.application.ApplicationInput;
+import dev.clienttelemetry.convert.ClientPushReader;
+import dev.clienttelemetry.convert.ConvertedPush;
+import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.otlp.ConvertedPush;
-import dev.clienttelemetry.otlp.PushConverter;
-import dev.clienttelemetry.otlp.PushExclusion;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +23,7 @@ final class PushConversion implements Conversion {
     private static final Logger LOG = LoggerFactory.getLogger(PushConversion.class);
 
     private final ApplicationInput applications;
-    private final PushExclusion exclusion;
+    private final ClientPushReader reader;
     private final PushConverter converter;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
 
@@ -31,14 +32,20 @@ final class PushConversion implements Conversion {
      *
      * @param converter null if no exporter takes pushes
      */
-    PushConversion(ApplicationInput applications, PushExclusion exclusion, PushConverter converter) {
+    PushConversion(ApplicationInput applications, ClientPushReader reader, PushConverter converter) {
         this.applications = applications;
-        this.exclusion = exclusion;
+        this.reader = reader;
         this.converter = converter;
     }
 
     @Override
     public ConvertedPush convert(ReceivedPush push) {
+        try (Push content = reader.read(push.instance(), push.client(), push.payload())) {
+            return convert(push, content);
+        }
+    }
+
+    private ConvertedPush convert(ReceivedPush push, Push content) {
         boolean exported = true;
         try {
             exported = applications.add(push.instance(), push.client(), push.payload());
@@ -46,8 +53,7 @@ final class PushConversion implements Conversion {
             limitedLog.error("A push could not be added to its application's metrics", unexpected);
         }
         return exported && converter != null
-                ? converter.convert(
-                        push.instance(), push.client(), exclusion.apply(push.payload()), push.receivedNanos())
+                ? converter.convert(push.instance(), push.client(), content, push.receivedNanos())
                 : ConvertedPush.ADDED_UP;
     }
 

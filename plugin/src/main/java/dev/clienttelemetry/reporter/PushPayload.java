@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.reporter;
 
-import dev.clienttelemetry.metrics.RefusalReason;
-import dev.clienttelemetry.otlp.MalformedPushException;
-import dev.clienttelemetry.otlp.PushCheck;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.PushCheck;
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;

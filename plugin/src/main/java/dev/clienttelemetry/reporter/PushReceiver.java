@@ -6,13 +6,13 @@ package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.MalformedPushException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;

@@ -4,16 +4,16 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.SyntheticPush;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.MalformedPushException;
-import dev.clienttelemetry.otlp.PushConverter;
-import dev.clienttelemetry.otlp.SyntheticPush;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;

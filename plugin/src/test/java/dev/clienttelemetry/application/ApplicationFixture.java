@@ -4,13 +4,15 @@
  */
 package dev.clienttelemetry.application;
 
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.Exclusion;
+import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.Label;
-import dev.clienttelemetry.otlp.Temporality;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.metrics.data.DoublePointData;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
@@ -55,7 +57,14 @@ final class ApplicationFixture {
                     new ApplicationSettings(
                             labels, serviceName, attributes, histograms, excluded, max, seriesMax, 60_000),
                     new ConversionSettings(
-                            Set.of(), "client_id", "3", "cluster-1", Temporality.CUMULATIVE, true, BOUND, BOUND),
+                            Set.of(),
+                            "client_id",
+                            "3",
+                            "cluster-1",
+                            Temporality.CUMULATIVE,
+                            true,
+                            Exclusion.NONE,
+                            ApplicationRules.BUILT_IN),
                     "1",
                     delta,
                     metrics,

@@ -7,10 +7,10 @@ package dev.clienttelemetry.application;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.ApplicationDropReason;
 import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.otlp.Label;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.proto.metrics.v1.Sum;

@@ -6,6 +6,7 @@ package dev.clienttelemetry.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
 import java.util.Map;

@@ -7,6 +7,7 @@ package dev.clienttelemetry.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.yammer.metrics.core.Gauge;
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import java.lang.management.ManagementFactory;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -6,6 +6,7 @@ package dev.clienttelemetry.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -72,7 +72,6 @@ class TelemetryMetricsTest {
                         Instrument.BUFFER_BYTES,
                         Instrument.BUFFER_LIMIT,
                         Instrument.SERIES,
-                        Instrument.SERIES_LIMIT,
                         Instrument.OLDEST_PUSH_AGE,
                         Instrument.BACKEND_REACHABLE,
                         Instrument.POINTS_IN_FLIGHT);

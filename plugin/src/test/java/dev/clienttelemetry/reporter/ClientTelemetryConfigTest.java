@@ -7,7 +7,7 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.clienttelemetry.otlp.Label;
+import dev.clienttelemetry.core.label.Label;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,12 +126,9 @@ class ClientTelemetryConfigTest {
             client.telemetry.batch.linger.ms         | 0.5             | must be a whole number from 0 to 60000 (milliseconds)
             client.telemetry.batch.max.age.ms        | 999             | must be a whole number of at least 1000 (milliseconds)
             client.telemetry.batch.max.age.ms        | 9999999999999999 | must be a whole number of at most 9223372036854 (milliseconds)
-            client.telemetry.series.max              | 3000000000      | must be a whole number of at most 2147483647 (series)
             client.telemetry.buffer.max.bytes        | 9223372036854775808 | must be a whole number of at most 9223372036854775807 (bytes)
             client.telemetry.requests.in.flight.max  | 0               | must be a whole number from 1 to 1024 (requests)
             client.telemetry.state.max.bytes         | 0               | must be a whole number of at least 1048576 (bytes)
-            client.telemetry.series.max              | none            | must be a whole number of at least 1 (series)
-            client.telemetry.series.max.per.instance | -5              | must be a whole number of at least 1 (series)
             client.telemetry.nan.gauges              | keep            | must be drop or pass
             client.telemetry.subscriptions.prune     | yes             | must be true or false
             client.telemetry.subscriptions.refresh.ms | 1              | must be a whole number of at least 100 (milliseconds)
@@ -147,7 +144,7 @@ class ClientTelemetryConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            client_id,principle  | Invalid value 'principle' for configuration client.telemetry.labels: is not a label, the nearest is principal: must be a list of client_instance_id, client_id, client_software_name, client_software_version, client_source_address, principal, broker_id, client_source_port, listener_name, security_protocol, cluster_id
+            client_id,principle  | Invalid value 'principle' for configuration client.telemetry.labels: is not a label, the nearest is principal: must be a list of client_instance_id, client_id, client_application, client_software_name, client_software_version, client_source_address, principal, broker_id, client_source_port, listener_name, security_protocol, cluster_id
             client_id,clientid   | Invalid value 'clientid' for configuration client.telemetry.labels: is not a label, the nearest is client_id: must be a list of client_instance_id
             client_id,frobnicate | Invalid value 'frobnicate' for configuration client.telemetry.labels: is not a label: must be a list of client_instance_id
             client_id,,principal | Invalid value '' for configuration client.telemetry.labels: is not a label: must be a list of client_instance_id

@@ -36,7 +36,7 @@ class ConfigurationPageTest {
     }
 
     private static String shown(Object value) {
-        if (value == null || value.equals(List.of())) {
+        if (value == null || value.equals("") || value.equals(List.of())) {
             return "none";
         }
         Object text = value instanceof List<?> list

@@ -7,6 +7,7 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.budget.MemoryBudget;
 import dev.clienttelemetry.export.queue.Batch;
@@ -22,11 +23,9 @@ import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConvertedPush;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -53,7 +52,6 @@ class ConversionWorkerTest {
             conversion,
             new FirstPush(LoggerFactory.getLogger(ConversionWorkerTest.class), nanos::get, metrics),
             this::everySecond,
-            Map.of("client.telemetry.series.max", 10, "client.telemetry.series.max.per.instance", 5)::get,
             nanos::get,
             () -> 1_700_000_000_000L);
 
@@ -121,23 +119,6 @@ class ConversionWorkerTest {
         assertThat(end.isPush()).isFalse();
         assertThat(end.end()).isEqualTo(InstanceEnd.TERMINATED);
         assertThat(queue.pushes()).as("an end is no push").isEqualTo(1);
-    }
-
-    @Test
-    void reachedSeriesLimitsAreLoggedOnceAMinuteWithKeyAndAClient() {
-        try (CapturedLog log = new CapturedLog()) {
-            worker.start();
-            for (int i = 0; i < 5; i++) {
-                offer(1, "series limits", false);
-            }
-            await().until(() -> conversion.calls.size() == 5);
-
-            await().untilAsserted(() -> assertThat(log.lines("Data points are dropped"))
-                    .satisfiesExactly(
-                            all -> assertThat(all)
-                                    .contains("WARN", "client.telemetry.series.max=10 is reached", "client id app"),
-                            one -> assertThat(one).contains("client.telemetry.series.max.per.instance=5 is reached")));
-        }
     }
 
     @Test
@@ -276,10 +257,10 @@ class ConversionWorkerTest {
                 default -> {}
             }
             if (text.equals("nothing left")) {
-                return new ConvertedPush(new byte[0], 0, 0, 0);
+                return new ConvertedPush(new byte[0], 0);
             }
-            int dropped = text.equals("series limits") ? 1 : 0;
-            return new ConvertedPush(push.payload(), 1, dropped, dropped);
+
+            return new ConvertedPush(push.payload(), 1);
         }
 
         @Override

@@ -7,6 +7,7 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.budget.MemoryBudget;
 import dev.clienttelemetry.export.queue.Intake;
@@ -15,7 +16,6 @@ import dev.clienttelemetry.export.queue.SendQueues;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConvertedPush;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -45,7 +45,6 @@ class ConversionWorkersTest {
                     new Recorded(number),
                     new FirstPush(LoggerFactory.getLogger(ConversionWorkersTest.class), nanos::get, metrics),
                     () -> {},
-                    key -> 0,
                     nanos::get,
                     () -> 0),
             instances,
@@ -71,7 +70,7 @@ class ConversionWorkersTest {
                 }
             }
             calls.add(number + " converts " + new String(push.payload(), StandardCharsets.UTF_8));
-            return new ConvertedPush(new byte[0], 0, 0, 0);
+            return new ConvertedPush(new byte[0], 0);
         }
 
         @Override

@@ -7,10 +7,10 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.metrics.RefusalReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.concurrent.TimeUnit;

@@ -7,8 +7,8 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.clienttelemetry.metrics.RefusalReason;
-import dev.clienttelemetry.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.RefusalReason;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,19 +7,21 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.ConvertedPush;
+import dev.clienttelemetry.convert.Exclusion;
+import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.SyntheticPush;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.otlp.ConversionSettings;
-import dev.clienttelemetry.otlp.ConvertedPush;
-import dev.clienttelemetry.otlp.Label;
-import dev.clienttelemetry.otlp.PushConverter;
-import dev.clienttelemetry.otlp.SyntheticPush;
-import dev.clienttelemetry.otlp.Temporality;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -30,7 +32,14 @@ import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
     private static final ConversionSettings SETTINGS = new ConversionSettings(
-            EnumSet.allOf(Label.class), "client_id", "1", "cluster", Temporality.CUMULATIVE, true, 100_000, 10_000);
+            EnumSet.allOf(Label.class),
+            "client_id",
+            "1",
+            "cluster",
+            Temporality.CUMULATIVE,
+            true,
+            Exclusion.NONE,
+            ApplicationRules.BUILT_IN);
 
     @Test
     void everySyntheticPushIsTakenInAndConvertedAndItsClientsEnd() throws Exception {

@@ -7,7 +7,7 @@ package dev.clienttelemetry.core.otlp;
 import java.util.Arrays;
 
 /** Maps keyed hashes to list positions without boxing, by linear probing. Not thread-safe. */
-final class HashIndex {
+public final class HashIndex {
     private static final int INITIAL_ENTRIES = 32;
     private static final int RETAINED_ENTRIES = 1024;
 
@@ -18,11 +18,12 @@ final class HashIndex {
     private int size;
 
     /** Returns the position for a hash, or -1. */
-    int get(long hash) {
+    public int get(long hash) {
         return (int) entries[slot(hash) + 1] - 1;
     }
 
-    void put(long hash, int position) {
+    /** Sets the position for a hash. The position must not be negative. */
+    public void put(long hash, int position) {
         int slot = slot(hash);
         boolean isNew = entries[slot + 1] == 0;
         entries[slot] = hash;
@@ -33,7 +34,7 @@ final class HashIndex {
     }
 
     /** Removes all entries, and releases memory that only a large push needs. */
-    void clear() {
+    public void clear() {
         if (entries.length > RETAINED_ENTRIES * ENTRY) {
             entries = new long[INITIAL_ENTRIES * ENTRY];
         } else if (size > 0) {

@@ -13,7 +13,7 @@ import java.util.List;
  * scopes and metrics, because Java clients repeat them for each point, and {@linkplain Omission omits} invalid and
  * duplicate points. Not thread-safe.
  *
- * <p>It expects the fields that Kafka's clients write, in the order of their numbers. If it finds anything else, it
+ * <p>It expects the fields that Java clients and librdkafka write, in the order of their numbers. If it finds anything else, it
  * reads the {@link CanonicalForm} of the payload instead.
  */
 public final class PushReader {

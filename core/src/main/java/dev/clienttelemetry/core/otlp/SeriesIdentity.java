@@ -22,7 +22,7 @@ public final class SeriesIdentity {
     private int scope = -1;
     private int metric = -1;
 
-    /** Prepares for a push. Attributes must be removed before the first point is identified. */
+    /** Prepares for a push. Its resources and scopes must not change afterwards. */
     public SeriesIdentity(Push push, LabelBlock labels) {
         this.push = push;
         this.labels = labels;

@@ -1,0 +1,101 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.convert;
+
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.LabelBlock;
+import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.instance.Labels;
+import dev.clienttelemetry.memory.HeapSize;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The encoded labels and the series of one client instance, charged to the state budget. For one worker. */
+final class InstanceState {
+    /** This object, the label block and the header of its array. */
+    private static final int OBJECT_BYTES = 128;
+
+    final SeriesTable table = new SeriesTable();
+
+    private final ClientInstance instance;
+    private boolean kept;
+    private @Nullable LabelBlock labels;
+    private @Nullable Client labelledClient;
+    private long labelsBytes;
+    private long lastExpiryMinute;
+    private volatile int series;
+
+    private InstanceState(ClientInstance instance) {
+        this.instance = instance;
+    }
+
+    /** Returns the state of an instance. If the budget refuses it, the state lasts for one push. */
+    static InstanceState of(ClientInstance instance) {
+        InstanceState state = instance.state(InstanceState.class);
+        if (state == null) {
+            state = new InstanceState(instance);
+            state.kept = instance.keep(state, OBJECT_BYTES + state.table.bytes());
+        }
+        return state;
+    }
+
+    LabelBlock labels(ConversionSettings settings, Client client) {
+        if (labels != null && Objects.equals(client, labelledClient)) {
+            return labels;
+        }
+        LabelBlock encoded = encodeLabels(settings, client);
+        long bytes = encoded.size() + HeapSize.of(client);
+        if (instance.application() != null && reserve(bytes + table.bytes())) {
+            labels = encoded;
+            labelledClient = client;
+            labelsBytes = bytes;
+        }
+        return encoded;
+    }
+
+    /** Makes room for one more series; returns false if the budget refuses it. */
+    boolean reserveSeries() {
+        return !table.isFull() || reserve(labelsBytes + table.bytesAfterGrowth());
+    }
+
+    /** Ends a push: expires silent series, at most once a minute, and publishes the number of series. */
+    void finishPush(long minute) {
+        if (minute != lastExpiryMinute) {
+            lastExpiryMinute = minute;
+            table.expire(minute);
+            reserve(labelsBytes + table.bytes());
+        }
+        if (series != table.size()) {
+            series = table.size();
+        }
+    }
+
+    /** Returns the number of series. Thread-safe. */
+    int series() {
+        return series;
+    }
+
+    private boolean reserve(long bytes) {
+        return !kept || instance.keep(this, OBJECT_BYTES + bytes);
+    }
+
+    private LabelBlock encodeLabels(ConversionSettings settings, Client client) {
+        Map<Label, String> known = Labels.of(settings.brokerId(), settings.clusterId(), instance, client);
+        Map<String, String> attributes = new LinkedHashMap<>();
+        known.forEach((label, value) -> {
+            if (settings.labels().contains(label)) {
+                attributes.put(label.key(), value);
+            }
+        });
+        String source = settings.serviceName();
+        String name = source.startsWith("=") ? source.substring(1) : known.get(Label.of(source));
+        attributes.put("service.name", name == null || name.isEmpty() ? ConversionSettings.UNKNOWN_SERVICE : name);
+        attributes.put("service.instance.id", instance.idText());
+        return new LabelBlock(attributes);
+    }
+}

@@ -1,0 +1,207 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.convert;
+
+import static dev.clienttelemetry.convert.ConverterFixture.MS;
+import static dev.clienttelemetry.convert.ConverterFixture.attribute;
+import static dev.clienttelemetry.convert.ConverterFixture.gauge;
+import static dev.clienttelemetry.convert.ConverterFixture.resource;
+import static dev.clienttelemetry.convert.ConverterFixture.sum;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.metrics.SequenceRestart;
+import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.util.ArrayList;
+import java.util.List;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.constraints.Size;
+
+/**
+ * Clients push in their own ways; whichever it is, a counter increases in the backend by the deltas that arrived, and a
+ * sequence starts anew only if something is missing.
+ */
+class ClientBehaviourTest {
+    private static final int COUNTERS = 3;
+
+    /** How clients push. */
+    enum Behaviour {
+        /** Every counter in every push; gauges without a start. */
+        JAVA(true, true, false, true),
+        /** Every counter and a gauge in every push, all with a start. */
+        LIBRDKAFKA(true, true, true, true),
+        /** No start in the first push; counters only if something was added; gauges with a start. */
+        FRANZ_GO(false, false, true, true),
+        /** The same, of a client without gauges: its pushes may have no metric. */
+        FRANZ_GO_WITHOUT_GAUGES(false, false, false, true),
+        /** Up to 1.21.3 its counters do not say that they are monotonic. */
+        FRANZ_GO_1_21(false, false, true, false);
+
+        private final boolean firstStart;
+        private final boolean zeros;
+        private final boolean gaugeStart;
+        private final boolean monotonic;
+
+        Behaviour(boolean firstStart, boolean zeros, boolean gaugeStart, boolean monotonic) {
+            this.firstStart = firstStart;
+            this.zeros = zeros;
+            this.gaugeStart = gaugeStart;
+            this.monotonic = monotonic;
+        }
+
+        MetricsData push(long previous, long time, boolean first, List<Integer> deltas) {
+            List<Metric> metrics = new ArrayList<>();
+            for (int i = 0; i < COUNTERS; i++) {
+                int delta = deltas.get(i);
+                if (zeros || delta > 0) {
+                    NumberDataPoint.Builder point = NumberDataPoint.newBuilder()
+                            .setTimeUnixNano(time * MS)
+                            .setAsInt(delta)
+                            .addAttributes(attribute("topic", "t" + i));
+                    if (firstStart || !first) {
+                        point.setStartTimeUnixNano(previous * MS);
+                    }
+                    metrics.add(sum(
+                            "sent.total",
+                            monotonic,
+                            AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA,
+                            point.build()));
+                }
+            }
+            if (this != FRANZ_GO_WITHOUT_GAUGES) {
+                NumberDataPoint.Builder point =
+                        NumberDataPoint.newBuilder().setTimeUnixNano(time * MS).setAsDouble(1);
+                if (gaugeStart && !first) {
+                    point.setStartTimeUnixNano(previous * MS);
+                }
+                metrics.add(gauge("rate", point.build()));
+            }
+            return ConverterFixture.push(metrics.toArray(Metric[]::new));
+        }
+    }
+
+    @Property(edgeCases = EdgeCasesMode.NONE)
+    void nothingIsMissingAndNothingStartsAnewIfEveryPushArrives(
+            @ForAll Behaviour behaviour,
+            @ForAll @Size(min = 1, max = 30) List<@Size(COUNTERS) List<@IntRange(max = 3) Integer>> pushes) {
+        ConverterFixture fixture = new ConverterFixture();
+        Increase increase = new Increase("sent.total");
+        long time = 100_000;
+        long sum = 0;
+        for (int i = 0; i < pushes.size(); i++) {
+            long previous = time;
+            time += 2000 + i;
+            increase.add(fixture.convert(behaviour.push(previous, time, i == 0, pushes.get(i))));
+            sum += pushes.get(i).stream().mapToInt(Integer::intValue).sum();
+        }
+
+        assertThat(increase.total()).isEqualTo(sum);
+        assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
+    }
+
+    /** If a push is lost, its deltas are; the others all count. */
+    @Property(edgeCases = EdgeCasesMode.NONE)
+    void whatArrivesCountsOnceHoweverManyPushesAreLost(
+            @ForAll Behaviour behaviour,
+            @ForAll @Size(min = 1, max = 30) List<@Size(COUNTERS) List<@IntRange(max = 2) Integer>> pushes,
+            @ForAll @Size(30) List<@IntRange(max = 3) Integer> lost) {
+        ConverterFixture fixture = new ConverterFixture();
+        Increase increase = new Increase("sent.total");
+        long time = 100_000;
+        long sum = 0;
+        boolean anyLost = false;
+        for (int i = 0; i < pushes.size(); i++) {
+            long previous = time;
+            time += 2000 + i;
+            if (i > 0 && lost.get(i) == 0) {
+                anyLost = true;
+                continue;
+            }
+            MetricsData push = behaviour.push(previous, time, i == 0, pushes.get(i));
+            long restartsBefore = fixture.metrics.sequenceRestarts().total(SequenceRestart.GAP);
+            increase.add(fixture.convert(push));
+            sum += pushes.get(i).stream().mapToInt(Integer::intValue).sum();
+            if (!anyLost) {
+                assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
+            }
+            if (behaviour.zeros && i > 1 && lost.get(i - 1) == 0) {
+                assertThat(fixture.metrics.sequenceRestarts().total(SequenceRestart.GAP) - restartsBefore)
+                        .as("each counter starts anew after a lost push")
+                        .isEqualTo(COUNTERS);
+            }
+        }
+
+        assertThat(increase.total()).isEqualTo(sum);
+        assertThat(fixture.metrics.sequenceRestarts().total())
+                .isEqualTo(fixture.metrics.sequenceRestarts().total(SequenceRestart.GAP));
+    }
+
+    /** What happens before or to a push. */
+    enum Event {
+        NONE,
+        LOST,
+        BROKER_RESTARTED,
+        GROUP_REJOINED
+    }
+
+    @Property(edgeCases = EdgeCasesMode.NONE)
+    void whatArrivesCountsOnceAcrossRestartsAndRejoins(
+            @ForAll Behaviour behaviour,
+            @ForAll @Size(min = 1, max = 30) List<@Size(COUNTERS) List<@IntRange(max = 2) Integer>> pushes,
+            @ForAll @Size(30) List<Event> events) {
+        ConverterFixture fixture = new ConverterFixture();
+        Increase increase = new Increase("sent.total");
+        long time = 100_000;
+        long arrived = 0;
+        int member = 0;
+        for (int i = 0; i < pushes.size(); i++) {
+            long previous = time;
+            time += 1000 + i;
+            switch (events.get(i)) {
+                case NONE -> {}
+                case LOST -> {
+                    continue;
+                }
+                case BROKER_RESTARTED -> fixture.restart();
+                case GROUP_REJOINED -> member++;
+                default -> throw new AssertionError(events.get(i));
+            }
+            MetricsData.Builder push = behaviour.push(previous, time, i == 0, pushes.get(i)).toBuilder();
+            push.getResourceMetricsBuilder(0).setResource(resource(attribute("group_member_id", "member-" + member)));
+            increase.add(fixture.convert(push.build()));
+            arrived += pushes.get(i).stream().mapToInt(Integer::intValue).sum();
+        }
+
+        assertThat(increase.total()).isEqualTo(arrived);
+    }
+
+    /** A counter of franz-go that was left out while a push was lost starts anew, and one that was not goes on. */
+    @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
+    void aCounterLeftOutAroundALostPushStartsAnewWheneverItComesAgain(@ForAll @IntRange(max = 5) int leftOut) {
+        ConverterFixture fixture = new ConverterFixture();
+        Behaviour client = Behaviour.FRANZ_GO;
+        fixture.convert(client.push(0, 10_000, true, List.of(1, 1, 1)));
+        fixture.convert(client.push(10_000, 12_000, false, List.of(1, 1, 1)));
+        // The push of 14,000 is lost.
+        long time = 14_000;
+        for (int i = 0; i < leftOut; i++) {
+            fixture.convert(client.push(time, time + 2000, false, List.of(1, 0, 0)));
+            time += 2000;
+        }
+        long before = fixture.metrics.sequenceRestarts().total();
+        assertThat(before).isEqualTo(leftOut > 0 ? 1 : 0);
+        fixture.convert(client.push(time, time + 2000, false, List.of(1, 1, 0)));
+        assertThat(fixture.metrics.sequenceRestarts().total(SequenceRestart.GAP))
+                .isEqualTo(2);
+        fixture.convert(client.push(time + 2000, time + 4000, false, List.of(1, 0, 0)));
+        fixture.convert(client.push(time + 4000, time + 6000, false, List.of(1, 1, 0)));
+        assertThat(fixture.metrics.sequenceRestarts().total()).isEqualTo(2);
+    }
+}

@@ -1,0 +1,87 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.convert;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.PushCheck;
+import dev.clienttelemetry.core.otlp.PushReader;
+import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What must hold for any bytes: nothing but a refusal is thrown, what is accepted is sound for protobuf's parser and for
+ * the schema's rules and the other way round, and what is made of it is sound too. Jazzer looks for bytes for which it
+ * does not hold ({@code src/build/fuzz.sh}); {@link PushFuzzTest} replays what it found worth keeping.
+ */
+public final class PushFuzz {
+
+    private static final Client CLIENT = new Client("c", "s", "1", "192.0.2.1", "1", "User:a", "L", "PLAINTEXT");
+
+    private PushFuzz() {}
+
+    /** Jazzer's entry point. */
+    public static void fuzzerTestOneInput(byte[] bytes) {
+        boolean sound = WireRules.fault(bytes).isEmpty() && parsed(bytes).isPresent();
+        try {
+            PushCheck.check(bytes, bytes.length);
+        } catch (MalformedPushException refused) {
+            require(!sound, "refused although it is sound: " + refused.getMessage());
+            return;
+        }
+        require(sound, "accepted although it is not sound");
+        require(new PushReader().readChecked(bytes).size() <= bytes.length, "longer in canonical form");
+        convert(bytes, Temporality.CUMULATIVE, Exclusion.NONE);
+        convert(bytes, Temporality.DELTA, new Exclusion(List.of("a"), List.of("a", "topic", "node_id")));
+    }
+
+    private static void convert(byte[] bytes, Temporality temporality, Exclusion exclusion) {
+        PushConverter converter = new PushConverter(
+                new ConversionSettings(
+                        EnumSet.allOf(Label.class),
+                        "client_id",
+                        "1",
+                        "cluster",
+                        temporality,
+                        true,
+                        exclusion,
+                        ApplicationRules.BUILT_IN),
+                new TelemetryMetrics());
+        ClientInstance instance = new ClientInstances(() -> 0).pushed(1, 2, CLIENT, 1000, false);
+        requireSound(converter.convert(instance, CLIENT, bytes.clone(), 0));
+        // Once more: every series has state now.
+        requireSound(converter.convert(instance, CLIENT, bytes.clone(), 0));
+        converter.forget(instance);
+        require(PushConverter.series(instance) == 0, "state is left");
+    }
+
+    private static void requireSound(ConvertedPush push) {
+        Optional<MetricsData> data = parsed(push.bytes());
+        require(data.isPresent() && WireRules.fault(push.bytes()).isEmpty(), "the output is not sound");
+        require(DecodedPoints.count(data.get()) == push.points(), "the points are miscounted");
+    }
+
+    private static Optional<MetricsData> parsed(byte[] bytes) {
+        try {
+            return Optional.of(MetricsData.parseFrom(bytes));
+        } catch (InvalidProtocolBufferException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new AssertionError(otherwise);
+        }
+    }
+}

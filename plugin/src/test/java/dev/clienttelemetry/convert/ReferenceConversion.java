@@ -1,0 +1,578 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.convert;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.metrics.PointDropReason;
+import dev.clienttelemetry.metrics.SequenceRestart;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.common.v1.InstrumentationScope;
+import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
+import io.opentelemetry.proto.metrics.v1.DataPointFlags;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
+import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
+import io.opentelemetry.proto.metrics.v1.Sum;
+import io.opentelemetry.proto.resource.v1.Resource;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What conversion must amount to, said with decoded objects and maps: no coalescing (what is compared with does not
+ * depend on it), no care for speed or memory.
+ */
+final class ReferenceConversion {
+    private static final long MILLISECOND = 1_000_000;
+    private static final long SECOND = 1_000_000_000;
+    private static final long FIVE_MINUTES = 300_000_000_000L;
+    private static final Set<String> OTHERS_RESERVED = Set.of(
+            "job",
+            "instance",
+            "service_name",
+            "service_namespace",
+            "service_instance_id",
+            "vm_account_id",
+            "vm_project_id");
+
+    private final ConversionSettings settings;
+    private final Map<ClientInstance, Map<SeriesIdentity, Series>> state = new HashMap<>();
+    private final Map<ClientInstance, Pushes> pushes = new HashMap<>();
+    private Pushes before;
+    private ClientInstance pushing;
+    private long nowNanos;
+    private Long firstNanos;
+    private BigInteger overflowedUntil;
+
+    // What was counted. Where two reasons hold for one point, either may be given.
+    final List<Set<PointDropReason>> dropped = new ArrayList<>();
+    final Map<SequenceRestart, Long> restarts = new EnumMap<>(SequenceRestart.class);
+    /** The forged attributes of valid points, and those of the whole push. */
+    long forged;
+
+    long forgedAnywhere;
+    long zeroLeftOut;
+    long passedThrough;
+    final List<NumberDataPoint> zeros = new ArrayList<>();
+    final List<NumberDataPoint> sums = new ArrayList<>();
+
+    ReferenceConversion(ConversionSettings settings) {
+        this.settings = settings;
+    }
+
+    private record SeriesIdentity(
+            ByteString resource, ByteString scope, String name, String unit, boolean monotonic, Object attributes) {}
+
+    /**
+     * What is known of an instance's pushes.
+     *
+     * @param end the latest time in the last one, null if it had no point
+     * @param unbrokenSince since when none is missing
+     */
+    private record Pushes(BigInteger end, BigInteger unbrokenSince) {}
+
+    private static final class Series {
+        long start;
+        long last;
+        long sent;
+        /** No point of the sequence has been sent. */
+        boolean unsent;
+
+        boolean real;
+        /** What was sent last, and what has come since. One pair counts, by the type. */
+        double realSum;
+
+        double realHeld;
+        long integerSum;
+        long integerHeld;
+        boolean zeroDue;
+        boolean holding;
+        long holdingSinceNanos;
+        long seenMinute;
+
+        void begin(long sequenceStart, boolean withZero) {
+            start = sequenceStart;
+            unsent = true;
+            realSum = 0;
+            integerSum = 0;
+            zeroDue = withZero;
+        }
+
+        void turnReal(boolean becauseOfDouble) {
+            if (becauseOfDouble && !real) {
+                real = true;
+                realSum = integerSum;
+                realHeld = integerHeld;
+            }
+        }
+
+        /** Takes a delta in; where that is more than fits, only this delta remains and false is returned. */
+        boolean hold(NumberDataPoint point) {
+            turnReal(point.hasAsDouble());
+            if (real) {
+                double delta = point.hasAsDouble() ? point.getAsDouble() : point.getAsInt();
+                boolean fits = Double.isFinite(realHeld + delta);
+                realHeld = fits ? realHeld + delta : delta;
+                return fits;
+            }
+            BigInteger exact = BigInteger.valueOf(integerHeld).add(BigInteger.valueOf(point.getAsInt()));
+            boolean fits = exact.bitLength() < 64;
+            integerHeld = fits ? exact.longValue() : point.getAsInt();
+            return fits;
+        }
+
+        /** Adds what came since to what was sent, or leaves both alone and returns false where it does not fit. */
+        boolean addHeld() {
+            BigInteger exact = BigInteger.valueOf(integerSum).add(BigInteger.valueOf(integerHeld));
+            if (real ? !Double.isFinite(realSum + realHeld) : exact.bitLength() >= 64) {
+                return false;
+            }
+            realSum += realHeld;
+            integerSum = real ? 0 : exact.longValue();
+            realHeld = 0;
+            integerHeld = 0;
+            return true;
+        }
+    }
+
+    MetricsData convert(ClientInstance instance, Client client, MetricsData push, long now) {
+        nowNanos = now;
+        firstNanos = firstNanos == null ? now : firstNanos;
+        overflowedUntil = BigInteger.ZERO;
+        forgedAnywhere += countForged(push);
+        pushing = instance;
+        before = pushes.getOrDefault(instance, new Pushes(BigInteger.ZERO, BigInteger.ZERO));
+        BigInteger firstStart = intervalStarts(push).min(BigInteger::compareTo).orElse(BigInteger.ZERO);
+        if (before.end != null && firstStart.compareTo(before.end) > 0) {
+            before = new Pushes(before.end, firstStart);
+        }
+        MetricsData.Builder result = MetricsData.newBuilder();
+        for (ResourceMetrics resource : push.getResourceMetricsList()) {
+            Resource.Builder labelled = resource.getResource().toBuilder();
+            labelled.clearAttributes()
+                    .addAllAttributes(honest(resource.getResource().getAttributesList()));
+            labelled.addAllAttributes(labels(instance, client));
+            ResourceMetrics.Builder under =
+                    resource.toBuilder().clearScopeMetrics().setResource(labelled);
+            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
+                InstrumentationScope.Builder own = scope.getScope().toBuilder();
+                own.clearAttributes().addAllAttributes(honest(scope.getScope().getAttributesList()));
+                ScopeMetrics.Builder with = scope.toBuilder().clearMetrics().setScope(own);
+                for (Metric metric : scope.getMetricsList()) {
+                    Metric converted = metric(instance, under.build(), with.build(), metric);
+                    if (converted != null) {
+                        result.addResourceMetrics(
+                                under.clone().addScopeMetrics(with.clone().addMetrics(converted)));
+                    }
+                }
+            }
+        }
+        pushes.put(
+                instance,
+                new Pushes(
+                        times(push).max(BigInteger::compareTo).orElse(null),
+                        lostDeltas(push).reduce(before.unbrokenSince.max(overflowedUntil), BigInteger::max)));
+        state.getOrDefault(instance, new HashMap<>()).values().removeIf(series -> minute() - series.seenMinute > 60);
+        return result.build();
+    }
+
+    private long minute() {
+        return (nowNanos - firstNanos) / (60 * SECOND);
+    }
+
+    void forget(ClientInstance instance) {
+        state.remove(instance);
+        pushes.remove(instance);
+    }
+
+    /** Returns the metrics whose points are read. */
+    private static Stream<Metric> readable(MetricsData push) {
+        return push.getResourceMetricsList().stream()
+                .flatMap(resource -> resource.getScopeMetricsList().stream())
+                .flatMap(scope -> scope.getMetricsList().stream())
+                .filter(metric -> !metric.getName().isEmpty())
+                .filter(metric -> !metric.hasSum() || !unspecified(metric.getSum()));
+    }
+
+    private static Stream<BigInteger> times(MetricsData push) {
+        return readable(push)
+                .flatMap(metric -> DecodedPoints.points(metric).stream())
+                .map(point -> unsigned(DecodedPoints.time(point)))
+                .filter(time -> time.signum() != 0);
+    }
+
+    private static Stream<BigInteger> intervalStarts(MetricsData push) {
+        return readable(push)
+                .flatMap(metric -> metric.hasSum() && isDelta(metric.getSum())
+                        ? metric.getSum().getDataPointsList().stream()
+                        : metric.getGauge().getDataPointsList().stream())
+                .filter(point -> point.getTimeUnixNano() != 0)
+                .map(point -> unsigned(point.getStartTimeUnixNano()))
+                .filter(start -> start.signum() != 0);
+    }
+
+    private Stream<BigInteger> lostDeltas(MetricsData push) {
+        return readable(push)
+                .filter(this::isConverted)
+                .flatMap(metric -> metric.getSum().getDataPointsList().stream())
+                .filter(point -> !finite(point))
+                .map(point -> unsigned(point.getTimeUnixNano()));
+    }
+
+    private boolean isConverted(Metric metric) {
+        return metric.hasSum()
+                && isDelta(metric.getSum())
+                && (!metric.getSum().getIsMonotonic() || settings.temporality() == Temporality.CUMULATIVE);
+    }
+
+    private static boolean isDelta(Sum sum) {
+        return sum.getAggregationTemporality() == AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA;
+    }
+
+    int series(ClientInstance instance) {
+        return state.getOrDefault(instance, Map.of()).size();
+    }
+
+    private Metric metric(ClientInstance instance, ResourceMetrics resource, ScopeMetrics scope, Metric metric) {
+        if (DecodedPoints.dataField(metric) == null) {
+            Set<PointDropReason> reasons = EnumSet.of(PointDropReason.NO_DATA);
+            if (metric.getName().isEmpty()) {
+                reasons.add(PointDropReason.NO_NAME);
+            }
+            dropped.add(reasons);
+            return null;
+        }
+        boolean convert = isConverted(metric);
+        List<Message> points = new ArrayList<>();
+        for (Message point : DecodedPoints.points(metric)) {
+            Set<PointDropReason> reasons = EnumSet.noneOf(PointDropReason.class);
+            if (metric.getName().isEmpty()) {
+                reasons.add(PointDropReason.NO_NAME);
+            }
+            if (DecodedPoints.time(point) == 0) {
+                reasons.add(PointDropReason.NO_TIME);
+            }
+            if (metric.hasSum() && unspecified(metric.getSum())) {
+                reasons.add(PointDropReason.UNSPECIFIED_TEMPORALITY);
+            }
+            if (settings.dropNanGauges()
+                    && metric.hasGauge()
+                    && point instanceof NumberDataPoint number
+                    && number.hasAsDouble()
+                    && Double.isNaN(number.getAsDouble())) {
+                reasons.add(PointDropReason.NAN_GAUGE);
+            }
+            if (point instanceof NumberDataPoint number
+                    && isDelta(metric.getSum())
+                    && !(convert ? finite(number) : Double.isFinite(number.getAsDouble()))) {
+                reasons.add(PointDropReason.NON_FINITE);
+            }
+            if (!reasons.isEmpty()) {
+                dropped.add(reasons);
+                continue;
+            }
+            Message honest = DecodedPoints.withAttributes(point, honest(DecodedPoints.attributes(point)));
+            forged += DecodedPoints.attributes(point).size()
+                    - DecodedPoints.attributes(honest).size();
+            if (convert) {
+                sum(instance, resource, scope, metric, (NumberDataPoint) honest, points);
+            } else {
+                points.add(honest);
+                if (!metric.hasSum() && !metric.hasGauge()) {
+                    passedThrough++;
+                }
+            }
+        }
+        if (points.isEmpty()) {
+            return null;
+        }
+        Metric result = DecodedPoints.withPoints(metric, points);
+        if (convert) {
+            Metric.Builder cumulative = result.toBuilder();
+            cumulative
+                    .getSumBuilder()
+                    .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
+            return cumulative.build();
+        }
+        return result;
+    }
+
+    private static boolean unspecified(Sum sum) {
+        AggregationTemporality temporality = sum.getAggregationTemporality();
+        return temporality != AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA
+                && temporality != AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE;
+    }
+
+    private static boolean finite(NumberDataPoint point) {
+        boolean noRecordedValue =
+                (point.getFlags() & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
+        return !noRecordedValue && (point.hasAsInt() || Double.isFinite(point.getAsDouble()) && point.hasAsDouble());
+    }
+
+    private void sum(
+            ClientInstance instance,
+            ResourceMetrics resource,
+            ScopeMetrics scope,
+            Metric metric,
+            NumberDataPoint point,
+            List<Message> out) {
+        Map<SeriesIdentity, Series> known = state.computeIfAbsent(instance, i -> new HashMap<>());
+        SeriesIdentity identity = new SeriesIdentity(
+                DecodedPoints.canonical(resource.getResource()).toByteString(),
+                DecodedPoints.canonical(scope.getScope()).toByteString(),
+                metric.getName(),
+                metric.getUnit(),
+                metric.getSum().getIsMonotonic(),
+                DecodedPoints.Attributes.of(point));
+        long time = point.getTimeUnixNano();
+        long start = point.getStartTimeUnixNano();
+        Series series = known.get(identity);
+        boolean isNew = series == null;
+        if (!isNew) {
+            series.seenMinute = minute();
+        }
+        if (isNew) {
+
+            series = new Series();
+            series.seenMinute = minute();
+            series.real = point.hasAsDouble();
+            known.put(identity, series);
+            if (start == 0) {
+                start = assumedStart(time);
+            }
+        } else if (time == series.last) {
+            dropped.add(EnumSet.of(PointDropReason.REPEAT));
+            return;
+        } else if (Double.isInfinite(series.realSum + (series.realHeld + point.getAsDouble()))) {
+            dropped.add(EnumSet.of(PointDropReason.NON_FINITE));
+            overflowedUntil = overflowedUntil.max(unsigned(time));
+            return;
+        } else if (start == 0) {
+            start = series.last;
+        }
+
+        boolean hold = after(start, time) || !after(time, series.sent);
+        if (after(start, time)) {
+            start = time;
+        }
+        SequenceRestart restart = null;
+        if (metric.getSum().getIsMonotonic() && negative(point)) {
+            restart = SequenceRestart.NEGATIVE_DELTA;
+            series.turnReal(point.hasAsDouble());
+        } else if (!series.hold(point)) {
+            restart = SequenceRestart.OVERFLOW;
+        } else if (!isNew && !hold && start != series.last && !leftOut(series.last, start)) {
+            restart = after(start, series.last) ? SequenceRestart.GAP : SequenceRestart.OVERLAP;
+        }
+        if (restart != null) {
+            restart(restart);
+        }
+        if (isNew || restart != null) {
+            series.begin(start, true);
+        }
+        series.last = time;
+        if (hold && !series.holding) {
+            series.holding = true;
+            series.holdingSinceNanos = nowNanos;
+        }
+        if (hold && nowNanos - series.holdingSinceNanos < FIVE_MINUTES) {
+            dropped.add(EnumSet.of(PointDropReason.CLOCK_BACK));
+            if (series.unsent) {
+                // Whatever is sent of it at last ends after what was sent and not before where the client is now.
+                BigInteger possible = unsigned(start).max(unsigned(series.sent));
+                series.start = unsigned(series.start).min(possible).longValue();
+            }
+            return;
+        }
+        if (hold) {
+            restart(SequenceRestart.CLOCK_BACK);
+            series.begin(start, false);
+        }
+        if (!series.addHeld()) {
+            restart(SequenceRestart.OVERFLOW);
+            series.begin(start, true);
+            series.addHeld();
+        }
+        series.holding = false;
+        if (series.zeroDue) {
+            zero(series, point, out);
+        }
+        NumberDataPoint.Builder cumulative = point.toBuilder().setStartTimeUnixNano(series.start);
+        NumberDataPoint sent = series.real
+                ? cumulative.setAsDouble(series.realSum).build()
+                : cumulative.setAsInt(series.integerSum).build();
+        out.add(sent);
+        sums.add(sent);
+        series.sent = time;
+        series.unsent = false;
+    }
+
+    private long assumedStart(long time) {
+        if (before.end != null && before.end.signum() != 0 && before.end.compareTo(unsigned(time)) < 0) {
+            return before.end.longValue();
+        }
+        long assumed = Math.min(SECOND, pushing.pushIntervalNanos() / 2);
+        return after(time, assumed) ? time - assumed : 0;
+    }
+
+    /** Returns whether a client that leaves out zeros may have left the series out between two times. */
+    private boolean leftOut(long last, long start) {
+        return after(start, last)
+                && unsigned(last).compareTo(before.unbrokenSince) >= 0
+                && (before.end == null || unsigned(start).compareTo(before.end) <= 0);
+    }
+
+    private void zero(Series series, NumberDataPoint point, List<Message> out) {
+        series.zeroDue = false;
+        BigInteger later = unsigned(series.start).max(unsigned(series.sent)).add(BigInteger.valueOf(MILLISECOND));
+        if (later.compareTo(unsigned(point.getTimeUnixNano())) >= 0) {
+            zeroLeftOut++;
+            return;
+        }
+        NumberDataPoint.Builder zero = NumberDataPoint.newBuilder()
+                .addAllAttributes(point.getAttributesList())
+                .setStartTimeUnixNano(series.start)
+                .setTimeUnixNano(later.longValue());
+        NumberDataPoint written =
+                series.real ? zero.setAsDouble(0).build() : zero.setAsInt(0).build();
+        out.add(written);
+        zeros.add(written);
+    }
+
+    private void restart(SequenceRestart why) {
+        restarts.merge(why, 1L, Long::sum);
+    }
+
+    private static boolean negative(NumberDataPoint point) {
+        return point.hasAsInt() ? point.getAsInt() < 0 : point.getAsDouble() < 0;
+    }
+
+    private static BigInteger unsigned(long time) {
+        return new BigInteger(Long.toUnsignedString(time));
+    }
+
+    private static boolean after(long a, long b) {
+        return Long.compareUnsigned(a, b) > 0;
+    }
+
+    private List<KeyValue> honest(List<KeyValue> attributes) {
+        List<KeyValue> honest = new ArrayList<>();
+        for (KeyValue attribute : attributes) {
+            if (!reserved(attribute.getKey())) {
+                honest.add(attribute);
+            }
+        }
+        return honest;
+    }
+
+    private static long countForged(MetricsData push) {
+        List<KeyValue> all = new ArrayList<>();
+        for (ResourceMetrics resource : push.getResourceMetricsList()) {
+            all.addAll(resource.getResource().getAttributesList());
+            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
+                all.addAll(scope.getScope().getAttributesList());
+                for (Metric metric : scope.getMetricsList()) {
+                    DecodedPoints.points(metric).forEach(point -> all.addAll(DecodedPoints.attributes(point)));
+                }
+            }
+        }
+        return all.stream().filter(attribute -> reserved(attribute.getKey())).count();
+    }
+
+    private static boolean reserved(String key) {
+        String plain = Normalizer.normalize(key, Normalizer.Form.NFKC)
+                .replaceAll("\\p{Cf}", "")
+                .chars()
+                .mapToObj(c -> String.valueOf(Character.toLowerCase(Character.toUpperCase((char) c))))
+                .collect(Collectors.joining());
+        return plain.matches("(?s)|[\\p{ASCII}&&[^A-Za-z0-9]]{2}.*")
+                || Stream.of(key, plain)
+                        .anyMatch(form -> form.matches("(?i)([^a-z0-9]{2,}|[^a-z0-9\\p{ASCII}])name[^a-z0-9]*"))
+                || reservedName(key.toLowerCase(Locale.ROOT))
+                || reservedName(plain);
+    }
+
+    private static boolean reservedName(String key) {
+        String mapped = key.replaceAll("[^a-z0-9]+", "_").replaceAll("^_|_$", "");
+        for (Label label : Label.values()) {
+            if (label.key().equals(mapped)) {
+                return true;
+            }
+        }
+        return OTHERS_RESERVED.contains(mapped);
+    }
+
+    List<KeyValue> labels(ClientInstance instance, Client client) {
+        List<KeyValue> labels = new ArrayList<>();
+        for (Label label : settings.labels()) {
+            String value = value(label, instance, client);
+            if (value != null && !value.isEmpty()) {
+                labels.add(attribute(label.key(), value));
+            }
+        }
+        String name = settings.serviceName();
+        String service = null;
+        if (name.startsWith("=")) {
+            service = name.substring(1);
+        } else {
+            for (Label label : Label.values()) {
+                if (label.key().equals(name)) {
+                    service = value(label, instance, client);
+                }
+            }
+        }
+        labels.add(attribute("service.name", service == null || service.isEmpty() ? "unknown_service" : service));
+        labels.add(attribute("service.instance.id", value(Label.CLIENT_INSTANCE_ID, instance, client)));
+        return labels;
+    }
+
+    private String value(Label label, ClientInstance instance, Client client) {
+        return switch (label) {
+            case CLIENT_INSTANCE_ID ->
+                Base64.getUrlEncoder()
+                        .withoutPadding()
+                        .encodeToString(ByteBuffer.allocate(16)
+                                .putLong(instance.idMostSignificantBits())
+                                .putLong(instance.idLeastSignificantBits())
+                                .array());
+            case CLIENT_APPLICATION -> instance.application();
+            case CLIENT_ID -> client.clientId();
+            case CLIENT_SOFTWARE_NAME -> client.softwareName();
+            case CLIENT_SOFTWARE_VERSION -> client.softwareVersion();
+            case CLIENT_SOURCE_ADDRESS -> client.sourceAddress();
+            case PRINCIPAL -> client.principal();
+            case BROKER_ID -> settings.brokerId();
+            case CLIENT_SOURCE_PORT -> client.sourcePort();
+            case LISTENER_NAME -> client.listenerName();
+            case SECURITY_PROTOCOL -> client.securityProtocol();
+            case CLUSTER_ID -> settings.clusterId();
+        };
+    }
+
+    private static KeyValue attribute(String key, String value) {
+        return KeyValue.newBuilder()
+                .setKey(key)
+                .setValue(AnyValue.newBuilder().setStringValue(value))
+                .build();
+    }
+}
