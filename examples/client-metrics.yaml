@@ -8,6 +8,7 @@ subscriptions:
   # Includes Spring, Kafka Connect, MirrorMaker 2 and Kafka Streams. Omits the many metrics of state stores and processor nodes.
   - name: java
     metrics:
+      - org.apache.kafka.app.info.start.
       - org.apache.kafka.producer.
       - org.apache.kafka.consumer.
       - org.apache.kafka.stream.alive.

@@ -42,7 +42,6 @@ import picocli.CommandLine.Spec;
             TopCommand.class,
             ClientsCommand.class,
             ShowCommand.class,
-            DoctorCommand.class,
             GenerateCompletion.class,
             HelpCommand.class
         },

@@ -4,10 +4,8 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.cli.doctor.Examination;
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.doctor.Observations;
-import dev.clienttelemetry.cli.doctor.RuleSettings;
 import dev.clienttelemetry.cli.fleet.ClientHistory;
 import dev.clienttelemetry.cli.fleet.ClientLabels;
 import dev.clienttelemetry.cli.fleet.SkippedRecords;
@@ -100,9 +98,7 @@ final class ShowCommand implements Callable<Integer> {
                 metrics.add(record);
             }
         });
-        List<Finding> findings = Examination.of(observations, RuleSettings.defaults()).findings().stream()
-                .filter(finding -> finding.isAbout(instanceId))
-                .toList();
+        List<Finding> findings = List.of();
         PrintWriter out = spec.commandLine().getOut();
         if (output.inJson()) {
             out.println(Json.line(json(client, findings, metrics.all())));
@@ -157,9 +153,9 @@ final class ShowCommand implements Callable<Integer> {
                 .forEach((name, value) ->
                         out.println(name + " ".repeat(Math.max(1, 26 - name.length())) + TerminalText.of(value)));
         for (Finding finding : findings) {
-            Paragraph.lines("! ", finding.rule().name() + ": " + finding.rule().title() + ": " + finding.evidence())
+            Paragraph.lines("! ", finding.rule() + ": " + finding.title() + ": " + finding.evidence())
                     .forEach(out::println);
-            Paragraph.lines("  To do: ", finding.rule().remedy()).forEach(out::println);
+            Paragraph.lines("  To do: ", finding.remedy()).forEach(out::println);
         }
         out.println();
         TextTable table = new TextTable().number("VALUE").number("PER SECOND").text("METRIC", ANY_WIDTH);
@@ -196,7 +192,7 @@ final class ShowCommand implements Callable<Integer> {
         Map<String, Object> json = new LinkedHashMap<>(facts(client));
         json.put("ended", client.ended());
         json.computeIfPresent("push_interval_ms", (key, value) -> client.pushIntervalMs());
-        json.put("findings", findings.stream().map(Finding::json).toList());
+        json.put("findings", findings);
         List<Map<String, Object>> values = new ArrayList<>();
         for (Metric metric : metrics) {
             Map<String, Object> one = new LinkedHashMap<>();

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.cli.doctor.LatestFindings;
 import dev.clienttelemetry.cli.fleet.SeenClients;
 import dev.clienttelemetry.cli.fleet.SkippedRecords;
 import dev.clienttelemetry.cli.fleet.TelemetryTopic;
@@ -129,7 +128,6 @@ final class TopCommand implements Callable<Integer> {
 
     private int show(TelemetryTopic topic, TopView view, SkippedRecords skipped) {
         SeenClients clients = new SeenClients(skipped, Duration.ZERO);
-        LatestFindings findings = new LatestFindings();
         PrintWriter out = spec.commandLine().getOut();
         Screen screen = new Screen(out, Screen.isTerminal(), once);
         topic.seekBackIntervals(INTERVALS);
@@ -139,7 +137,7 @@ final class TopCommand implements Callable<Integer> {
             long next = System.nanoTime() + everyNanos;
             long now = CLOCK.millis();
             clients.removeEnded(now);
-            List<ClientRow> rows = view.rows(clients.all(), now, findings::of);
+            List<ClientRow> rows = view.rows(clients.all(), now, client -> List.of());
             if (format == OutputFormat.JSON) {
                 printJson(out, rows, view);
             } else {

@@ -4,76 +4,95 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import dev.clienttelemetry.cli.fleet.ClientHistory;
+import dev.clienttelemetry.cli.fleet.ClientKind;
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Snapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** What the rules say of everything that was read. */
-public final class Examination {
-    private final RuleSettings limits;
-    private final List<Finding> findings = new ArrayList<>();
-    private final Map<Rule, Coverage> coverage = new LinkedHashMap<>();
+/** Collects the findings of one snapshot. For one thread. */
+final class Examination {
+    private final Snapshot snapshot;
+    private final RuleSettings settings;
+    private final List<FindingBuilder> reports = new ArrayList<>();
+    private final Set<String> suspects = new TreeSet<>();
 
-    /**
-     * What a rule had evidence for.
-     *
-     * @param examined how many client instances, applications or brokers the rule examined
-     * @param withoutEvidence for how many of them there was no evidence
-     */
-    public record Coverage(int examined, int withoutEvidence) {
-        private Coverage and(Verdict verdict) {
-            int none = verdict.outcome() == Verdict.Outcome.NO_EVIDENCE ? 1 : 0;
-            return new Coverage(examined + 1, withoutEvidence + none);
-        }
+    Examination(Snapshot snapshot, RuleSettings settings) {
+        this.snapshot = snapshot;
+        this.settings = settings;
     }
 
-    private Examination(RuleSettings limits) {
-        this.limits = limits;
+    Snapshot snapshot() {
+        return snapshot;
     }
 
-    /** Applies all rules that run. */
-    public static Examination of(Observations observations, RuleSettings settings) {
-        Examination examination = new Examination(settings);
-        for (Rule rule : Rules.all()) {
-            if (settings.isOn(rule)) {
-                examination.coverage.put(rule, new Coverage(0, 0));
-                rule.examine(observations, examination);
-            }
-        }
-        return examination;
+    List<Instance> instances(ClientKind kind) {
+        return snapshot.instances().values().stream()
+                .filter(instance -> instance.is(kind))
+                .toList();
     }
 
-    RuleSettings limits() {
-        return limits;
+    /** Returns whether the instance has missed no push. The model waits longer before it calls an instance silent. */
+    boolean isPushing(Instance instance) {
+        return instance.isActive() && snapshot.timeMs() - instance.lastMs() <= instance.pushIntervalMs() + 15_000;
     }
 
-    /** Adds what a rule says of one client instance. */
-    void add(Rule rule, ClientHistory client, Verdict verdict) {
-        add(rule, verdict, Finding.ofInstance(rule, client, verdict.evidence()));
+    double limit(Threshold threshold) {
+        return settings.of(threshold);
     }
 
-    /** Adds what a rule says of a broker or of several instances, named by a text. */
-    void add(Rule rule, String subject, Verdict verdict) {
-        add(rule, verdict, Finding.of(rule, subject, verdict.evidence()));
+    /** Returns a threshold that is given in seconds. */
+    long limitMs(Threshold threshold) {
+        return (long) (1000 * limit(threshold));
     }
 
-    private void add(Rule rule, Verdict verdict, Finding finding) {
-        coverage.compute(rule, (key, sofar) -> sofar.and(verdict));
-        if (verdict.outcome() == Verdict.Outcome.FOUND) {
-            findings.add(finding);
-        }
+    /** Starts a finding. Reports with the same rule and subject become one finding, with the texts of the worst. */
+    FindingBuilder report(Rule rule, Severity severity, String subject) {
+        FindingBuilder report = new FindingBuilder(rule, severity, subject);
+        reports.add(report);
+        return report;
     }
 
-    /** Returns the findings, by rule. */
-    public List<Finding> findings() {
-        return Collections.unmodifiableList(findings);
+    FindingBuilder report(Rule rule, Severity severity, Group group) {
+        return report(rule, severity, "group " + group.id())
+                .application(group.application().name())
+                .affects(group);
     }
 
-    /** Returns for each rule that ran what it had evidence for. */
-    public Map<Rule, Coverage> coverage() {
-        return Collections.unmodifiableMap(coverage);
+    FindingBuilder report(Rule rule, Severity severity, Instance instance) {
+        // Default client ids are equal in unrelated applications.
+        String application = instance.application().name();
+        String client = "client " + instance.clientId()
+                + (instance.clientId().contains(application) ? "" : " of " + application);
+        return report(rule, severity, instance.groupId().isEmpty() ? client : "group " + instance.groupId())
+                .cause(instance);
+    }
+
+    FindingBuilder reportApplication(Rule rule, Severity severity, Instance instance) {
+        return report(rule, severity, "application " + instance.application().name())
+                .cause(instance);
+    }
+
+    void suspect(Group group) {
+        suspects.add(group.id());
+    }
+
+    Set<String> suspects() {
+        return Collections.unmodifiableSet(suspects);
+    }
+
+    List<Finding> findings() {
+        Map<String, FindingBuilder> merged = new LinkedHashMap<>();
+        reports.stream()
+                .filter(report -> report.isOn(settings))
+                .sorted(FindingBuilder.WORST_FIRST)
+                .forEach(report -> merged.merge(report.key(), report, FindingBuilder::absorb));
+        return merged.values().stream().map(FindingBuilder::build).toList();
     }
 }

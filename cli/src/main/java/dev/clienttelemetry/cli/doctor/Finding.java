@@ -4,59 +4,41 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import dev.clienttelemetry.cli.fleet.ClientHistory;
-import dev.clienttelemetry.cli.fleet.ClientKind;
-import dev.clienttelemetry.cli.fleet.ClientLabels;
-import dev.clienttelemetry.otlp.Label;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is wrong with a client instance, or with a broker or an application. Texts are as clients sent them: escape
- * them before they are written to a terminal.
+ * Reports one cause and its consequences. This record is also the JSON of a finding. Its texts contain names that
+ * clients chose, so a view must escape them. Immutable.
  *
- * @param rule the rule that found it
- * @param client the labels of the client instance, null if it is about something else
- * @param kind the kind of the client instance, null if it is about something else
- * @param subject the broker or the application, empty for a client instance
- * @param evidence the numbers that show it
+ * @param subject what has the problem, such as {@code group billing}; unique within a rule
+ * @param application the application of the cause
+ * @param clientIds the cause, then the victims. The other three lists have the same order
+ * @param since the earliest time at which the problem is known to have existed
  */
-public record Finding(Rule rule, ClientLabels client, ClientKind kind, String subject, String evidence) {
-    static Finding ofInstance(Rule rule, ClientHistory client, String evidence) {
-        return new Finding(rule, client.labels(), client.kind(), "", evidence);
-    }
+public record Finding(
+        String rule,
+        Severity severity,
+        String subject,
+        String title,
+        @Nullable String application,
+        @Nullable String groupId,
+        List<String> clientIds,
+        List<String> applications,
+        List<String> groupIds,
+        List<String> instanceIds,
+        @Nullable String topic,
+        @Nullable Integer partition,
+        @Nullable Long offset,
+        @Nullable String host,
+        @Nullable Instant since,
+        String evidence,
+        List<String> consequences,
+        String remedy) {
 
-    static Finding of(Rule rule, String subject, String evidence) {
-        return new Finding(rule, null, null, subject, evidence);
-    }
-
-    /** Returns whether it is about a client instance. */
-    public boolean isAbout(String clientInstanceId) {
-        return client != null && client.get(Label.CLIENT_INSTANCE_ID).equals(clientInstanceId);
-    }
-
-    /** Returns whom it is about: a client id, a broker or an application. */
-    public String who() {
-        return client == null ? subject : client.get(Label.CLIENT_ID);
-    }
-
-    /** Returns it for JSON. */
-    public Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("rule", rule.name());
-        json.put("title", rule.title());
-        if (client == null) {
-            json.put("subject", subject);
-        } else {
-            json.put("kind", kind.toString());
-            for (Label label : Label.values()) {
-                if (!client.get(label).isEmpty()) {
-                    json.put(label.key(), client.get(label));
-                }
-            }
-        }
-        json.put("evidence", evidence);
-        json.put("remedy", rule.remedy());
-        return json;
+    /** Returns a key that identifies this finding from one examination to the next. */
+    public String key() {
+        return rule + " " + subject;
     }
 }

@@ -4,61 +4,75 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
-/**
- * One thing that can be wrong with clients. A rule whose metrics are absent has no evidence; it never says that a client is
- * healthy. Stateless.
- */
-public abstract class Rule {
-    private final String name;
+/** The kinds of findings, in the order in which a report lists findings of one severity. Their names are API. */
+public enum Rule {
+    RETENTION_RISK("Retention deletes records before the group reads them"),
+    SEND_ERRORS("A producer cannot deliver records"),
+    OPEN_TRANSACTION("A transaction stays open"),
+    PRODUCER_FENCED("Producers share a transactional id"),
+    CONSUMER_HUNG("A consumer has stopped polling"),
+    PARTITION_STUCK("A partition makes no progress"),
+    POLL_INTERVAL_EXCEEDED("A consumer polls too late and loses its partitions"),
+    CRASH_LOOP("Members of a group are replaced again and again"),
+    STREAMS_THREAD_FAILED("A thread of Kafka Streams has failed"),
+    REBALANCES("A group does not settle"),
+    NO_ASSIGNMENT("The members of a group have no partitions"),
+    SLOW_BROKER("One broker answers much later than the others"),
+    THROTTLED_BY_QUOTA("A quota slows a client down"),
+    HOT_PARTITION("One partition gets more records than one member can process"),
+    LAG_GROWS("Consumers fall behind"),
+    NO_COMMITS("A group does not commit its offsets"),
+    GROUP_EMPTY("Records wait for a group without members"),
+    PRODUCER_BUFFER_SHORT("A producer's buffer is full"),
+    PRODUCER_LEAK("Producers are created and never closed"),
+    PRODUCER_CHURN("Producers are created for a few records each"),
+    AUTHENTICATION_FAILS("A client fails to authenticate"),
+    RECORDS_DROPPED("Kafka Streams skips records"),
+    ACKNOWLEDGEMENTS_FAIL("A share consumer cannot acknowledge records"),
+    HARMFUL_VERSION("The client's version has a known serious bug"),
+    TELEMETRY_REFUSED("A broker refuses or drops pushes"),
+    RECORDS_NOT_BATCHED("A busy producer sends its records one by one"),
+    NO_COMPRESSION("A busy producer does not compress"),
+    DEFAULT_CLIENT_ID("A client id does not name its application");
+
     private final String title;
-    private final String remedy;
-    private final List<String> metrics;
-    private final List<Threshold> thresholds;
+
+    Rule(String title) {
+        this.title = title;
+    }
 
     /**
-     * Creates a rule.
+     * Returns the rule with a name.
      *
-     * @param name its name in options, in files and in JSON
-     * @param title what is wrong, in one sentence
-     * @param remedy which setting to change, in a few sentences
-     * @param metrics the metrics that it reads
-     * @param thresholds its thresholds
+     * @throws IllegalArgumentException if there is none; the message suggests the nearest name
      */
-    Rule(String name, String title, String remedy, List<String> metrics, List<Threshold> thresholds) {
-        this.name = name;
-        this.title = title;
-        this.remedy = remedy;
-        this.metrics = metrics;
-        this.thresholds = thresholds;
+    public static Rule named(String name) {
+        List<String> names = Stream.of(values()).map(Rule::toString).toList();
+        if (!names.contains(name)) {
+            throw new IllegalArgumentException(
+                    "unknown rule '" + Quoted.text(name) + "'; expected " + NearestName.expected(name, names));
+        }
+        return values()[names.indexOf(name)];
     }
 
-    /** Examines all clients, and adds what it says of each. */
-    abstract void examine(Observations observations, Examination examination);
-
-    /** Returns the name in options, in files and in JSON. */
-    public final String name() {
-        return name;
-    }
-
-    /** Returns what is wrong, in one sentence. */
-    public final String title() {
+    public String title() {
         return title;
     }
 
-    /** Returns which setting to change, in a few sentences. */
-    public final String remedy() {
-        return remedy;
+    public List<Threshold> thresholds() {
+        return Stream.of(Threshold.values())
+                .filter(threshold -> threshold.rule() == this)
+                .toList();
     }
 
-    /** Returns the names of the metrics that it reads. */
-    public final List<String> metrics() {
-        return metrics;
-    }
-
-    /** Returns its thresholds. */
-    public final List<Threshold> thresholds() {
-        return thresholds;
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -6,36 +6,38 @@ package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-/** Which rules run, and with which thresholds. Immutable after parsing. */
+/** Holds the rules file: thresholds, and the rules that are off for all or some applications. Immutable after parsing. */
 public final class RuleSettings {
     private static final String RULES = "rules";
-    private static final String OFF = "off";
+    private static final String OFF_FOR = "off-for";
     private static final int MAX_ALIASES = 20;
 
-    private final Set<Rule> off = new HashSet<>();
-    private final Map<Threshold, Double> thresholds = new HashMap<>();
+    private final Set<Rule> off = EnumSet.noneOf(Rule.class);
+    private final Map<Rule, List<String>> offFor = new EnumMap<>(Rule.class);
+    private final Map<Threshold, Double> thresholds = new EnumMap<>(Threshold.class);
 
     private RuleSettings() {}
 
-    /** Returns the settings of a user without a file: all rules, with their defaults. */
+    /** Returns the settings with all rules on and default thresholds. */
     public static RuleSettings defaults() {
         return new RuleSettings();
     }
 
     /**
-     * Parses YAML: a map {@code rules} from names of rules to {@code off} or to a map from thresholds to numbers.
+     * Parses a rules file.
      *
-     * @param yaml the text
-     * @throws IllegalArgumentException if the text is invalid; the message says what would be right
+     * @throws IllegalArgumentException if the text is invalid; the message says what is expected
      */
     public static RuleSettings parse(String yaml) {
         Object root;
@@ -45,56 +47,60 @@ public final class RuleSettings {
                             .build())
                     .loadFromString(yaml);
         } catch (YamlEngineException e) {
-            throw new IllegalArgumentException("invalid YAML: " + Quoted.line(e.getMessage()), e);
+            throw new IllegalArgumentException("invalid YAML: " + Quoted.line(String.valueOf(e.getMessage())), e);
         }
         if (!(root instanceof Map<?, ?> map)
                 || !map.keySet().equals(Set.of(RULES))
                 || !(map.get(RULES) instanceof Map<?, ?> byName)) {
             throw new IllegalArgumentException(
-                    "must be a map 'rules' from names of rules to 'off' or to a map of thresholds");
+                    "must be a map 'rules' from rule names to 'off' or to a map of settings");
         }
         RuleSettings settings = new RuleSettings();
-        byName.forEach((name, value) -> settings.read(Rules.named(String.valueOf(name)), value));
+        byName.forEach((name, value) -> settings.read(Rule.named(String.valueOf(name)), value));
         return settings;
     }
 
-    private void read(Rule rule, Object value) {
-        if (OFF.equals(value)) {
+    private void read(Rule rule, @Nullable Object value) {
+        if ("off".equals(value)) {
             off.add(rule);
         } else if (value instanceof Map<?, ?> map) {
-            map.forEach(
-                    (key, number) -> thresholds.put(threshold(rule, String.valueOf(key)), number(rule, key, number)));
+            map.forEach((key, setting) -> read(rule, String.valueOf(key), setting));
         } else {
-            throw new IllegalArgumentException("rule '" + rule.name() + "' must be 'off' or a map of thresholds, not '"
-                    + Quoted.text(String.valueOf(value)) + "'");
+            throw invalid(rule, "must be 'off' or a map of settings", value);
         }
     }
 
-    private static Threshold threshold(Rule rule, String key) {
-        List<String> known = rule.thresholds().stream().map(Threshold::key).toList();
-        return rule.thresholds().stream()
-                .filter(one -> one.key().equals(key))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "rule '" + rule.name() + "' has no threshold '" + Quoted.text(key) + "'; expected "
-                                + (known.isEmpty() ? "'off', because it has none" : NearestName.expected(key, known))));
-    }
-
-    private static double number(Rule rule, Object key, Object value) {
-        if (value instanceof Number number && Double.isFinite(number.doubleValue()) && number.doubleValue() >= 0) {
-            return number.doubleValue();
+    private void read(Rule rule, String key, @Nullable Object value) {
+        List<String> keys = Stream.concat(rule.thresholds().stream().map(Threshold::toString), Stream.of(OFF_FOR))
+                .toList();
+        if (!keys.contains(key)) {
+            throw invalid(rule, "expected " + NearestName.expected(key, keys), key);
         }
-        throw new IllegalArgumentException("rule '" + rule.name() + "': " + key + " must be a number >= 0, not '"
-                + Quoted.text(String.valueOf(value)) + "'");
+        if (key.equals(OFF_FOR)) {
+            if (!(value instanceof List<?> applications)) {
+                throw invalid(rule, key + " must be a list of applications", value);
+            }
+            offFor.put(rule, applications.stream().map(String::valueOf).toList());
+        } else if (value instanceof Number number
+                && Double.isFinite(number.doubleValue())
+                && number.doubleValue() > 0) {
+            thresholds.put(rule.thresholds().get(keys.indexOf(key)), number.doubleValue());
+        } else {
+            throw invalid(rule, key + " must be a number > 0", value);
+        }
     }
 
-    /** Returns whether a rule runs. */
-    public boolean isOn(Rule rule) {
-        return !off.contains(rule);
+    private static IllegalArgumentException invalid(Rule rule, String expectation, @Nullable Object value) {
+        return new IllegalArgumentException(
+                "rule '" + rule + "': " + expectation + ", not '" + Quoted.text(String.valueOf(value)) + "'");
     }
 
-    /** Returns the value of a threshold. */
-    public double of(Threshold threshold) {
-        return thresholds.getOrDefault(threshold, threshold.value());
+    boolean isOn(Rule rule, @Nullable String application) {
+        return !off.contains(rule)
+                && (application == null || !offFor.getOrDefault(rule, List.of()).contains(application));
+    }
+
+    double of(Threshold threshold) {
+        return thresholds.getOrDefault(threshold, (double) threshold.defaultValue());
     }
 }

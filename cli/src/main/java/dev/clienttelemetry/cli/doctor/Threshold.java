@@ -4,45 +4,41 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-/** A number that a rule compares with. Users can change it. Two thresholds are equal only if they are the same. */
-public final class Threshold {
-    private final String key;
-    private final double value;
-    private final String unit;
-    private final String reason;
+import java.util.Locale;
 
-    /**
-     * Creates a threshold.
-     *
-     * @param key its name in a file of rules
-     * @param value its default
-     * @param unit its unit, in a few words
-     * @param reason why it has this value, and the source of that
-     */
-    Threshold(String key, double value, String unit, String reason) {
-        this.key = key;
-        this.value = value;
-        this.unit = unit;
-        this.reason = reason;
+/** The limits that depend on how applications are built, and that the rules file can change. */
+public enum Threshold {
+    /** Above the default {@code transaction.timeout.ms}, and above checkpoints every two minutes. */
+    OPEN_SECONDS(Rule.OPEN_TRANSACTION, 150),
+    NO_POLL_SECONDS(Rule.CONSUMER_HUNG, 120),
+    /** Above the 30 s between two commits of Kafka Streams. */
+    STALL_SECONDS(Rule.PARTITION_STUCK, 45),
+    EXTRA_LATENCY_MS(Rule.SLOW_BROKER, 200),
+    LAG_SECONDS(Rule.LAG_GROWS, 30),
+    /** The longest time between two commits that is normal without further evidence. */
+    COMMIT_SECONDS(Rule.NO_COMMITS, 180),
+    IDLE_PRODUCERS(Rule.PRODUCER_LEAK, 10),
+    PRODUCERS_PER_MINUTE(Rule.PRODUCER_CHURN, 10);
+
+    private final Rule rule;
+    private final int defaultValue;
+
+    Threshold(Rule rule, int defaultValue) {
+        this.rule = rule;
+        this.defaultValue = defaultValue;
     }
 
-    /** Returns its name in a file of rules. */
-    public String key() {
-        return key;
+    Rule rule() {
+        return rule;
     }
 
-    /** Returns its default. */
-    public double value() {
-        return value;
+    public int defaultValue() {
+        return defaultValue;
     }
 
-    /** Returns its unit, in a few words. */
-    public String unit() {
-        return unit;
-    }
-
-    /** Returns why it has this value. */
-    public String reason() {
-        return reason;
+    /** Returns the key in the rules file. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

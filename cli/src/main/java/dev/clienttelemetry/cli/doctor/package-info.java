@@ -1,5 +1,11 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
 /**
- * {@code client-metrics doctor}: rules that say what is wrong with clients, by which evidence and what to set. May use {@code
- * cli.topic}, {@code cli.live}, {@code otlp} and {@code message}, and nothing else of {@code cli}.
+ * Turns a snapshot of the fleet into findings: it starts from the harm, then searches for the cause. Uses only
+ * {@code fleet} and {@code source}.
+ *
+ * <p>A missing value is NaN, and every comparison with NaN is false. {@code !(x > 0)} therefore means "zero or unknown".
  */
 package dev.clienttelemetry.cli.doctor;

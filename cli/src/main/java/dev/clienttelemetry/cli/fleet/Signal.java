@@ -16,6 +16,7 @@ public enum Signal {
     BATCH_SIZE(Prefix.PRODUCER + "batch.size.avg", Form.PLAIN),
     RECORD_SIZE(Prefix.PRODUCER + "record.size.avg", Form.PLAIN),
     RECORD_SIZE_MAX(Prefix.PRODUCER + "record.size.max", Form.PLAIN),
+    QUEUE_TIME(Prefix.PRODUCER + "record.queue.time.avg", Form.PLAIN),
     TOPIC_RECORDS_SENT(Prefix.PRODUCER + "topic.record.send.total", Form.COUNTER_BY_TOPIC),
     TOPIC_BYTES_SENT(Prefix.PRODUCER + "topic.byte.total", Form.COUNTER_BY_TOPIC),
     TOPIC_ERRORS(Prefix.PRODUCER + "topic.record.error.total", Form.COUNTER_BY_TOPIC),
@@ -89,6 +90,9 @@ public enum Signal {
     THREAD_STATE(Prefix.STREAM_THREAD + "thread.state", Form.THREAD),
     /** The sum of the threads. */
     BLOCKED_NS(Prefix.STREAM_THREAD + "blocked.time.ns.total", Form.COUNTER_SUM),
+    ALIVE_THREADS("org.apache.kafka.stream.alive.stream.threads", Form.THREAD),
+    FAILED_THREADS("org.apache.kafka.stream.failed.stream.threads", Form.THREAD),
+    RESTORED_RECORDS("org.apache.kafka.stream.task.restore.total", Form.COUNTER_SUM),
     /** Added up over the tasks; this name has no other form. */
     DROPPED_RECORDS("org.apache.kafka.stream.task.dropped.records.total", Form.COUNTER_SUM);
 

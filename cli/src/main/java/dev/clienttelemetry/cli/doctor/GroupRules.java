@@ -1,0 +1,221 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.GroupState;
+
+/**
+ * Searches for the cause of a group's harm. Causes that disturb the whole group come first. If one of them applies, lag
+ * is its consequence and gets no finding of its own.
+ */
+final class GroupRules {
+    private static final long HOUR_MS = 3_600_000;
+
+    private final Examination examination;
+    private final GroupProgress progress;
+    private final Group group;
+    private final List<PartitionProgress> backlog;
+    private final long stallMs;
+
+    private GroupRules(Examination examination, GroupProgress progress) {
+        this.examination = examination;
+        this.progress = progress;
+        this.group = progress.group();
+        this.backlog = progress.backlog();
+        this.stallMs = examination.limitMs(Threshold.STALL_SECONDS);
+    }
+
+    static void examine(Examination examination, GroupProgress progress) {
+        new GroupRules(examination, progress).examine();
+    }
+
+    private void examine() {
+        Turnover turnover = new Turnover(examination, progress);
+        Optional<FindingBuilder> cause = pollIntervalExceeded()
+                .or(turnover::crashLoop)
+                .or(this::evicted)
+                .or(this::empty)
+                .or(this::noAssignment)
+                .or(turnover::rebalances);
+        if (cause.isPresent()) {
+            group.members().forEach(cause.get()::affects);
+            if (!backlog.isEmpty()) {
+                cause.get().consequence(GroupProgress.describe(backlog));
+                RetentionRisk.of(examination, backlog)
+                        .ifPresent(risk -> cause.get().consequence(risk.evidence()));
+            }
+            return;
+        }
+        progress.byConsumer().forEach(partitions -> new ConsumerRules(examination, progress, partitions).examine());
+        neverCommitted();
+    }
+
+    private Optional<FindingBuilder> pollIntervalExceeded() {
+        boolean stopped = progress.stalledFor(stallMs)
+                || (!group.partitions().isEmpty()
+                        && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit));
+        return progress.instances().stream()
+                .filter(instance -> instance.isActive()
+                        && PollLoop.losesMembership(instance, group.members().size()))
+                .findFirst()
+                .map(instance -> PollLoop.reportLatePolls(
+                        examination, stopped ? Severity.CRITICAL : Severity.WARNING, instance));
+    }
+
+    /** Finds a hung consumer that the group has already removed. */
+    private Optional<FindingBuilder> evicted() {
+        for (Instance instance : progress.instances()) {
+            if (instance.memberIds().isEmpty()
+                    || instance.state() == Instance.State.TERMINATED
+                    || group.members().stream().anyMatch(member -> instance.id().equals(member.instanceId()))
+                    || !PollLoop.isOverdue(instance)) {
+                continue;
+            }
+            long lastPollMs = PollLoop.lastPollMs(instance);
+            if (group.lastSampleMs() - lastPollMs < examination.limitMs(Threshold.NO_POLL_SECONDS)) {
+                continue;
+            }
+            // A consumer that waited for records in a long poll did not hang.
+            if (group.members().isEmpty()
+                    && backlog.stream()
+                            .anyMatch(each -> each.waitedMs() >= stallMs
+                                    && (examination.isPushing(instance)
+                                            || group.lastSampleMs() - 1000 * each.lagSeconds() < instance.lastMs()))) {
+                return Optional.of(PollLoop.reportHung(examination, Severity.CRITICAL, instance)
+                        .at(backlog.get(0).id(), backlog.get(0).offset())
+                        .evidence("It is no longer a member, and the group is empty."));
+            }
+            if (instance.latest(Signal.LAST_POLL) >= examination.limit(Threshold.NO_POLL_SECONDS)) {
+                PollLoop.reportHung(examination, Severity.ADVICE, instance)
+                        .evidence("It is no longer a member of the group.");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<FindingBuilder> empty() {
+        if (!group.members().isEmpty()
+                || backlog.isEmpty()
+                || !progress.byConsumer().isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionProgress worst = backlog.get(0);
+        Optional<Instance> failed =
+                Optional.ofNullable(examination.snapshot().applications().get(group.application())).stream()
+                        .flatMap(application -> application.instances().stream())
+                        .filter(ClientRules::hasLostThreads)
+                        .findFirst();
+        if (failed.isPresent()) {
+            return Optional.of(ClientRules.reportFailedThreads(examination, Severity.CRITICAL, failed.get())
+                    .affects(group));
+        }
+        // Most clusters have groups that were abandoned long ago. Retention has passed them, and nobody misses the
+        // records.
+        boolean recentlyAlive =
+                !progress.instances().isEmpty() || !group.formerMembers().isEmpty();
+        Severity severity = RetentionRisk.of(examination, backlog)
+                .filter(risk -> recentlyAlive || !risk.lost())
+                .map(RetentionRisk::severity)
+                .orElse(Severity.ADVICE);
+        if (!recentlyAlive && worst.waitedMs() >= stallMs && worst.waitedMs() < HOUR_MS / 4) {
+            examination.suspect(group);
+        }
+        FindingBuilder finding = examination
+                .report(Rule.GROUP_EMPTY, severity, group)
+                .cause(worst)
+                .since(worst.waitingSinceMs())
+                .evidence("The group has no members.")
+                .remedy(
+                        "If the application should be running, read its last log lines and start it. A periodic job looks the same between two runs. If the group is obsolete, delete it.");
+        group.formerMembers().stream()
+                .max(Comparator.comparingLong(Member::lastSeenMs))
+                .ifPresent(finding::cause);
+        progress.instances().stream()
+                .max(Comparator.comparingLong(Instance::lastMs))
+                .ifPresent(finding::cause);
+        return Optional.of(finding);
+    }
+
+    private Optional<FindingBuilder> noAssignment() {
+        if (group.state() != GroupState.STABLE
+                || group.members().isEmpty()
+                || !group.unknownTopics().isEmpty()
+                || group.members().stream()
+                        .anyMatch(member -> !member.assignment().isEmpty())) {
+            return Optional.empty();
+        }
+        long sinceMs =
+                group.members().stream().mapToLong(Member::firstSeenMs).min().orElseThrow();
+        for (Instance instance : progress.instances()) {
+            Series assigned = instance.series(Signal.ASSIGNED_PARTITIONS);
+            if (examination.isPushing(instance) && !assigned.isEmpty()) {
+                if (assigned.latest() > 0) {
+                    return Optional.empty();
+                }
+                sinceMs = Math.min(sinceMs, assigned.unchangedSinceMs());
+            }
+        }
+        Severity severity = backlog.isEmpty() ? Severity.WARNING : Severity.CRITICAL;
+        if (group.lastSampleMs() - sinceMs < stallMs
+                || progress.changedWithin(stallMs)
+                || progress.partitions().stream().anyMatch(each -> each.committedWithin(stallMs))) {
+            examination.suspect(group);
+            severity = Severity.ADVICE;
+        }
+        return Optional.of(
+                examination
+                        .report(Rule.NO_ASSIGNMENT, severity, group)
+                        .cause(group.members().get(0))
+                        .since(sinceMs)
+                        .evidence("The group is stable with "
+                                + Words.count(group.members().size(), "member") + ", and no partition is assigned.")
+                        .remedy(
+                                "Either the subscribed topic or pattern matches no topic, or the principal may not describe it. Run kafka-topics.sh --list with the application's credentials, and compare."));
+    }
+
+    private void neverCommitted() {
+        if (!group.unknownTopics().isEmpty() || progress.partitions().stream().anyMatch(PartitionProgress::hasCommit)) {
+            return;
+        }
+        for (PartitionProgress partition : progress.partitions()) {
+            Member owner = partition.offsets().owner();
+            if (owner == null
+                    || !(partition.lead().isEmpty()
+                            ? partition.log().end().increase() > 0
+                            : partition.positionMoves())) {
+                continue;
+            }
+            Series activity = partition.lead().isEmpty() ? partition.log().end() : partition.lead();
+            long sinceMs = Math.max(
+                    Trends.firstAboveMs(activity, activity.first(), partition.nowMs()),
+                    partition.reader().map(Instance::firstMs).orElse(owner.firstSeenMs()));
+            if (partition
+                    .reader()
+                    .filter(reader -> reader.pushed(Signal.RECORDS_CONSUMED)
+                            > reader.series(Signal.RECORDS_CONSUMED).increase())
+                    .isPresent()) {
+                sinceMs = activity.timeMs(0);
+            }
+            boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
+            examination
+                    .report(Rule.NO_COMMITS, overdue ? Severity.WARNING : Severity.ADVICE, group)
+                    .cause(owner)
+                    .topic(partition.id().topic())
+                    .since(sinceMs)
+                    .evidence("Records arrive in assigned partitions, but the group has no committed offset.")
+                    .consequence(
+                            "After a restart or rebalance, auto.offset.reset makes the group skip or repeat records.")
+                    .remedy(ConsumerRules.COMMIT_REMEDY);
+        }
+    }
+}

@@ -1,0 +1,127 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import dev.clienttelemetry.cli.fleet.GroupPartition;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Load;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Partition;
+import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Joins the committed offsets of a partition with the position that its consumer pushes.
+ *
+ * @param reader the instance that reads the partition
+ * @param lead the pushed position minus the log start offset. Unlike the count of consumed records, it shows progress
+ * @param pushedLag the lag at the consumer's last fetch; it freezes if the consumer stops fetching
+ * @param nowMs the time of the group's last sample
+ */
+record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Series lead, Series pushedLag, long nowMs) {
+    /** A transaction marker can leave this lag for ever. */
+    static final int MARKER = 1;
+
+    /** Returns the earliest time at which an offset is known to have been written. Unlike interpolation, this never exaggerates. */
+    static long writtenByMs(Partition log, double offset, long nowMs) {
+        return Math.min(
+                Trends.firstAboveMs(log.earlierEnds(), offset, nowMs), Trends.firstAboveMs(log.end(), offset, nowMs));
+    }
+
+    TopicPartition id() {
+        return offsets.id();
+    }
+
+    Partition log() {
+        return offsets.log();
+    }
+
+    Optional<Member> owner() {
+        return Optional.ofNullable(offsets.owner());
+    }
+
+    boolean hasCommit() {
+        return !offsets.committed().isEmpty();
+    }
+
+    /** Returns the consumer's position at its last push. Too high if retention has deleted records since its last fetch. */
+    double position() {
+        return log().start().latest() + lead.latest();
+    }
+
+    /** Returns the committed offset, or else the position. */
+    double offset() {
+        return hasCommit() ? offsets.committed().latest() : position();
+    }
+
+    double lag() {
+        return log().end().latest() - Math.max(offset(), log().start().latest());
+    }
+
+    /** Returns whether the partition has records that the consumer has not read. */
+    boolean hasBacklog() {
+        return lag() > MARKER && !(position() == log().end().latest() && pushedLag.latest() == 0);
+    }
+
+    /** Returns whether the group stands at the first record of an open transaction. */
+    boolean isBlocked() {
+        double stable = log().lastStable().latest();
+        return stable < log().end().latest()
+                && ((offset() <= stable && offset() >= stable - MARKER)
+                        || (position() == stable && offset() <= stable));
+    }
+
+    long waitingSinceMs() {
+        return writtenByMs(log(), offset() + MARKER, nowMs);
+    }
+
+    /** Returns the minimum age of the oldest uncommitted record. */
+    long waitedMs() {
+        return nowMs - waitingSinceMs();
+    }
+
+    /** Returns the estimated age of the oldest uncommitted record. */
+    double lagSeconds() {
+        return Load.max(offsets.lagSeconds(), waitedMs() / 1000.0);
+    }
+
+    /** Returns for how long samples have shown a backlog without a commit. */
+    long stalledMs() {
+        return Math.min(waitedMs(), nowMs - offsets.committedSinceMs());
+    }
+
+    /** Returns for how long pushes have shown the same position although records waited. */
+    long frozenMs() {
+        return lead.isEmpty() ? 0 : Trends.lastMs(lead) - Math.max(lead.unchangedSinceMs(), waitingSinceMs());
+    }
+
+    boolean committedWithin(long periodMs) {
+        return offsets.committed().increase() > 0 && nowMs - offsets.committedSinceMs() < periodMs;
+    }
+
+    /** Returns whether the position changed in the last pushes, and these are recent. */
+    boolean positionMoves() {
+        Series recent = Trends.tail(lead, Trends.RECENT_MS);
+        return recent.max() > recent.min() && reader.filter(Instance::isActive).isPresent();
+    }
+
+    /** Returns the latest value that the consumer pushed. */
+    double pushed(Signal signal) {
+        return reader.map(instance -> instance.latest(signal)).orElse(Double.NaN);
+    }
+
+    /** Returns the committed offset minus the log start offset over time. A negative value counts deleted, uncommitted records. */
+    Series headroom() {
+        Series committed = offsets.committed();
+        Series headroom = Series.EMPTY;
+        for (int i = 0; i < committed.size(); i++) {
+            headroom = headroom.plus(
+                    committed.timeMs(i), committed.value(i) - Trends.valueAt(log().start(), committed.timeMs(i)));
+        }
+        return headroom;
+    }
+}

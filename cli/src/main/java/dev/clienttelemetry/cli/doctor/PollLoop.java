@@ -1,0 +1,91 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Load;
+import dev.clienttelemetry.cli.fleet.PushSample;
+import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.Signal;
+
+/** Judges a consumer's poll loop by its pushes. */
+final class PollLoop {
+    static final String HUNG_REMEDY =
+            "Take a thread dump to see what the polling thread waits for, then restart the process. Give that call a timeout. If the thread is only busy, process fewer records between two polls.";
+
+    /** A consumer that waits in poll() for less than this share of its time is limited by its processing. */
+    static final double BUSY_IDLE_RATIO = 0.3;
+
+    private static final int OVERDUE_SECONDS = 20;
+    private static final int LONG_POLL_GAP_MS = 5_000;
+    private static final int DEFAULT_MAX_POLL_INTERVAL_MS = 300_000;
+    private static final long REJOIN_PERIOD_MS = 3 * Trends.MINUTE_MS;
+
+    private PollLoop() {}
+
+    /** Returns whether the last poll is much longer ago than is usual for this consumer. */
+    static boolean isOverdue(Instance instance) {
+        double seconds = instance.latest(Signal.LAST_POLL);
+        return seconds >= OVERDUE_SECONDS
+                && !(1000 * seconds
+                        < 1.5 * instance.series(Signal.POLL_INTERVAL_MAX).max());
+    }
+
+    static long lastPollMs(Instance instance) {
+        return Math.max(0, instance.lastMs() - (long) (1000 * instance.latest(Signal.LAST_POLL)));
+    }
+
+    /** Returns whether a consumer with long gaps between polls has to join its group again and again. */
+    static boolean losesMembership(Instance instance, int groupSize) {
+        double gapMs = Load.max(
+                Trends.recent(instance, Signal.POLL_INTERVAL_MAX).max(), 1000 * instance.latest(Signal.LAST_POLL));
+        if (Double.isNaN(gapMs) ? !(instance.latest(Signal.POLL_IDLE) < BUSY_IDLE_RATIO) : gapMs < LONG_POLL_GAP_MS) {
+            return false;
+        }
+        long sinceMs = instance.lastMs() - Math.max(REJOIN_PERIOD_MS, (long) (3 * gapMs));
+        long memberIds = instance.pushes().stream()
+                .filter(push -> push.timeMs() >= sinceMs)
+                .map(PushSample::memberId)
+                .filter(id -> !id.isEmpty())
+                .distinct()
+                .count();
+        if (memberIds >= (gapMs > DEFAULT_MAX_POLL_INTERVAL_MS ? 2 : 3)) {
+            return true;
+        }
+        // Under the consumer protocol the member id stays. A deployment explains two rebalances for each peer.
+        Series rebalances = instance.series(Signal.REBALANCES).since(sinceMs);
+        return rebalances.increase() > 2 * Math.max(1, groupSize)
+                && Trends.rises(rebalances).spanMs() >= Trends.RECENT_MS;
+    }
+
+    static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {
+        return examination
+                .report(Rule.CONSUMER_HUNG, severity, instance)
+                .since(lastPollMs(instance))
+                .evidence("At its last push, " + instance.clientId() + " had not called poll() for "
+                        + Words.seconds(instance.latest(Signal.LAST_POLL)) + ".")
+                .remedy(HUNG_REMEDY);
+    }
+
+    static FindingBuilder reportLatePolls(Examination examination, Severity severity, Instance instance) {
+        double gapMs = instance.series(Signal.POLL_INTERVAL_MAX).max();
+        double rejoins = Load.max(
+                instance.memberIds().size() - 1,
+                instance.series(Signal.REBALANCES).increase());
+        return examination
+                .report(Rule.POLL_INTERVAL_EXCEEDED, severity, instance)
+                .evidence(instance.clientId() + " joined its group again at least " + Words.count(rejoins, "time")
+                        + " without a restart.")
+                .evidence(
+                        Double.isNaN(gapMs)
+                                ? "It spends almost no time in poll()."
+                                : "Up to " + Words.seconds(gapMs / 1000) + " pass between two polls.")
+                .consequence("Commits fail after the member is removed, so records are processed again.")
+                .remedy("Raise max.poll.interval.ms above the longest processing time, or "
+                        + (Double.isNaN(gapMs)
+                                ? "process fewer records between two polls."
+                                : "lower max.poll.records."));
+    }
+}

@@ -1,0 +1,216 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.kafka.common.GroupState;
+
+/** Tells a crash loop from a deployment. A deployment replaces each member once; a crash loop replaces the replacements. */
+final class Turnover {
+    private static final int LOOP_GENERATIONS = 4;
+    private static final long RECENT_CHANGE_MS = 150_000;
+
+    private final Examination examination;
+    private final GroupProgress progress;
+    private final Group group;
+    private final List<Life> members;
+    private final List<Life> instances;
+    private final Series rebalances;
+
+    /** The time during which a member or an instance was seen. */
+    private record Life(long fromMs, long toMs) {}
+
+    Turnover(Examination examination, GroupProgress progress) {
+        this.examination = examination;
+        this.progress = progress;
+        this.group = progress.group();
+        this.members = allMembers()
+                .map(member -> new Life(member.firstSeenMs(), member.lastSeenMs()))
+                .toList();
+        // A client waits at least half an interval before its first push (KIP-714).
+        this.instances = progress.instances().stream()
+                .filter(instance -> !instance.memberIds().isEmpty())
+                .map(instance -> new Life(
+                        Math.min(
+                                ProducerLifecycle.startMs(instance),
+                                instance.firstMs() - instance.pushIntervalMs() / 2),
+                        instance.lastMs()))
+                .toList();
+        this.rebalances = progress.instances().stream()
+                .filter(examination::isPushing)
+                .map(instance -> instance.series(Signal.REBALANCES))
+                .filter(series -> Trends.tail(series, Trends.RECENT_MS).increase() > 0)
+                .max(Comparator.comparingDouble(Series::increase))
+                .orElse(Series.EMPTY);
+    }
+
+    private Stream<Member> allMembers() {
+        return Stream.concat(group.members().stream(), group.formerMembers().stream());
+    }
+
+    Optional<FindingBuilder> crashLoop() {
+        List<Member> joined = allMembers()
+                .filter(member -> member.firstSeenMs() > group.firstSampleMs())
+                .toList();
+        int replaced = Math.min(joined.size(), group.formerMembers().size());
+        boolean stopped = progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS))
+                && progress.backlog().stream()
+                        .anyMatch(each -> each.waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS));
+        int generations = Math.max(generations(members), generations(instances));
+        // In a deployment, no member outlives three generations of its peers.
+        boolean survivor = group.members().stream().anyMatch(member -> member.firstSeenMs() == group.firstSampleMs());
+        boolean quick = generations(members) >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
+        boolean loop = generations >= LOOP_GENERATIONS
+                || (quick && (survivor || concurrent(members) > 1))
+                || (replaced >= 1 && hasExcessRebalances())
+                || (replaced >= 2 && stopped && progress.changedWithin(Trends.MINUTE_MS));
+        if (!loop || isPeriodicJob()) {
+            return Optional.empty();
+        }
+        FindingBuilder finding = examination
+                .report(Rule.CRASH_LOOP, stopped ? Severity.CRITICAL : Severity.WARNING, group)
+                .remedy(
+                        "Look at the restarts and the last log lines of this member's process: an exception at one record, lack of memory, or a failing liveness probe."
+                                + " If the process does not restart, it recreates its consumer, or exceeds max.poll.interval.ms or session.timeout.ms; its log says which.");
+        if (generations(instances) >= LOOP_GENERATIONS) {
+            finding.evidence(generations(instances) + " instances started one after the other.");
+            progress.instances().stream()
+                    .max(Comparator.comparingLong(Instance::firstMs))
+                    .ifPresent(finding::cause);
+        }
+        if (!joined.isEmpty()) {
+            finding.evidence(Words.count(joined.size(), "member") + " joined and "
+                            + group.formerMembers().size() + " left within "
+                            + Words.duration(Math.min(
+                                    progress.observedMs(),
+                                    examination.snapshot().window().toMillis()))
+                            + ".")
+                    .cause(Collections.max(joined, Comparator.comparingLong(Member::firstSeenMs)));
+            group.formerMembers().stream().mapToLong(Member::lastSeenMs).min().ifPresent(finding::since);
+        }
+        if (!rebalances.isEmpty()) {
+            finding.consequence(describeRebalances());
+        }
+        return Optional.of(finding);
+    }
+
+    /** A job runs alone, makes progress, and leaves the group empty for most of the time. */
+    private boolean isPeriodicJob() {
+        boolean closesCleanly = !progress.instances().isEmpty()
+                && progress.instances().stream()
+                        .allMatch(instance ->
+                                instance.state() == Instance.State.TERMINATED || examination.isPushing(instance));
+        long observedMs =
+                Math.min(progress.observedMs(), examination.snapshot().window().toMillis());
+        long occupiedMs =
+                members.stream().mapToLong(life -> life.toMs() - life.fromMs()).sum()
+                        / Math.max(1, concurrent(members));
+        boolean keepsUp = progress.backlog().stream()
+                .allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.COMMIT_SECONDS));
+        boolean alone = rebalances.isEmpty()
+                && members.stream().noneMatch(life -> observedMs > 0 && life.toMs() - life.fromMs() >= observedMs);
+        if (observedMs < Trends.RECENT_MS) {
+            examination.suspect(group);
+        }
+        return keepsUp
+                && alone
+                && ((closesCleanly && concurrent(members) <= 1)
+                        || (concurrent(members) <= 1 && 2 * occupiedMs <= observedMs));
+    }
+
+    /** Returns a finding if a rebalance does not end. Frequent rebalances that do no harm become advice. */
+    Optional<FindingBuilder> rebalances() {
+        boolean rebalancing = !group.members().isEmpty() && group.state() != GroupState.STABLE;
+        String remedy =
+                "The coordinator's log gives the reason for each rebalance. Look for members that restart, miss heartbeats, poll late, or change their subscription.";
+        if (rebalancing
+                && progress.byConsumer().isEmpty()
+                && progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS))) {
+            // A rebalance waits for every member to poll.
+            Optional<Instance> hung = progress.instances().stream()
+                    .filter(instance -> examination.isPushing(instance)
+                            && PollLoop.isOverdue(instance)
+                            && instance.latest(Signal.LAST_POLL) >= examination.limit(Threshold.NO_POLL_SECONDS))
+                    .findFirst();
+            if (hung.isPresent()) {
+                return hung.map(instance -> PollLoop.reportHung(examination, Severity.CRITICAL, instance)
+                        .consequence("The group's rebalance waits for this member."));
+            }
+            if (progress.backlog().stream()
+                    .anyMatch(each -> each.waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS))) {
+                return Optional.of(examination
+                        .report(Rule.REBALANCES, Severity.WARNING, group)
+                        .evidence("The group is in the state " + group.state() + " and commits nothing.")
+                        .remedy(remedy));
+            }
+        }
+        if (rebalancing || rebalances.increase() >= LOOP_GENERATIONS || progress.changedWithin(Trends.MINUTE_MS)) {
+            examination.suspect(group);
+        }
+        if (hasExcessRebalances()) {
+            group.members()
+                    .forEach(examination
+                            .report(Rule.REBALANCES, Severity.ADVICE, group)
+                            .evidence(describeRebalances())
+                            .remedy(remedy)::affects);
+        }
+        return Optional.empty();
+    }
+
+    private String describeRebalances() {
+        return "One member went through " + Words.count(rebalances.increase(), "rebalance") + " in "
+                + Words.duration(rebalances.spanMs()) + ".";
+    }
+
+    /** With a cooperative assignor, replacing a member takes three rebalances. */
+    private boolean hasExcessRebalances() {
+        return rebalances.increase() > 3 * Math.max(2, Math.max(concurrent(members), concurrent(instances)))
+                && Trends.rises(rebalances).spanMs() >= 2 * Trends.RECENT_MS;
+    }
+
+    /** Returns the length of the longest sequence of lives that do not overlap, or 0 if none began recently. */
+    private int generations(List<Life> lives) {
+        if (lives.stream().noneMatch(life -> group.lastSampleMs() - life.fromMs() <= RECENT_CHANGE_MS)) {
+            return 0;
+        }
+        int generations = 0;
+        long endMs = Long.MIN_VALUE;
+        for (Life life :
+                lives.stream().sorted(Comparator.comparingLong(Life::toMs)).toList()) {
+            if (life.fromMs() > endMs) {
+                generations++;
+                endMs = life.toMs();
+            }
+        }
+        return generations;
+    }
+
+    /** Returns the largest number of lives at one time. */
+    private static int concurrent(List<Life> lives) {
+        Map<Long, Integer> changes = new TreeMap<>();
+        for (Life life : lives) {
+            changes.merge(life.fromMs(), 1, Integer::sum);
+            changes.merge(life.toMs() + 1, -1, Integer::sum);
+        }
+        int alive = 0;
+        int most = 0;
+        for (int change : changes.values()) {
+            alive += change;
+            most = Math.max(most, alive);
+        }
+        return most;
+    }
+}

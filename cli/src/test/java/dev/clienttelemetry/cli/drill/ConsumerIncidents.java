@@ -1,0 +1,128 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.drill;
+
+import static dev.clienttelemetry.cli.drill.Clients.FOREVER;
+import static dev.clienttelemetry.cli.drill.Clients.IGNORE;
+import static dev.clienttelemetry.cli.drill.Clients.MANUAL_COMMIT;
+import static dev.clienttelemetry.cli.drill.Clients.NEW_PROTOCOL;
+import static dev.clienttelemetry.cli.drill.Clients.NO_PUSH;
+import static dev.clienttelemetry.cli.drill.Clients.SMALL_BATCHES;
+import static dev.clienttelemetry.cli.drill.Clients.work;
+
+import java.util.List;
+
+/** The incidents that consumers cause. */
+final class ConsumerIncidents {
+    /** Faults begin after the first commits. */
+    private static final int FAULT_SECOND = 30;
+
+    private ConsumerIncidents() {}
+
+    static List<Scenario> all() {
+        return List.of(
+                new Scenario("poison-pill", "partition-stuck", c -> poison(c)),
+                new Scenario("poison-pill-new-protocol", "partition-stuck", c -> poison(c, NEW_PROTOCOL)),
+                new Scenario("poison-pill-no-push", "partition-stuck", c -> poison(c, NO_PUSH)),
+                new Scenario("endless-retry", "partition-stuck", ConsumerIncidents::retryForever),
+                new Scenario("paused", "partition-stuck", ConsumerIncidents::pause),
+                new Scenario("paused-python", "partition-stuck", c -> c.input(10, 10, 10)
+                        .python("pause", FOREVER)),
+                new Scenario("hung", "consumer-hung", c -> hang(c)),
+                new Scenario("hung-and-evicted", "consumer-hung", c -> hang(c, "max.poll.interval.ms=150000")),
+                new Scenario(
+                        "hung-new-protocol",
+                        "consumer-hung",
+                        c -> hang(c, NEW_PROTOCOL, "max.poll.interval.ms=150000")),
+                new Scenario("hung-python", "consumer-hung", c -> c.input(10).python("hang", FOREVER)),
+                new Scenario("long-batch", "poll-interval-exceeded", c -> longBatches(c, "group.protocol=classic")),
+                new Scenario("long-batch-new-protocol", "poll-interval-exceeded", c -> longBatches(c, NEW_PROTOCOL)),
+                new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
+                new Scenario("abandoned", "group-empty", c -> c.input(10).consumeUntil(100, IGNORE)),
+                new Scenario("wrong-subscription", "no-assignment", c -> c.consume(IGNORE)),
+                new Scenario("slow", "lag-grows", c -> c.input(10, 10, 10).consume(work(100), SMALL_BATCHES)),
+                new Scenario("slow-large-batches", "lag-grows", c -> c.input(20, 20, 20)
+                        .consume(work(50), NEW_PROTOCOL)),
+                new Scenario("slow-no-push", "lag-grows", c -> c.input(10, 10, 10)
+                        .consume(work(100), SMALL_BATCHES, NO_PUSH)),
+                new Scenario(
+                        "slow-python", "lag-grows", c -> c.input(10, 10, 10).python("slow", FOREVER)),
+                new Scenario("slow-streams", "lag-grows", c -> c.input(30, 30).streams(40)),
+                new Scenario("skewed", "hot-partition", ConsumerIncidents::skew),
+                new Scenario("overtaken", "retention-risk", c -> c.topic(1, "retention.ms=60000", "segment.ms=10000")
+                        .feed(30)
+                        .consume(work(100), SMALL_BATCHES, "max.partition.fetch.bytes=8192")),
+                new Scenario("crashing", "crash-loop", ConsumerIncidents::crashLoop),
+                new Scenario("crashing-python", "crash-loop", c -> c.input(10)
+                        .every(25_000, () -> c.python("healthy", c.seconds() + 20))),
+                new Scenario("fetch-quota", "throttled-by-quota", c -> c.quota("reader", "consumer_byte_rate", 1024)
+                        .input(30)
+                        .consume(IGNORE)));
+    }
+
+    private static void poison(Clients c, String... settings) throws Exception {
+        c.input(10).fork(() -> c.consume(IGNORE, settings)).idleUntil(FAULT_SECOND);
+        c.write("", 1);
+    }
+
+    private static void retryForever(Clients c) throws Exception {
+        c.input(10).consume((consumer, records) -> {
+            if (c.seconds() > FAULT_SECOND) {
+                records.partitions()
+                        .forEach(partition -> consumer.seek(
+                                partition, records.records(partition).get(0).offset()));
+                Thread.sleep(1000);
+            }
+        });
+    }
+
+    private static void pause(Clients c) throws Exception {
+        c.input(10, 10, 10).consume((consumer, records) -> {
+            if (c.seconds() > FAULT_SECOND) {
+                consumer.pause(consumer.assignment().stream()
+                        .filter(partition -> partition.partition() == 1)
+                        .toList());
+            }
+        });
+    }
+
+    private static void hang(Clients c, String... settings) throws Exception {
+        c.input(10)
+                .consume(
+                        (consumer, records) -> {
+                            if (c.seconds() > FAULT_SECOND && !records.isEmpty()) {
+                                consumer.commitSync();
+                                c.idleUntil(FOREVER);
+                            }
+                        },
+                        settings);
+    }
+
+    private static void longBatches(Clients c, String protocol) throws Exception {
+        c.input(10)
+                .consume(
+                        (consumer, records) -> {
+                            if (!records.isEmpty()) {
+                                Thread.sleep(15_000);
+                                consumer.commitSync(records.nextOffsets());
+                            }
+                        },
+                        protocol,
+                        MANUAL_COMMIT,
+                        "max.poll.interval.ms=10000");
+    }
+
+    private static void skew(Clients c) throws Exception {
+        c.input(54, 3, 3);
+        for (int member = 0; member < 3; member++) {
+            c.fork(() -> c.consume(work(40), SMALL_BATCHES));
+        }
+    }
+
+    private static void crashLoop(Clients c) throws Exception {
+        c.input(5, 5, 5).fork(() -> c.consume(IGNORE));
+        c.every(25_000, () -> c.crashAt(c.seconds() + 20, "session.timeout.ms=10000"));
+    }
+}

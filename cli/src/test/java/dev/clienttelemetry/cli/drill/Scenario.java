@@ -1,0 +1,34 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.drill;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One incident or healthy case of the drill.
+ *
+ * @param name its topic and group. Its client ids and other topics start with this name and a dot
+ * @param rule the rule that must name the incident; null for a healthy case
+ * @param script creates its topics and runs its clients
+ */
+record Scenario(String name, @Nullable String rule, Script script) {
+    /** Runs on its own thread until it is interrupted. */
+    interface Script {
+        void run(Clients clients) throws Exception;
+    }
+
+    static List<Scenario> all() {
+        return Stream.of(ConsumerIncidents.all(), ProducerIncidents.all(), HealthyCases.all())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns whether a client id, group or topic belongs to this scenario. */
+    boolean owns(String id) {
+        return id.equals(name) || id.startsWith(name + ".");
+    }
+}
