@@ -31,6 +31,7 @@ class LayersTest {
     /** Each, with its subpackages, may use only those after it. */
     private static final List<String> LAYERS = List.of(
             "reporter",
+            "pipeline",
             "subscription",
             "application",
             "convert",

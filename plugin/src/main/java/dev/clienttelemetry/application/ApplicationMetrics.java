@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,8 +74,6 @@ public final class ApplicationMetrics {
     private volatile boolean hasRoom = true;
     private boolean otherLogged;
     private long lastEpochNanos;
-    /** Whether everything arrived that {@link #collect} gave last. */
-    private boolean delivered = true;
 
     /**
      * Creates a registry without applications.
@@ -275,8 +274,7 @@ public final class ApplicationMetrics {
         if (!application.ended || application.members > 0) {
             return false;
         }
-        // Its last values are sent again if they may be lost. Deltas would count twice.
-        application.sending &= !delivered && !delta;
+        application.sending = false;
         if (now - application.endedNanos >= SERVED_AFTER_END_NANOS
                 && applications.get(application.key) == application) {
             forget(application);
@@ -284,37 +282,17 @@ public final class ApplicationMetrics {
         return true;
     }
 
-    /** Receives the metrics of some applications at a time. */
-    public interface Batches {
-        /** Takes the metrics of one or more applications; returns whether they arrived. */
-        boolean send(Collection<MetricData> metrics);
-    }
-
-    /**
-     * Gives the metrics to send: those of the last interval. For the thread that calls {@link #advance}.
-     *
-     * @param maxPoints a batch is complete when it has so many points; it may have a thousand more
-     * @param batches called for each batch
-     */
-    public void collect(int maxPoints, Batches batches) {
-        List<MetricData> batch = new ArrayList<>();
-        int points = 0;
-        delivered = true;
+    /** Passes the metrics of the last interval to a consumer, by application. For the thread that calls {@link #advance}. */
+    public void collect(BiConsumer<Object, List<MetricData>> consumer) {
         for (Application application : applications(true)) {
             int series = application.series();
             for (int row = 0; row == 0 || row < series; row += ROWS_AT_ONCE) {
+                List<MetricData> part = new ArrayList<>();
                 synchronized (application) {
-                    points += shown(application, delta, 0).addTo(batch, row, Math.min(row + ROWS_AT_ONCE, series));
+                    shown(application, delta, 0).addTo(part, row, Math.min(row + ROWS_AT_ONCE, series));
                 }
-                if (points >= maxPoints) {
-                    delivered &= batches.send(batch);
-                    batch = new ArrayList<>();
-                    points = 0;
-                }
+                consumer.accept(application.key, part);
             }
-        }
-        if (!batch.isEmpty()) {
-            delivered &= batches.send(batch);
         }
     }
 

@@ -74,15 +74,15 @@ public final class Reachability {
      * @param ownMetrics whether the request had the plugin's own metrics. They are small: if they are accepted while
      *     pushes fail, the backend still counts as unreachable
      */
-    public synchronized void answered(Answer answer, long processedBefore, boolean ownMetrics) {
+    public synchronized void answered(ExportResult answer, long processedBefore, boolean ownMetrics) {
         switch (answer.outcome()) {
             case ACCEPTED, CONTENT_REFUSED, TOO_LARGE, RECORD_TOO_LARGE -> {
                 processed++;
-                everAccepted |= answer.outcome() == Answer.Outcome.ACCEPTED;
+                everAccepted |= answer.outcome() == ExportResult.Outcome.ACCEPTED;
                 refusesOwnMetrics = !everAccepted && (refusesOwnMetrics || ownMetrics);
                 if (refusesOwnMetrics) {
                     // Some backends answer a wrong path as if the content were malformed.
-                    unreachable(answer.withOutcome(Answer.Outcome.ENDPOINT_REFUSES, NEVER_ACCEPTED));
+                    unreachable(answer.withOutcome(ExportResult.Outcome.ENDPOINT_REFUSES, NEVER_ACCEPTED));
                 } else if (!ownMetrics
                         || !pushesFail
                         || nanoClock.getAsLong() - pushFailedNanos >= PUSH_GIVEN_UP_NANOS) {
@@ -115,9 +115,9 @@ public final class Reachability {
         }
     }
 
-    private void unreachable(Answer answer) {
+    private void unreachable(ExportResult answer) {
         state = State.UNREACHABLE;
-        String consequence = answer.outcome() == Answer.Outcome.ENDPOINT_REFUSES
+        String consequence = answer.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES
                 ? "Pushes sent to it are dropped until this is corrected"
                 : "Pushes are kept and retried, as far as client.telemetry.buffer.max.bytes and"
                         + " client.telemetry.batch.max.age.ms allow";
@@ -129,9 +129,9 @@ public final class Reachability {
      * During one outage, requests fail in many ways: connections break, then they are refused, then the host is
      * unknown.
      */
-    private static String kind(Answer answer) {
+    private static String kind(ExportResult answer) {
         String errorType = answer.errorType();
-        if (answer.outcome() == Answer.Outcome.ENDPOINT_REFUSES) {
+        if (answer.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES) {
             return "refuses with " + errorType;
         }
         if (errorType.startsWith("javax.net.ssl.")) {

@@ -1,6 +1,5 @@
 /**
- * Exporters: the destinations of pushes and their answers. Memory is in {@code budget}, the queues in {@code queue},
- * batches and retries in {@code delivery}, and each destination has a package. Nothing here looks into the bytes of a
- * push.
+ * The one path by which pushes, application metrics and the plugin's own metrics leave the process. {@code queue} holds
+ * them, {@code delivery} batches and retries them, and each exporter has a package. Nothing here parses a push.
  */
 package dev.clienttelemetry.export;

@@ -9,16 +9,28 @@ import io.opentelemetry.sdk.common.export.MemoryMode;
 import io.opentelemetry.sdk.metrics.InstrumentType;
 import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.export.AggregationTemporalitySelector;
 import io.opentelemetry.sdk.metrics.export.CollectionRegistration;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.util.Collection;
 
 /**
- * Collects cumulative values on request, for scrapes. Returns none before it is registered and after it is shut down.
+ * Collects values on request. Returns none before it is registered and after it is shut down.
  * Thread-safe.
  */
 public final class CollectingReader implements MetricReader {
     private volatile CollectionRegistration registration = CollectionRegistration.noop();
+
+    private final AggregationTemporalitySelector temporality;
+
+    /** Creates a reader with the temporality preference {@code cumulative}, {@code delta} or {@code lowmemory}. */
+    public CollectingReader(String preference) {
+        this.temporality = switch (preference) {
+            case "delta" -> AggregationTemporalitySelector.deltaPreferred();
+            case "lowmemory" -> AggregationTemporalitySelector.lowMemory();
+            default -> AggregationTemporalitySelector.alwaysCumulative();
+        };
+    }
 
     /** Returns the values of this moment. */
     public Collection<MetricData> collect() {
@@ -32,7 +44,7 @@ public final class CollectingReader implements MetricReader {
 
     @Override
     public AggregationTemporality getAggregationTemporality(InstrumentType instrumentType) {
-        return AggregationTemporality.CUMULATIVE;
+        return temporality.getAggregationTemporality(instrumentType);
     }
 
     @Override

@@ -102,7 +102,7 @@ public enum Instrument {
             Kind.COUNTER,
             Source.PLUGIN,
             "By",
-            "Bytes of accepted pushes, decompressed, without those that are too large"),
+            "Bytes of accepted pushes, decompressed, without those that are dropped unread"),
     PUSHES_DELIVERED(
             "ClientMetricsPushDeliveredCount",
             "client_telemetry.push.delivered",
@@ -126,6 +126,27 @@ public enum Instrument {
             Source.PLUGIN,
             "{push}",
             "Accepted pushes without a data point to send"),
+    PUSHES_SKIPPED(
+            "ClientMetricsPushSkippedCount",
+            "client_telemetry.push.skipped",
+            Kind.COUNTER,
+            Source.EXPORTER,
+            "{push}",
+            "Accepted pushes that client.telemetry.instances.export does not select"),
+    SNAPSHOTS_DELIVERED(
+            "ClientMetricsSnapshotDeliveredCount",
+            "client_telemetry.snapshot.delivered",
+            Kind.COUNTER,
+            Source.EXPORTER,
+            "{snapshot}",
+            "Snapshots of application metrics or own metrics that the backend accepted"),
+    SNAPSHOTS_DROPPED(
+            "ClientMetricsSnapshotDroppedCount",
+            "client_telemetry.snapshot.dropped",
+            Kind.COUNTER,
+            Source.EXPORTER,
+            "{snapshot}",
+            "Snapshots of application metrics or own metrics that did not reach the backend"),
     PUSHES_PENDING(
             "ClientMetricsPushPendingCount",
             "client_telemetry.push.pending",

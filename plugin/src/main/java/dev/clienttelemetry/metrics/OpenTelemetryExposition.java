@@ -12,16 +12,12 @@ import io.opentelemetry.api.metrics.ObservableLongMeasurement;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
 import io.opentelemetry.sdk.metrics.InstrumentType;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
-import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
-import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Shows the metrics as OpenTelemetry metrics, to a reader of OpenTelemetry's SDK.
@@ -33,7 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class OpenTelemetryExposition implements Exposition {
     private static final String SCOPE = "dev.clienttelemetry";
     // The semantic conventions ask for the name of a type. This package may not use that type.
-    private static final String COMPONENT_TYPE = "dev.clienttelemetry.export.Destination";
+    private static final String COMPONENT_TYPE = "dev.clienttelemetry.export.Exporter";
 
     private final TelemetryMetrics metrics;
     private final List<ExporterAddress> exporters;
@@ -42,29 +38,6 @@ public final class OpenTelemetryExposition implements Exposition {
     private final DistributionProducer distributions;
     private final Map<String, List<Series>> observed = new HashMap<>();
     private final Map<String, AutoCloseable> instruments = new HashMap<>();
-    private final AtomicBoolean closed = new AtomicBoolean();
-
-    /**
-     * Sends the metrics until it is closed: first when the interval has passed once.
-     *
-     * @param metrics what to send
-     * @param exporter sends them; shut down by {@link #close}
-     * @param interval {@code otel.metric.export.interval}, more than zero
-     * @param exporters the exporters of pushes, in the order of the configuration
-     * @param identity the broker and the cluster
-     */
-    public OpenTelemetryExposition(
-            TelemetryMetrics metrics,
-            MetricExporter exporter,
-            Duration interval,
-            List<ExporterAddress> exporters,
-            ServiceIdentity identity) {
-        this(
-                metrics,
-                PeriodicMetricReader.builder(exporter).setInterval(interval).build(),
-                exporters,
-                identity);
-    }
 
     /**
      * Shows the metrics to a reader until it is closed.
@@ -123,25 +96,9 @@ public final class OpenTelemetryExposition implements Exposition {
         }
     }
 
-    /**
-     * Sends the last values and shuts the reader down. Stops anyway when the time is up. Repeatable.
-     *
-     * @param timeout how long this may take
-     */
-    public void close(Duration timeout) {
-        if (!closed.compareAndSet(false, true)) {
-            return;
-        }
-        // If the backend hangs, the SDK's periodic reader takes fifteen seconds, unless it is interrupted.
-        Thread closing = new Thread(provider::close, "client-telemetry-own-metrics");
-        closing.setDaemon(true);
-        closing.start();
-        try {
-            closing.join(Math.max(1, timeout.toMillis()));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        closing.interrupt();
+    /** Shuts the reader down. */
+    public void close() {
+        provider.close();
         metrics.hide(this);
     }
 

@@ -10,22 +10,38 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The broker and the cluster that the plugin's own metrics come from: the attributes of OpenTelemetry's resource.
  *
- * @param clusterId the host's cluster id, null if unknown
- * @param nodeId the host's node id, null if unknown
+ * @param clusterId the host's cluster id
+ * @param nodeId the host's node id
  * @param version the plugin's version
  * @param resourceAttributes {@code otel.resource.attributes}, which override the other attributes; values
  *     percent-encoded, as OpenTelemetry defines it
+ * @param randomId identifies a host whose cluster or node is unknown
  */
-public record ServiceIdentity(String clusterId, String nodeId, String version, Map<String, String> resourceAttributes) {
+public record ServiceIdentity(
+        @Nullable String clusterId,
+        @Nullable String nodeId,
+        String version,
+        Map<String, String> resourceAttributes,
+        UUID randomId) {
     private static final String SERVICE_NAME = "kafka-client-telemetry";
 
     /** Copies the attributes. */
     public ServiceIdentity {
         resourceAttributes = Map.copyOf(resourceAttributes);
+    }
+
+    /** Creates the identity of a host that starts. */
+    public ServiceIdentity(
+            @Nullable String clusterId,
+            @Nullable String nodeId,
+            String version,
+            Map<String, String> resourceAttributes) {
+        this(clusterId, nodeId, version, resourceAttributes, UUID.randomUUID());
     }
 
     /** Returns the resource of the plugin's own metrics. */
@@ -44,12 +60,12 @@ public record ServiceIdentity(String clusterId, String nodeId, String version, M
         return Resource.create(attributes.build());
     }
 
-    /** Returns the same id after a restart, so that the series of a broker continue. */
-    private String instanceId() {
-        if (nodeId == null) {
-            return UUID.randomUUID().toString();
-        }
-        return clusterId == null ? nodeId : clusterId + "/" + nodeId;
+    /**
+     * Returns the id that distinguishes this host's series from those of all others. With a cluster id and a node id it
+     * is the same after a restart, so that the series continue. Otherwise it is random.
+     */
+    public String instanceId() {
+        return clusterId == null || nodeId == null ? randomId.toString() : clusterId + "/" + nodeId;
     }
 
     private static String decoded(String value) {

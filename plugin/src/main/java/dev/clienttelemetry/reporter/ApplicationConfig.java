@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param export which instances are exported individually
  * @param exclusion the metrics and attributes that are excluded from both
  */
-record ApplicationConfig(ApplicationSettings applications, InstanceExport export, Exclusion exclusion) {
+public record ApplicationConfig(ApplicationSettings applications, InstanceExport export, Exclusion exclusion) {
     private static final String PREFIX = ClientTelemetryConfig.PREFIX;
     static final String LABELS = PREFIX + "applications.labels";
     static final String ATTRIBUTES = PREFIX + "applications.attributes";

@@ -6,6 +6,7 @@ package dev.clienttelemetry.reporter;
 
 import dev.clienttelemetry.metrics.BrokerClientMetrics;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
+import dev.clienttelemetry.pipeline.Pipeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,18 +25,19 @@ import org.slf4j.LoggerFactory;
 abstract class BrokerReporter implements MetricsReporter {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerReporter.class);
 
-    private final PushReceiver receiver;
+    private final BrokerReceiver receiver = new BrokerReceiver();
+    private final boolean compressionIsLeftToPlugins;
     private Pipeline pipeline;
     private String nodeId;
     private String clusterId;
     private volatile BrokerClientMetrics brokerMetrics;
 
     BrokerReporter(boolean compressionIsLeftToPlugins) {
-        receiver = new PushReceiver(compressionIsLeftToPlugins);
+        this.compressionIsLeftToPlugins = compressionIsLeftToPlugins;
     }
 
     /** Returns the receiver of the pushes, always the same object. */
-    final PushReceiver receiver() {
+    final BrokerReceiver receiver() {
         start();
         return receiver;
     }
@@ -68,9 +70,10 @@ abstract class BrokerReporter implements MetricsReporter {
 
     private void open(ClientTelemetryConfig config) {
         nodeId = config.nodeId();
-        pipeline = Pipeline.create(config);
+        pipeline = Pipeline.create(config, compressionIsLeftToPlugins);
         brokerMetrics = new BrokerClientMetrics(pipeline.metrics());
-        receiver.open(pipeline, config.telemetryMaxBytes());
+        RequestClient.prepare();
+        receiver.connect(pipeline);
         warnOfJars(BrokerReporter.class.getClassLoader());
         if (config.isJmxReporterMissing() && kafkaMajorVersion() >= 4) {
             LOG.warn(
@@ -124,7 +127,7 @@ abstract class BrokerReporter implements MetricsReporter {
 
     @Override
     public final synchronized void close() {
-        receiver.close();
+        receiver.connect(null);
         brokerMetrics = null;
         if (pipeline != null) {
             Pipeline closing = pipeline;

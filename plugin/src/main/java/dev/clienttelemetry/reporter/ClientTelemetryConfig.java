@@ -32,30 +32,30 @@ import org.apache.kafka.common.config.ConfigException;
  * <p>Kafka hands a reporter the host's whole configuration: Strings at start, and the types that Kafka parsed when the
  * reporter is added to a running broker. Both are taken. The keys that begin with {@code otel.} are only passed on.
  */
-final class ClientTelemetryConfig {
+public final class ClientTelemetryConfig {
     /** The prefix of all keys; {@link #definition} says what each means. */
-    static final String PREFIX = "client.telemetry.";
+    public static final String PREFIX = "client.telemetry.";
 
-    static final String LABELS = PREFIX + "labels";
-    static final String SERVICE_NAME = PREFIX + "service.name";
-    static final String BUFFER_MAX_BYTES = PREFIX + "buffer.max.bytes";
-    static final String BATCH_MAX_BYTES = PREFIX + "batch.max.bytes";
-    static final String BATCH_LINGER_MS = PREFIX + "batch.linger.ms";
-    static final String BATCH_MAX_AGE_MS = PREFIX + "batch.max.age.ms";
-    static final String REQUESTS_IN_FLIGHT_MAX = PREFIX + "requests.in.flight.max";
-    static final String STATE_MAX_BYTES = PREFIX + "state.max.bytes";
-    static final String APPLICATION_RULES = ApplicationRules.CONFIG_KEY;
-    static final String NAN_GAUGES = PREFIX + "nan.gauges";
-    static final String SUBSCRIPTIONS_PROVIDER = PREFIX + "subscriptions.provider";
-    static final String SUBSCRIPTIONS_PATH = PREFIX + "subscriptions.path";
-    static final String SUBSCRIPTIONS_PRUNE = PREFIX + "subscriptions.prune";
-    static final String SUBSCRIPTIONS_REFRESH_MS = PREFIX + "subscriptions.refresh.ms";
+    public static final String LABELS = PREFIX + "labels";
+    public static final String SERVICE_NAME = PREFIX + "service.name";
+    public static final String BUFFER_MAX_BYTES = PREFIX + "buffer.max.bytes";
+    public static final String BATCH_MAX_BYTES = PREFIX + "batch.max.bytes";
+    public static final String BATCH_LINGER_MS = PREFIX + "batch.linger.ms";
+    public static final String BATCH_MAX_AGE_MS = PREFIX + "batch.max.age.ms";
+    public static final String REQUESTS_IN_FLIGHT_MAX = PREFIX + "requests.in.flight.max";
+    public static final String STATE_MAX_BYTES = PREFIX + "state.max.bytes";
+    public static final String APPLICATION_RULES = ApplicationRules.CONFIG_KEY;
+    public static final String NAN_GAUGES = PREFIX + "nan.gauges";
+    public static final String SUBSCRIPTIONS_PROVIDER = PREFIX + "subscriptions.provider";
+    public static final String SUBSCRIPTIONS_PATH = PREFIX + "subscriptions.path";
+    public static final String SUBSCRIPTIONS_PRUNE = PREFIX + "subscriptions.prune";
+    public static final String SUBSCRIPTIONS_REFRESH_MS = PREFIX + "subscriptions.refresh.ms";
 
     /** The prefix of the settings of the Admin client that applies subscriptions. */
-    static final String ADMIN_PREFIX = PluginClient.ADMIN.prefix();
+    public static final String ADMIN_PREFIX = PluginClient.ADMIN.prefix();
 
     /** The prefix of the settings of the producer that writes to the topic. */
-    static final String PRODUCER_PREFIX = PluginClient.PRODUCER.prefix();
+    public static final String PRODUCER_PREFIX = PluginClient.PRODUCER.prefix();
 
     private static final String METRIC_REPORTERS = "metric.reporters";
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
@@ -200,7 +200,7 @@ final class ClientTelemetryConfig {
      * @throws ConfigException if a value is wrong, a key that begins with {@code client.telemetry.} is unknown, or
      *     {@code metric.reporters} names this plugin more than once; the message names a valid value
      */
-    ClientTelemetryConfig(Map<String, ?> host) {
+    public ClientTelemetryConfig(Map<String, ?> host) {
         this.host = Collections.unmodifiableMap(new LinkedHashMap<>(host));
         KnownKeys.check(this.host.keySet());
         refuseSecondReporter();
@@ -211,7 +211,7 @@ final class ClientTelemetryConfig {
     }
 
     /** A larger bound would have no effect: the broker would run out of memory before. */
-    void refuseMoreThanTheHeap(long heapBytes) {
+    public void refuseMoreThanTheHeap(long heapBytes) {
         long bytes = (Long) values.get(BUFFER_MAX_BYTES);
         if (isSet(BUFFER_MAX_BYTES) && bytes > heapBytes / 2) {
             throw new ConfigException(
@@ -226,12 +226,12 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns the definition of the keys, for documentation. Keys under {@link #ADMIN_PREFIX} are not in it. */
-    static ConfigDef definition() {
+    public static ConfigDef definition() {
         return new ConfigDef(DEFINITION);
     }
 
     /** Returns the names of the exporters. */
-    List<String> exporters() {
+    public List<String> exporters() {
         return ExporterKeys.exporters(values);
     }
 
@@ -240,17 +240,17 @@ final class ClientTelemetryConfig {
      *
      * @throws ConfigException if a setting of its producer is invalid
      */
-    TopicSettings topic() {
+    public TopicSettings topic() {
         return TopicConfig.settings(values, host, bufferMaxBytes());
     }
 
     /** Returns the address for scrapes, or null if they are not configured. */
-    PrometheusSettings prometheus() {
+    public PrometheusSettings prometheus() {
         return ExporterKeys.prometheus(values);
     }
 
     /** Returns how to keep the cluster's subscriptions equal to a source, or null if the plugin does not apply any. */
-    SynchronizerSettings subscriptions() {
+    public SynchronizerSettings subscriptions() {
         String provider = string(SUBSCRIPTIONS_PROVIDER);
         return provider == null
                 ? null
@@ -263,12 +263,12 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns which application metrics and which client instances are exported. */
-    ApplicationConfig applications() {
+    public ApplicationConfig applications() {
         return applications;
     }
 
     /** Returns the settings that begin with {@code otel.}. */
-    Map<String, String> otel() {
+    public Map<String, String> otel() {
         Map<String, String> found = new TreeMap<>();
         host.forEach((key, value) -> {
             if (key.startsWith("otel.") && value != null) {
@@ -279,12 +279,12 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns the labels that are added to each push. */
-    Set<Label> labels() {
+    public Set<Label> labels() {
         return labels(values, LABELS);
     }
 
     /** Returns the labels that a key of type LIST names. */
-    static Set<Label> labels(Map<String, Object> values, String key) {
+    public static Set<Label> labels(Map<String, Object> values, String key) {
         Set<Label> labels = EnumSet.noneOf(Label.class);
         for (Object label : (List<?>) values.get(key)) {
             labels.add(Label.valueOf(((String) label).toUpperCase(Locale.ROOT)));
@@ -293,25 +293,25 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns a label's key, or {@code =} and a literal. */
-    String serviceName() {
+    public String serviceName() {
         return string(SERVICE_NAME);
     }
 
-    ApplicationRules applicationRules() {
+    public ApplicationRules applicationRules() {
         return ApplicationRules.parse(string(APPLICATION_RULES));
     }
 
-    boolean dropNanGauges() {
+    public boolean dropNanGauges() {
         return "drop".equals(string(NAN_GAUGES));
     }
 
     /** Returns the memory for pushes. */
-    long bufferMaxBytes() {
+    public long bufferMaxBytes() {
         return memory(BUFFER_MAX_BYTES, 16);
     }
 
     /** Returns the memory for state. */
-    long stateMaxBytes() {
+    public long stateMaxBytes() {
         return memory(STATE_MAX_BYTES, 8);
     }
 
@@ -321,22 +321,22 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns the largest request. The default must not exceed the size of the buffer. */
-    int batchMaxBytes() {
+    public int batchMaxBytes() {
         int bytes = integer(BATCH_MAX_BYTES);
         return isSet(BATCH_MAX_BYTES) ? bytes : (int) Math.min(bytes, bufferMaxBytes());
     }
 
-    long batchMaxAgeMs() {
+    public long batchMaxAgeMs() {
         return (Long) values.get(BATCH_MAX_AGE_MS);
     }
 
     /** Returns the value of a key of type INT. */
-    int integer(String key) {
+    public int integer(String key) {
         return (Integer) values.get(key);
     }
 
     /** Returns the largest payload, decompressed, that the broker accepts, in bytes. */
-    int telemetryMaxBytes() {
+    public int telemetryMaxBytes() {
         Object value = host.get("telemetry.max.bytes");
         return value == null
                 ? TELEMETRY_MAX_BYTES_DEFAULT
@@ -344,7 +344,7 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns the node's id as the configuration has it, or null. */
-    String nodeId() {
+    public String nodeId() {
         Object id = host.get("node.id");
         if (id == null || "-1".equals(ConfigText.of(id))) {
             id = host.get("broker.id");
@@ -353,7 +353,7 @@ final class ClientTelemetryConfig {
     }
 
     /** Returns whether {@code metric.reporters} is set and JmxReporter is not in it. */
-    boolean isJmxReporterMissing() {
+    public boolean isJmxReporterMissing() {
         List<String> reporters = list(METRIC_REPORTERS);
         return !reporters.isEmpty() && !reporters.contains(JMX_REPORTER);
     }

@@ -24,7 +24,7 @@ public final class ClientTelemetryReceiverReporter extends BrokerReporter implem
 
     @Override
     public ClientTelemetryReceiver clientReceiver() {
-        PushReceiver receiver = receiver();
+        BrokerReceiver receiver = receiver();
         return (context, payload) -> receiver.push(context, payload, 0);
     }
 }

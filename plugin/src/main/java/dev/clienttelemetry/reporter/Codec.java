@@ -20,7 +20,7 @@ import java.util.Map;
  * The compressions of a push. Kafka 3.7 hands pushes over as the client compressed them, without the compression type:
  * their first bytes show it. Kafka's own classes decompress them; their package differs between versions.
  */
-enum Codec {
+public enum Codec {
     GZIP(0x1f, 0x8b),
     /** In snappy-java's blocks, as Kafka writes it. */
     SNAPPY(0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0),
@@ -47,7 +47,7 @@ enum Codec {
      * Returns whether this host hands pushes over as clients compressed them, as 3.7 does. 3.7 is detected by the
      * absence of a class added in 3.8, because distributions have version numbers of their own.
      */
-    static boolean isLeftToPlugins() {
+    public static boolean isLeftToPlugins() {
         try {
             Class.forName(SINCE_KAFKA_38, false, Codec.class.getClassLoader());
             return false;
@@ -57,7 +57,7 @@ enum Codec {
     }
 
     /** Returns the codec whose streams begin as these bytes do, or null. */
-    static Codec recognise(byte[] bytes) {
+    public static Codec recognise(byte[] bytes) {
         for (Codec codec : ALL) {
             int length = codec.magic.length;
             if (bytes.length >= length && Arrays.equals(bytes, 0, length, codec.magic, 0, length)) {
@@ -76,7 +76,7 @@ enum Codec {
      * @throws IOException if they do not decompress
      * @throws LinkageError if this host has no classes for it; not the bytes' fault
      */
-    byte[] decompress(byte[] compressed, int maxBytes) throws IOException {
+    public byte[] decompress(byte[] compressed, int maxBytes) throws IOException {
         return this != SNAPPY || snappyWithin(compressed, maxBytes) ? read(compressed, maxBytes) : null;
     }
 
@@ -100,7 +100,7 @@ enum Codec {
      * @return what the bytes decompress to, or null if that is more than the bound
      * @throws IOException if the bytes are no raw block
      */
-    static byte[] decompressRawSnappy(byte[] bytes, int maxBytes) throws IOException {
+    public static byte[] decompressRawSnappy(byte[] bytes, int maxBytes) throws IOException {
         long declared = snappyLength(ByteBuffer.wrap(bytes));
         if (declared > (long) bytes.length * MAX_SNAPPY_RATIO) {
             throw new IOException("no raw snappy block: it cannot have the length that it declares");

@@ -13,24 +13,24 @@ import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
 
 /** The keys of the destinations of metrics; a part of {@link ClientTelemetryConfig}. */
-final class ExporterKeys {
+public final class ExporterKeys {
     /** The destinations of metrics. */
-    static final String EXPORTERS = ClientTelemetryConfig.PREFIX + "exporters";
+    public static final String EXPORTERS = ClientTelemetryConfig.PREFIX + "exporters";
 
     /** The exporter that sends to an OTLP endpoint. */
-    static final String OTLP = "otlp";
+    public static final String OTLP = "otlp";
     /** The exporter that writes to a topic of the cluster. */
-    static final String TOPIC = "topic";
+    public static final String TOPIC = "topic";
 
     /** The exporter that serves scrapes, and takes no pushes. */
-    static final String PROMETHEUS = "prometheus";
+    public static final String PROMETHEUS = "prometheus";
 
     private static final List<String> KNOWN = List.of(OTLP, TOPIC, PROMETHEUS);
 
     private ExporterKeys() {}
 
     /** Returns a definition with these keys, to which others may be added. */
-    static ConfigDef definition() {
+    public static ConfigDef definition() {
         return new ConfigDef()
                 .define(
                         EXPORTERS,
@@ -63,7 +63,7 @@ final class ExporterKeys {
     }
 
     /** Returns the address for scrapes, or null if they are not configured. */
-    static PrometheusSettings prometheus(Map<String, Object> values) {
+    public static PrometheusSettings prometheus(Map<String, Object> values) {
         return exporters(values).contains(PROMETHEUS)
                 ? new PrometheusSettings((String) values.get(PrometheusSettings.HOST_KEY), (Integer)
                         values.get(PrometheusSettings.PORT_KEY))
@@ -71,7 +71,7 @@ final class ExporterKeys {
     }
 
     /** Returns the names of the exporters. */
-    static List<String> exporters(Map<String, Object> values) {
+    public static List<String> exporters(Map<String, Object> values) {
         return ((List<?>) values.get(EXPORTERS)).stream().map(String::valueOf).toList();
     }
 

@@ -111,7 +111,7 @@ final class ApplicationFixture {
         nanos += TimeUnit.MINUTES.toNanos(1);
         applications().advance();
         List<MetricData> all = new ArrayList<>();
-        applications().collect(1000, all::addAll);
+        applications().collect((key, part) -> all.addAll(part));
         values(all).forEach((series, value) -> sent.computeIfAbsent(series, absent -> new ArrayList<>())
                 .add(value));
         return all;

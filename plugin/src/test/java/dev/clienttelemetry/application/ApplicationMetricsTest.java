@@ -231,22 +231,6 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void theLastValuesOfAnApplicationAreSentAgainUntilTheyArrive() {
-        fixture.terminate(fixture.instance("app"), new Push(2).delta("c", 4));
-        fixture.endInterval();
-        for (int minute = 0; minute < 2; minute++) {
-            fixture.nanos += TimeUnit.MINUTES.toNanos(1);
-            fixture.applications().advance();
-            fixture.applications().collect(1000, batch -> false);
-        }
-
-        fixture.endInterval();
-
-        assertThat(fixture.sent("c", NONE)).containsExactly(0.0, 4.0);
-        assertThat(fixture.endInterval()).isEmpty();
-    }
-
-    @Test
     void aSeriesThatIsNewWhenTheLastInstanceEndsIsSentAtZeroAndThenInFull() {
         fixture.terminate(fixture.instance("app"), new Push(2).delta("c", 4));
         fixture.endInterval();
@@ -410,9 +394,8 @@ class ApplicationMetricsTest {
         fixture.applications().advance();
         List<Integer> sizes = new ArrayList<>();
         fixture.applications()
-                .collect(
-                        2000,
-                        batch -> sizes.add(ApplicationFixture.values(batch).size()));
+                .collect((key, batch) ->
+                        sizes.add(ApplicationFixture.values(batch).size()));
 
         assertThat(sizes).allMatch(size -> size <= 3000);
         assertThat(sizes.stream().mapToInt(Integer::intValue).sum()).isEqualTo(4 * 4000 + 1);

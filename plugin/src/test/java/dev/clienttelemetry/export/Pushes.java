@@ -5,6 +5,7 @@
 package dev.clienttelemetry.export;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstance;
@@ -45,11 +46,29 @@ public final class Pushes {
     }
 
     public OutgoingPush push(long instance, int size) {
-        return of(instance(instance), new byte[size], 1, clock.getAsLong());
+        // A client without texts, so that all pushes of one size cost the same.
+        return new OutgoingPush(
+                ExportItem.Kind.PUSH,
+                instance(instance),
+                ANY.client(),
+                new byte[size],
+                1,
+                clock.getAsLong(),
+                0,
+                30_000,
+                false);
     }
 
     public static OutgoingPush of(ClientInstance instance, byte[] bytes, int points, long receivedNanos) {
         return new OutgoingPush(
-                instance, instance.client(), bytes, points, receivedNanos, 1_700_000_000_000L, 30_000, false, null);
+                ExportItem.Kind.PUSH,
+                instance,
+                instance.client(),
+                bytes,
+                points,
+                receivedNanos,
+                1_700_000_000_000L,
+                30_000,
+                false);
     }
 }

@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.export;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.CONTENT_REFUSED;
-import static dev.clienttelemetry.export.Answer.Outcome.ENDPOINT_REFUSES;
-import static dev.clienttelemetry.export.Answer.Outcome.RETRY;
-import static dev.clienttelemetry.export.Answer.Outcome.STALE_CONNECTION;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REFUSED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
+import static dev.clienttelemetry.export.ExportResult.Outcome.STALE_CONNECTION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Reachability.State;
@@ -28,12 +28,12 @@ class ReachabilityTest {
         log.close();
     }
 
-    private void answerPush(Answer.Outcome outcome, String errorType, String detail) {
-        reachability.answered(Answer.of(outcome, errorType, detail), reachability.processed(), false);
+    private void answerPush(ExportResult.Outcome outcome, String errorType, String detail) {
+        reachability.answered(ExportResult.of(outcome, errorType, detail), reachability.processed(), false);
     }
 
-    private void answerOwnMetrics(Answer.Outcome outcome, String errorType, String detail) {
-        reachability.answered(Answer.of(outcome, errorType, detail), reachability.processed(), true);
+    private void answerOwnMetrics(ExportResult.Outcome outcome, String errorType, String detail) {
+        reachability.answered(ExportResult.of(outcome, errorType, detail), reachability.processed(), true);
     }
 
     @Test
@@ -86,7 +86,7 @@ class ReachabilityTest {
         long before = reachability.processed();
         answerPush(ACCEPTED, "", "");
 
-        reachability.answered(Answer.of(RETRY, "503", "HTTP 503"), before, false);
+        reachability.answered(ExportResult.of(RETRY, "503", "HTTP 503"), before, false);
         answerPush(STALE_CONNECTION, "", "");
 
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);

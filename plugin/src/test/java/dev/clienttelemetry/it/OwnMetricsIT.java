@@ -59,8 +59,8 @@ class OwnMetricsIT {
 
     private static final Map<String, String> COMPONENT = Map.of(
             "client_telemetry.exporter", "otlp",
-            "otel.component.type", "dev.clienttelemetry.export.Destination",
-            "otel.component.name", "dev.clienttelemetry.export.Destination/0",
+            "otel.component.type", "dev.clienttelemetry.export.Exporter",
+            "otel.component.name", "dev.clienttelemetry.export.Exporter/0",
             "server.address", "127.0.0.1");
 
     private static BrokerWithPlugin broker;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class BrokerNetworkMetricsTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics);
-    private final CollectingReader reader = new CollectingReader();
+    private final CollectingReader reader = new CollectingReader("cumulative");
     private final SdkMeterProvider provider =
             SdkMeterProvider.builder().registerMetricReader(reader).build();
 

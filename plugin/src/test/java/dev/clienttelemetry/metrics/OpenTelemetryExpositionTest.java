@@ -19,6 +19,7 @@ import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.data.PointData;
 import io.opentelemetry.sdk.metrics.export.AggregationTemporalitySelector;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
+import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,9 +27,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -50,18 +49,12 @@ class OpenTelemetryExpositionTest {
     private static final class Exporter implements MetricExporter {
         private final List<Collection<MetricData>> exported = new CopyOnWriteArrayList<>();
         private AggregationTemporalitySelector temporality = AggregationTemporalitySelector.alwaysCumulative();
-        private final Queue<Error> fails = new ConcurrentLinkedQueue<>();
-        private boolean hangs;
-        private boolean shutDown;
 
         @Override
         public CompletableResultCode export(Collection<MetricData> metrics) {
-            Error error = fails.poll();
-            if (error != null) {
-                throw error;
-            }
+
             exported.add(metrics);
-            return hangs ? new CompletableResultCode() : CompletableResultCode.ofSuccess();
+            return CompletableResultCode.ofSuccess();
         }
 
         @Override
@@ -71,7 +64,7 @@ class OpenTelemetryExpositionTest {
 
         @Override
         public CompletableResultCode shutdown() {
-            shutDown = true;
+
             return CompletableResultCode.ofSuccess();
         }
 
@@ -98,27 +91,6 @@ class OpenTelemetryExpositionTest {
                     .orElseThrow()
                     .getValue();
         }
-    }
-
-    @Test
-    void closingSendsTheLastValuesAndShutsTheExporterDown() {
-        OpenTelemetryExposition exposition = open(NEVER);
-        metrics.counter(Instrument.PUSHES).add(3);
-
-        exposition.close(SOON);
-        exposition.close(SOON);
-
-        assertThat(exporter.exported).hasSize(1);
-        assertThat(exporter.shutDown).isTrue();
-        assertThat(exporter.value("client_telemetry.push.received", Attributes.empty()))
-                .isEqualTo(3);
-    }
-
-    @Test
-    void valuesAreSentOncePerInterval() {
-        OpenTelemetryExposition exposition = open(Duration.ofMillis(20));
-        await().atMost(SOON).until(() -> exporter.exported.size() >= 3);
-        exposition.close(SOON);
     }
 
     @Test
@@ -166,7 +138,7 @@ class OpenTelemetryExpositionTest {
         otlp.counter(Instrument.PUSHES_DELIVERED).add(2);
         metrics.exporter("topic").counter(Instrument.PUSHES_DELIVERED).add(3);
 
-        exposition.close(SOON);
+        exposition.close();
 
         assertThat(exporter.value("client_telemetry.push.delivered", OTLP)).isEqualTo(2);
         assertThat(exporter.value("client_telemetry.push.delivered", TOPIC)).isEqualTo(3);
@@ -196,8 +168,8 @@ class OpenTelemetryExpositionTest {
         collect();
 
         Attributes component = OTLP.toBuilder()
-                .put("otel.component.type", "dev.clienttelemetry.export.Destination")
-                .put("otel.component.name", "dev.clienttelemetry.export.Destination/0")
+                .put("otel.component.type", "dev.clienttelemetry.export.Exporter")
+                .put("otel.component.name", "dev.clienttelemetry.export.Exporter/0")
                 .put("server.address", "collector.example")
                 .put("server.port", 4317)
                 .build();
@@ -222,8 +194,8 @@ class OpenTelemetryExpositionTest {
         assertThat(exporter.value(
                         "otel.sdk.exporter.metric_data_point.exported",
                         TOPIC.toBuilder()
-                                .put("otel.component.type", "dev.clienttelemetry.export.Destination")
-                                .put("otel.component.name", "dev.clienttelemetry.export.Destination/1")
+                                .put("otel.component.type", "dev.clienttelemetry.export.Exporter")
+                                .put("otel.component.name", "dev.clienttelemetry.export.Exporter/1")
                                 .build()))
                 .isEqualTo(7);
     }
@@ -273,7 +245,7 @@ class OpenTelemetryExpositionTest {
         metrics.provide(Instrument.INSTANCES, () -> 2);
         otlp.provide(Instrument.OLDEST_PUSH_AGE, () -> 1_500_000_000);
         otlp.requestErrors().of("timeout").record(1);
-        exposition.close(SOON);
+        exposition.close();
 
         assertThat(exporter.value("client_telemetry.instances", Attributes.empty()))
                 .isEqualTo(2);
@@ -308,7 +280,7 @@ class OpenTelemetryExpositionTest {
         await().atMost(SOON).until(() -> exporter.exported.size() >= 5);
         metrics.counter(Instrument.PUSHES).add(2);
         metrics.exportTime().record(1);
-        exposition.close(SOON);
+        exposition.close();
 
         List<PointData> times = new ArrayList<>();
         long pushes = 0;
@@ -343,7 +315,7 @@ class OpenTelemetryExpositionTest {
     void theResourceSaysWhichBrokerItIsAndGivenAttributesWin() {
         ServiceIdentity identity = new ServiceIdentity(
                 "cluster", "1", "1.2.3", Map.of("service.name", "our%20telemetry", "team", "a+b", "bad", "100%"));
-        new OpenTelemetryExposition(metrics, exporter, NEVER, EXPORTERS, identity).close(SOON);
+        new OpenTelemetryExposition(metrics, PeriodicMetricReader.create(exporter), EXPORTERS, identity).close();
 
         assertThat(exporter.metric("client_telemetry.push.received")
                         .getResource()
@@ -372,36 +344,16 @@ class OpenTelemetryExpositionTest {
                 .doesNotContain("kafka.cluster.id", "kafka.node.id");
     }
 
-    @Test
-    void closingKeepsToItsTimeWhenTheBackendHangsAndLeavesNoThread() {
-        exporter.hangs = true;
-        OpenTelemetryExposition exposition = open(Duration.ofMillis(1));
-        await().atMost(SOON).until(() -> !exporter.exported.isEmpty());
-
-        exposition.close(Duration.ofMillis(50));
-
-        await().atMost(SOON).until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().equals("client-telemetry-own-metrics")
-                        || thread.getName().startsWith("PeriodicMetricReader")));
-        assertThat(exporter.shutDown).isTrue();
-    }
-
-    @Test
-    void anErrorDoesNotEndTheMetrics() {
-        exporter.fails.addAll(List.of(new OutOfMemoryError("test"), new StackOverflowError(), new AssertionError()));
-        OpenTelemetryExposition exposition = open(Duration.ofMillis(1));
-
-        await().atMost(SOON).until(() -> exporter.exported.size() > 1);
-        exposition.close(SOON);
-        assertThat(exporter.fails).isEmpty();
-    }
-
     private OpenTelemetryExposition open(Duration interval) {
-        return new OpenTelemetryExposition(metrics, exporter, interval, EXPORTERS, BROKER);
+        return new OpenTelemetryExposition(
+                metrics,
+                PeriodicMetricReader.builder(exporter).setInterval(interval).build(),
+                EXPORTERS,
+                BROKER);
     }
 
     private void collect() {
-        open(NEVER).close(SOON);
+        open(NEVER).close();
     }
 
     private void provideEverything() {

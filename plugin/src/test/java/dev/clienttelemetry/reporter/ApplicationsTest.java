@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
+import dev.clienttelemetry.pipeline.PushPayloadTest;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
@@ -306,8 +307,10 @@ class ApplicationsTest {
                     long wanted = pushed;
                     await().atMost(Duration.ofMinutes(1))
                             .pollInterval(Duration.ofMillis(2))
-                            .until(() ->
-                                    metrics.counter(Instrument.PUSHES_EMPTY).total() == wanted);
+                            .until(() -> metrics.exporter("otlp")
+                                            .counter(Instrument.PUSHES_SKIPPED)
+                                            .total()
+                                    == wanted);
                 }
             }
         }

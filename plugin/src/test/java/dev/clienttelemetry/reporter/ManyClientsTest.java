@@ -7,6 +7,7 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.pipeline.PushPayloadTest;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;

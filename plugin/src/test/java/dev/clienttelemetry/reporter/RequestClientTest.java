@@ -10,7 +10,6 @@ import dev.clienttelemetry.core.client.Client;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.kafka.common.network.ClientInformation;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -20,47 +19,15 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class RequestClientTest {
     private static final RequestContext USUAL = context("app", "10.1.2.3", 5000, "alice", "apache-kafka-java", "4.4.0");
 
     @Test
     void everythingThatTheBrokersContextKnowsIsTaken() {
-        assertThat(RequestClient.of(USUAL, null))
+        assertThat(RequestClient.of(USUAL))
                 .isEqualTo(new Client(
                         "app", "apache-kafka-java", "4.4.0", "10.1.2.3", "5000", "User:alice", "CLIENTS", "SASL_SSL"));
-    }
-
-    @Test
-    void anUnchangedClientIsTheSameObject() {
-        Client known = RequestClient.of(USUAL, null);
-        RequestContext again = context("app", "10.1.2.3", 5000, "alice", "apache-kafka-java", "4.4.0");
-
-        assertThat(RequestClient.of(again, known)).isSameAs(known);
-    }
-
-    static Stream<RequestContext> changed() {
-        return Stream.of(
-                context("app2", "10.1.2.3", 5000, "alice", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.4", 5000, "alice", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.3", 50000, "alice", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.3", 500, "alice", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.3", 0, "alice", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.3", 5000, "alicia", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.3", 5000, "blice", "apache-kafka-java", "4.4.0"),
-                context("app", "10.1.2.3", 5000, "alice", "librdkafka", "4.4.0"),
-                context("app", "10.1.2.3", 5000, "alice", "apache-kafka-java", "4.4.1"));
-    }
-
-    @ParameterizedTest
-    @MethodSource
-    void changed(RequestContext context) {
-        Client known = RequestClient.of(USUAL, null);
-
-        assertThat(RequestClient.of(context, known)).isEqualTo(RequestClient.of(context, null));
-        assertThat(RequestClient.of(context, known)).isNotEqualTo(known);
     }
 
     @Test
@@ -68,15 +35,12 @@ class RequestClientTest {
         String longName = "\u20ac".repeat(10_000);
         RequestContext context = context(longName, "10.1.2.3", 5000, longName, longName, longName);
 
-        Client known = RequestClient.of(context, null);
+        Client known = RequestClient.of(context);
 
         assertThat(known.clientId()).isEqualTo("\u20ac".repeat(1024));
         assertThat(known.softwareName()).hasSize(1024);
         assertThat(known.softwareVersion()).hasSize(1024);
         assertThat(known.principal()).isEqualTo("User:" + "\u20ac".repeat(1019));
-        assertThat(RequestClient.of(context, known)).isSameAs(known);
-        assertThat(RequestClient.of(context("x", "10.1.2.3", 5000, longName, longName, longName), known))
-                .isNotSameAs(known);
     }
 
     @Test
@@ -88,17 +52,14 @@ class RequestClientTest {
             }
         };
 
-        Client client = RequestClient.of(context("app", "10.1.2.3", Optional.of(1), named), null);
+        Client client = RequestClient.of(context("app", "10.1.2.3", Optional.of(1), named));
 
         assertThat(client.principal()).isEqualTo("User:a.l.i.c.e");
-        assertThat(RequestClient.of(context("app", "10.1.2.3", Optional.of(1), named), client))
-                .isSameAs(client);
     }
 
     @Test
     void anIpv6AddressIsWrittenAsJavaDoes() {
-        assertThat(RequestClient.of(context("app", "::1", 1, "alice", "x", "1"), null)
-                        .sourceAddress())
+        assertThat(RequestClient.of(context("app", "::1", 1, "alice", "x", "1")).sourceAddress())
                 .isEqualTo("0:0:0:0:0:0:0:1");
     }
 
@@ -115,12 +76,11 @@ class RequestClientTest {
                 null,
                 false);
 
-        Client client = RequestClient.of(nothing, null);
+        Client client = RequestClient.of(nothing);
 
         assertThat(client).isEqualTo(new Client(null, null, null, null, null, null, "CLIENTS", null));
-        assertThat(RequestClient.of(nothing, client)).isSameAs(client);
-        assertThat(RequestClient.of(null, client)).isSameAs(client);
-        assertThat(RequestClient.of(null, null)).isEqualTo(new Client(null, null, null, null, null, null, null, null));
+
+        assertThat(RequestClient.of(null)).isEqualTo(new Client(null, null, null, null, null, null, null, null));
     }
 
     @Test
@@ -168,7 +128,7 @@ class RequestClientTest {
             }
         };
 
-        assertThat(RequestClient.of(publicApi, null))
+        assertThat(RequestClient.of(publicApi))
                 .isEqualTo(new Client("app", null, null, "10.0.0.1", null, "User:ANONYMOUS", "L", "SSL"));
     }
 

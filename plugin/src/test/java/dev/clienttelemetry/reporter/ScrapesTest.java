@@ -10,6 +10,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ShownValues;
+import dev.clienttelemetry.pipeline.Pipeline;
+import dev.clienttelemetry.pipeline.PushPayloadTest;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
@@ -65,7 +67,7 @@ class ScrapesTest {
         log.close();
     }
 
-    private PushReceiver start(String exporters) {
+    private BrokerReceiver start(String exporters) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "otel.exporter.otlp.protocol",
                 "http/protobuf",
@@ -76,10 +78,10 @@ class ScrapesTest {
         if (exporters.contains("prometheus")) {
             settings.put("client.telemetry.prometheus.port", String.valueOf(port));
         }
-        pipeline = Pipeline.create(new ClientTelemetryConfig(settings));
+        pipeline = Pipeline.create(new ClientTelemetryConfig(settings), false);
         pipeline.metrics().show(shown);
-        PushReceiver pushes = new PushReceiver(true);
-        pushes.open(pipeline, 1_000_000);
+        BrokerReceiver pushes = new BrokerReceiver();
+        pushes.connect(pipeline);
         pipeline.start("7", "cluster-1");
         return pushes;
     }
@@ -96,7 +98,7 @@ class ScrapesTest {
 
     @Test
     void besideOtlpTheOwnMetricsAreServedToo() throws Exception {
-        PushReceiver pushes = start("otlp,prometheus");
+        BrokerReceiver pushes = start("otlp,prometheus");
         pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), PAYLOAD), 1000);
         await().until(() -> !requests.isEmpty());
 
@@ -110,7 +112,7 @@ class ScrapesTest {
 
     @Test
     void aloneItAcceptsPushesAndSendsNothing() throws Exception {
-        PushReceiver pushes = start("prometheus");
+        BrokerReceiver pushes = start("prometheus");
         Uuid id = Uuid.randomUuid();
         pushes.push(CONTEXT, Push.of(id, PAYLOAD), 1000);
         pushes.push(CONTEXT, Push.last(id, PAYLOAD), 1000);
@@ -130,7 +132,7 @@ class ScrapesTest {
     @Test
     void aPortInUseCostsTheScrapesAlone() throws Exception {
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getByName("localhost"))) {
-            PushReceiver pushes = start("otlp,prometheus");
+            BrokerReceiver pushes = start("otlp,prometheus");
             pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), PAYLOAD), 1000);
 
             await().until(() -> !requests.isEmpty());

@@ -5,411 +5,295 @@
 package dev.clienttelemetry.export.delivery;
 
 import dev.clienttelemetry.core.message.RateLimitedLog;
-import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.export.BackOff;
-import dev.clienttelemetry.export.DeliverySettings;
-import dev.clienttelemetry.export.Destination;
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.ExportResult.Outcome;
+import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.BatchLimit;
 import dev.clienttelemetry.export.queue.SendQueue;
-import dev.clienttelemetry.export.queue.SendQueues;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the pushes of one send queue to its destination: fills batches, sends several at a time and each client
- * instance's pushes in order, and retries until a push is too old. Thread-safe.
- *
- * <p>One thread makes all decisions; other threads only hand it the answers.
+ * Delivers the items of one send queue: fills batches, keeps several requests in flight, and retries until an item is too
+ * old. One thread makes all decisions; other threads only report results to it. Thread-safe.
  */
 public final class DeliveryLoop {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryLoop.class);
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long BUSY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The part of the time for {@link #close} that is kept for cancelling requests in flight. */
-    private static final long CANCEL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    /** Bounds the time that it takes to fill a batch with tiny items. */
+    private static final int BATCH_MAX_ITEMS = 4096;
+
+    /** The part of the time for closing in which undelivered items are counted. */
+    private static final long ABANDON_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final DeliverySettings settings;
     private final SendQueue queue;
-    private final Destination destination;
+    private final Exporter exporter;
+    private final int batchMaxItems;
     private final ExporterMetrics metrics;
     private final LongSupplier nanoClock;
     private final RateLimitedLog limitedLog;
-    private final DropLog dropLog;
-    private final long batchMemoryBytes;
     private final BatchBound bound;
-    private final Deliveries deliveries;
-    private final AnswerPolicy policy;
-    private final Thread thread;
-    private final AtomicBoolean started = new AtomicBoolean();
-    private final AtomicBoolean closed = new AtomicBoolean();
-
-    private final List<Attempt> inFlight = new ArrayList<>();
-    /** A summary of {@link #inFlight} for other threads. */
-    private volatile InFlight summary = InFlight.NONE;
+    private final ResultPolicy policy;
+    private final Thread thread = new Thread(this::run);
+    private final List<Attempt> inFlight = new CopyOnWriteArrayList<>();
 
     private volatile boolean closing;
     private volatile long deadlineNanos;
     private boolean flushRequested;
 
-    /**
-     * One request with a batch. The first answer counts: another one would end the batch, or a later attempt, a second
-     * time.
-     */
-    private static final class Attempt implements Consumer<Answer> {
-        private final Delivery delivery;
-        private final SendQueue queue;
-        private final AtomicReference<Answer> answer = new AtomicReference<>();
+    /** The batch between two owners. After an unexpected exception the next step drops it, to free its memory. */
+    private @Nullable Batch currentBatch;
 
-        Attempt(Delivery delivery, SendQueue queue) {
+    /** One request. Only its first result counts, because a second one would complete the batch twice. */
+    private final class Attempt implements Consumer<ExportResult> {
+        private final Delivery delivery;
+        private final long startNanos;
+        private final long oldestCreatedNanos;
+        private final AtomicReference<@Nullable ExportResult> result = new AtomicReference<>();
+
+        Attempt(Delivery delivery, long startNanos) {
             this.delivery = delivery;
-            this.queue = queue;
+            this.startNanos = startNanos;
+            this.oldestCreatedNanos = delivery.batch.oldestCreatedNanos();
         }
 
         @Override
-        public void accept(Answer given) {
-            if (answer.compareAndSet(null, given)) {
+        public void accept(ExportResult reported) {
+            if (result.compareAndSet(null, reported)) {
                 queue.wake();
             }
         }
     }
 
-    private record InFlight(int requests, long oldestReceivedNanos) {
-        static final InFlight NONE = new InFlight(0, 0);
-
-        static InFlight of(List<Attempt> attempts) {
-            Batch oldest = null;
-            for (Attempt attempt : attempts) {
-                Batch batch = attempt.delivery.batch;
-                if (oldest == null || batch.oldestReceivedNanos() - oldest.oldestReceivedNanos() < 0) {
-                    oldest = batch;
-                }
-            }
-            return oldest == null ? NONE : new InFlight(attempts.size(), oldest.oldestReceivedNanos());
-        }
-    }
-
-    /**
-     * Creates a loop. Its thread begins with {@link #start}.
-     *
-     * @param configured the settings from the configuration, which the destination may change
-     * @param queues all queues, for the exporter's share of the memory
-     * @param queue the pushes to send
-     * @param destination receives them; the caller closes it after this loop
-     * @param nanoClock the monotonic clock of the pushes, such as {@code System::nanoTime}
-     */
-    public DeliveryLoop(
-            DeliverySettings configured,
-            SendQueues queues,
-            SendQueue queue,
-            Destination destination,
-            LongSupplier nanoClock) {
-        this(
-                destination.settings(configured),
-                queues,
-                queue,
-                destination,
-                nanoClock,
-                new BackOff(destination.retryPolicy(), () -> ThreadLocalRandom.current()
-                        .nextDouble()),
-                LOG);
+    /** Creates a loop that does not run yet. The caller closes the exporter after the loop. */
+    public DeliveryLoop(DeliverySettings settings, SendQueue queue, Exporter exporter) {
+        this(settings, queue, exporter, System::nanoTime, Math::random, LOG);
     }
 
     DeliveryLoop(
             DeliverySettings settings,
-            SendQueues queues,
             SendQueue queue,
-            Destination destination,
+            Exporter exporter,
             LongSupplier nanoClock,
-            BackOff backOff,
+            DoubleSupplier random,
             Logger log) {
         this.settings = settings;
         this.queue = queue;
-        this.destination = destination;
+        this.exporter = exporter;
+        this.batchMaxItems = exporter.descriptor().batching() ? BATCH_MAX_ITEMS : 1;
         this.metrics = queue.metrics();
         this.nanoClock = nanoClock;
         this.limitedLog = new RateLimitedLog(log, nanoClock);
-        this.dropLog = new DropLog(
-                PushDropReason.BUFFER_FULL,
-                "exporter " + destination.name() + " is slower than the clients, and the memory of"
-                        + " client.telemetry.buffer.max.bytes is full. The oldest pushes are dropped first",
-                metrics.pushesDropped(),
-                nanoClock,
-                log);
-        this.batchMemoryBytes = Math.max(1, queues.inFlightMaxBytes() / settings.requestsInFlightMax());
-        this.bound = new BatchBound(settings.batchMaxBytes());
-        this.deliveries = new Deliveries(queue);
-        this.policy = new AnswerPolicy(
-                settings, destination, queue, deliveries, backOff, bound, limitedLog, nanoClock.getAsLong());
-        this.thread = new Thread(this::run, "client-telemetry-sender-" + destination.name());
-        this.thread.setDaemon(true);
+        // A batch must be full long before the buffer is. Otherwise items would be evicted while they linger.
+        this.bound =
+                new BatchBound(Math.min(settings.batchMaxBytes(), queue.buffer().maxBytes() / 8));
+        this.policy = new ResultPolicy(settings, exporter, queue, bound, random, limitedLog, nanoClock.getAsLong());
     }
 
-    /**
-     * Starts the thread.
-     *
-     * @throws IllegalStateException if it was started before
-     */
-    public void start() {
-        if (!started.compareAndSet(false, true)) {
-            throw new IllegalStateException("started already");
-        }
+    /** Starts the thread. To be called once. */
+    public void start(String threadName) {
+        thread.setName(threadName);
+        thread.setDaemon(true);
         thread.start();
-    }
-
-    /** Returns the destination of the pushes. */
-    public Destination destination() {
-        return destination;
-    }
-
-    /** Returns how many converted pushes are neither delivered nor dropped. */
-    public int pushes() {
-        return queue.pushes();
-    }
-
-    /** Returns how many data points were in a request and are neither delivered nor dropped. */
-    public long pointsInFlight() {
-        return queue.pointsInFlight();
     }
 
     /** Returns how many requests are in flight. */
     public int requestsInFlight() {
-        return summary.requests();
+        return inFlight.size();
     }
 
-    /** Returns the age of the oldest converted push that is not delivered, in nanoseconds; 0 if there is none. */
-    public long oldestPushAgeNanos() {
-        InFlight current = summary;
+    /** Returns the age of the oldest undelivered item in nanoseconds; 0 if there is none. */
+    public long oldestAgeNanos() {
         long now = nanoClock.getAsLong();
-        long age = current.requests() == 0 ? 0 : now - current.oldestReceivedNanos();
-        return Math.max(0, Math.max(age, queue.oldestAgeNanos(now)));
-    }
-
-    /**
-     * Closes several loops at the same time, each as {@link #close}.
-     *
-     * @param loops the loops
-     * @param timeout how long this may take
-     */
-    public static void closeAll(List<DeliveryLoop> loops, Duration timeout) {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        loops.forEach(loop -> loop.beginClose(timeout));
-        loops.forEach(loop -> loop.endClose(Math.max(0, deadline - System.nanoTime())));
-    }
-
-    /**
-     * Sends the pending pushes at once, waits for the answers, then stops in any case when the time is up. To be called
-     * after the last push was added. Pushes that are not delivered by then are counted as
-     * {@link PushDropReason#SHUTDOWN}. Does not wait if {@link #start} was never called. Repeatable.
-     *
-     * @param timeout how long this may take
-     */
-    public void close(Duration timeout) {
-        closeAll(List.of(this), timeout);
-    }
-
-    private void beginClose(Duration timeout) {
-        if (closed.compareAndSet(false, true)) {
-            long nanos = timeout.toNanos();
-            deadlineNanos = nanoClock.getAsLong() + nanos - Math.min(CANCEL_NANOS, nanos / 4);
-            closing = true;
-            if (started.get()) {
-                queue.wake();
-            } else {
-                queue.close();
-                destination.cancel();
-            }
+        long age = Math.max(0, queue.oldestAgeNanos(now));
+        for (Attempt attempt : inFlight) {
+            age = Math.max(age, now - attempt.oldestCreatedNanos);
         }
+        return age;
     }
 
-    private void endClose(long nanos) {
-        if (thread.isAlive()) {
+    /**
+     * Sends the pending items of all loops at once, and waits for the results until the time is up. Undelivered items are
+     * then counted as {@link PushDropReason#SHUTDOWN}. To be called after the last item was added. Idempotent.
+     */
+    public static void close(List<DeliveryLoop> loops, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        loops.forEach(loop -> loop.beginClose(timeout.toNanos()));
+        for (DeliveryLoop loop : loops) {
             try {
-                thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos)));
+                TimeUnit.NANOSECONDS.timedJoin(loop.thread, deadline - System.nanoTime());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            thread.interrupt();
+            loop.thread.interrupt();
+            loop.queue.close();
         }
+    }
+
+    private void beginClose(long nanos) {
+        deadlineNanos = nanoClock.getAsLong() + nanos - Math.min(ABANDON_NANOS, nanos / 4);
+        closing = true;
+        queue.wake();
     }
 
     private void run() {
         try {
             while (true) {
                 try {
-                    if (isFinished()) {
-                        return;
-                    }
                     step();
-                    // The step may have taken the last answer; no other event would wake this thread.
                     if (isFinished()) {
                         return;
                     }
                     Pause pause = pause();
                     queue.await(pause.readyBytes(), pause.nanos());
                 } catch (RuntimeException | Error unexpected) {
-                    // Without this thread all sending would stop.
                     limitedLog.error("Sending failed unexpectedly and continues", unexpected);
-                    queue.await(Long.MAX_VALUE, BUSY_NANOS);
+                    queue.await(SendQueue.NEVER, TICK_NANOS);
                 }
             }
         } catch (InterruptedException e) {
             // The time for closing is up.
         } finally {
-            giveUp();
+            abandon();
         }
     }
 
-    /** Returns whether the loop is closed and has nothing more to do, or no more time. */
     private boolean isFinished() {
         if (!closing) {
             return false;
         }
-        if (nanoClock.getAsLong() - deadlineNanos >= 0) {
-            return true;
-        }
-        return inFlight.isEmpty() && (queue.waiting() == 0 || policy.silentUntilNanos() - deadlineNanos >= 0);
+        boolean nothingToSend = queue.waiting() == 0 || policy.throttledUntilNanos() - deadlineNanos >= 0;
+        return (inFlight.isEmpty() && nothingToSend) || nanoClock.getAsLong() - deadlineNanos >= 0;
     }
 
-    private void giveUp() {
+    private void abandon() {
+        inFlight.forEach(attempt -> attempt.accept(ExportResult.of(Outcome.CANCELLED, Instrument.CANCELLED, "")));
+        applyResults(nanoClock.getAsLong());
         queue.close();
-        try {
-            destination.cancel();
-            takeAnswers();
-        } finally {
-            deliveries.abandon(PushDropReason.SHUTDOWN, nanoClock);
-            while (!inFlight.isEmpty()) {
-                deliveries.answered(inFlight.remove(inFlight.size() - 1).delivery);
-                deliveries.abandon(PushDropReason.SHUTDOWN, nanoClock);
-            }
-            summary = InFlight.NONE;
-            queue.close();
-        }
     }
 
-    /** Does all that can be done now. */
+    /** Does everything that is due. Never blocks. */
     void step() {
-        deliveries.abandon(PushDropReason.INTERNAL_ERROR, nanoClock);
-        takeAnswers();
         long now = nanoClock.getAsLong();
+        applyResults(now);
         queue.dropOlderThan(TimeUnit.MILLISECONDS.toNanos(settings.batchMaxAgeMs()), now);
         if (closing && !flushRequested) {
             flushRequested = true;
-            deliveries.retryAllNow(now);
+            policy.retryAllNow(now);
         }
-        while (inFlight.size() < settings.requestsInFlightMax() && policy.silentUntilNanos() - now <= 0) {
-            boolean taken =
-                    deliveries.takeDue(now) || triesNewBatches() && deliveries.takeNew(limit(now), lingerNanos(), now);
-            if (!taken) {
+        while (inFlight.size() < settings.requestsInFlightMax()
+                && policy.throttledUntilNanos() - now <= 0
+                && !isFinished()) {
+            Delivery next = nextDelivery(now);
+            if (next == null) {
                 break;
             }
-            sendCurrent();
+            send(next, now);
         }
         // Last, because sending must not depend on whether a line can be logged.
-        destination.reachability().tick();
-        dropLog.tick();
+        exporter.reachability().tick();
     }
 
-    /**
-     * Bounds the batches that are tried while the endpoint accepts none; one more than may be in flight keeps a way
-     * open.
-     */
-    private boolean triesNewBatches() {
-        return deliveries.retries() <= settings.requestsInFlightMax();
+    private @Nullable Delivery nextDelivery(long now) {
+        Delivery retry = policy.pollDue(now);
+        if (retry != null || !policy.allowsNewBatches()) {
+            return retry;
+        }
+        long memoryBytes = queue.buffer().inFlightMaxBytes() / settings.requestsInFlightMax();
+        BatchLimit limit = new BatchLimit(batchMaxItems, bound.bytes(now), memoryBytes);
+        Batch batch = new Batch();
+        currentBatch = batch;
+        return queue.takeBatch(batch, limit, lingerNanos(), now) ? new Delivery(batch) : null;
     }
 
-    private BatchLimit limit(long now) {
-        return new BatchLimit(settings.batchMaxPushes(), bound.bytes(now), batchMemoryBytes);
-    }
-
-    /** Grows with the requests in flight: when the CPU or the backend is slow, fewer and larger requests cost less. */
+    /** Grows with the requests in flight: if the CPU or the backend is slow, fewer and larger requests cost less. */
     private long lingerNanos() {
         return closing ? 0 : TimeUnit.MILLISECONDS.toNanos(settings.batchLingerMs()) * (1 + inFlight.size());
     }
 
-    private void sendCurrent() {
-        Delivery delivery = deliveries.current();
-        Attempt attempt = new Attempt(delivery, queue);
-        long now = nanoClock.getAsLong();
+    private void send(Delivery delivery, long now) {
+        currentBatch = delivery.batch;
+        Attempt attempt = new Attempt(delivery, now);
         policy.begin(delivery, now);
-        queue.begin(delivery.batch, now);
         inFlight.add(attempt);
-        deliveries.sent();
+        currentBatch = null;
         try {
-            summary = InFlight.of(inFlight);
             metrics.counter(Instrument.REQUESTS).increment();
             metrics.counter(Instrument.REQUEST_BYTES).add(delivery.batch.size());
-            destination.send(delivery.batch, attempt);
+            exporter.export(delivery.batch, attempt);
         } catch (RuntimeException | Error e) {
-            // Without an answer the batch would stay in flight forever.
-            attempt.accept(Answer.unexpected(e));
+            // Without a result the batch would stay in flight forever.
+            attempt.accept(ExportResult.unexpected(e));
             limitedLog.error("A request could not be made and is retried", e);
         }
     }
 
-    /**
-     * Returns how long the thread may sleep unless another thread wakes it.
-     *
-     * @param readyBytes how much that is ready to be sent ends the pause; {@code Long.MAX_VALUE} if no batch could be
-     *     sent
-     * @param nanos the longest pause
-     */
+    /** The arguments of {@link SendQueue#await}. */
     record Pause(long readyBytes, long nanos) {}
 
-    /** Returns the pause after a step that has done all that could be done. */
+    /** Returns what the thread waits for after a step. */
     Pause pause() {
         long now = nanoClock.getAsLong();
-        long wait = queue.pushes() == 0 ? IDLE_NANOS : BUSY_NANOS;
-        long readyBytes = Long.MAX_VALUE;
-        if (inFlight.size() < settings.requestsInFlightMax()) {
-            if (policy.silentUntilNanos() - now > 0) {
-                wait = Math.min(wait, policy.silentUntilNanos() - now);
-            } else {
-                wait = Math.min(wait, deliveries.untilDue(now));
-                if (triesNewBatches()) {
-                    long due = queue.untilDue(lingerNanos(), now);
-                    readyBytes = due == Long.MAX_VALUE ? 1 : bound.bytes(now);
-                    wait = Math.min(wait, due);
-                }
-            }
+        long wait = closing ? Math.min(TICK_NANOS, Math.max(0, deadlineNanos - now)) : TICK_NANOS;
+        if (inFlight.size() >= settings.requestsInFlightMax()) {
+            return new Pause(SendQueue.NEVER, wait);
         }
-        if (closing) {
-            wait = Math.min(wait, Math.max(0, deadlineNanos - now));
+        if (policy.throttledUntilNanos() - now > 0) {
+            return new Pause(SendQueue.NEVER, Math.min(wait, policy.throttledUntilNanos() - now));
         }
-        return new Pause(readyBytes, wait);
+        wait = Math.min(wait, policy.untilDue(now));
+        if (!policy.allowsNewBatches()) {
+            return new Pause(SendQueue.NEVER, wait);
+        }
+        long due = queue.untilDue(lingerNanos(), now);
+        return new Pause(due == Long.MAX_VALUE ? 0 : bound.bytes(now), Math.min(wait, due));
     }
 
-    private void takeAnswers() {
-        // First those that show whether other requests succeeded.
-        takeAnswers(true);
-        takeAnswers(false);
+    private void applyResults(long now) {
+        if (currentBatch != null && currentBatch.isTaken()) {
+            queue.done(currentBatch, PushDropReason.INTERNAL_ERROR, now);
+        }
+        currentBatch = null;
+        // Successes first, because a timeout is treated differently if other requests succeed.
+        applyResults(true, now);
+        applyResults(false, now);
     }
 
-    private void takeAnswers(boolean onlyAccepted) {
-        for (int i = 0; i < inFlight.size(); ) {
-            Attempt attempt = inFlight.get(i);
-            Answer answer = attempt.answer.get();
-            if (answer == null || onlyAccepted && answer.outcome() != Answer.Outcome.ACCEPTED) {
-                i++;
-                continue;
+    private void applyResults(boolean onlyAccepted, long now) {
+        for (Attempt attempt : inFlight) {
+            ExportResult result = attempt.result.get();
+            if (result != null && (!onlyAccepted || result.outcome() == Outcome.ACCEPTED)) {
+                inFlight.remove(attempt);
+                currentBatch = attempt.delivery.batch;
+                count(attempt, result, now);
+                policy.apply(attempt.delivery, result, inFlight.size(), now);
+                currentBatch = null;
             }
-            deliveries.answered(attempt.delivery);
-            inFlight.remove(i);
-            summary = InFlight.of(inFlight);
-            policy.answered(answer, inFlight.size(), nanoClock.getAsLong());
+        }
+    }
+
+    private void count(Attempt attempt, ExportResult result, long now) {
+        if (result.outcome() == Outcome.ACCEPTED) {
+            metrics.requestTime().record(now - attempt.startNanos);
+        } else if (result.outcome() != Outcome.CANCELLED) {
+            metrics.requestErrors().of(result.errorType()).record(now - attempt.startNanos);
+            metrics.attemptFailed(result.errorType());
+            attempt.delivery.batch.failed(result.errorType());
         }
     }
 }

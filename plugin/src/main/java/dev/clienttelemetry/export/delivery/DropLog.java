@@ -5,22 +5,20 @@
 package dev.clienttelemetry.export.delivery;
 
 import dev.clienttelemetry.core.message.StateLog;
-import dev.clienttelemetry.metrics.PushDropReason;
-import dev.clienttelemetry.metrics.ReasonCounter;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Logs when pushes begin to be dropped because memory is full, and when none was dropped for a minute. Reads a counter
+ * Logs when drops begin, and when nothing was dropped for a minute. Reads a counter
  * about once a second, so that request threads, which drop, do not log. For one thread.
  */
 public final class DropLog {
     private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final PushDropReason reason;
+    private final String subject;
     private final String cause;
-    private final ReasonCounter<PushDropReason> dropped;
+    private final LongSupplier dropped;
     private final LongSupplier nanoClock;
     private final StateLog log;
     private long seen;
@@ -29,44 +27,39 @@ public final class DropLog {
     private long lastNanos;
 
     /**
-     * Creates a log that knows the drops so far.
+     * Creates a log that ignores earlier drops.
      *
-     * @param reason which drops
+     * @param subject what is dropped, in the plural
      * @param cause why they happen and what to do, for the log
      * @param dropped counts them
      * @param nanoClock the monotonic clock
      * @param log receives the lines
      */
-    public DropLog(
-            PushDropReason reason,
-            String cause,
-            ReasonCounter<PushDropReason> dropped,
-            LongSupplier nanoClock,
-            Logger log) {
-        this.reason = reason;
+    public DropLog(String subject, String cause, LongSupplier dropped, LongSupplier nanoClock, Logger log) {
+        this.subject = subject;
         this.cause = cause;
         this.dropped = dropped;
         this.nanoClock = nanoClock;
         this.log = new StateLog(log, nanoClock);
-        this.seen = dropped.total(reason);
+        this.seen = dropped.getAsLong();
     }
 
     /** Logs a change. */
     public void tick() {
         long nanos = nanoClock.getAsLong();
-        long total = dropped.total(reason);
+        long total = dropped.getAsLong();
         if (total != seen) {
             if (!dropping) {
                 dropping = true;
                 before = seen;
-                log.failed("dropping", "Pushes are being dropped, " + (total - before) + " until now: " + cause);
+                log.failed("dropping", subject + " are being dropped, " + (total - before) + " until now: " + cause);
             }
             seen = total;
             lastNanos = nanos;
         } else if (dropping && nanos - lastNanos >= CALM_NANOS) {
             dropping = false;
-            log.recovered(
-                    "No push has been dropped for a minute; " + (seen - before) + " were dropped before: " + cause);
+            log.recovered(subject + " have not been dropped for a minute; " + (seen - before) + " were dropped before: "
+                    + cause);
         }
         log.tick();
     }

@@ -1,6 +1,5 @@
 /**
- * Delivers the pushes of a send queue to its destination: batches, retries, the order of each client instance's pushes,
- * and the search for the push that a backend refuses. May use {@code export.queue}, {@code instance}, {@code metrics}
- * and {@code message}.
+ * Delivers the items of a send queue through its exporter: batches, retries, and the search for the item that a backend
+ * refuses. May use {@code export.queue} and {@code metrics}.
  */
 package dev.clienttelemetry.export.delivery;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.metrics.ErrorTypes;
 import java.io.EOFException;
 import java.io.IOException;
@@ -119,14 +119,14 @@ final class CallTrace extends EventListener {
     }
 
     /** Returns the answer for a failure. */
-    Answer failed(IOException failure, OtlpProtocol protocol, long timeoutMillis) {
+    ExportResult failed(IOException failure, OtlpProtocol protocol, long timeoutMillis) {
         if (failure instanceof ProtocolException
                 && String.valueOf(failure.getMessage()).contains(PROXY_AUTHENTICATION)) {
             // The endpoint itself answered 407, which OkHttp takes for a proxy's answer.
-            return OtlpAnswers.http(HttpURLConnection.HTTP_PROXY_AUTH, null, "", Instant.EPOCH);
+            return OtlpResponses.http(HttpURLConnection.HTTP_PROXY_AUTH, null, "", Instant.EPOCH);
         }
         if (String.valueOf(failure.getMessage()).contains(TUNNEL_AUTHENTICATION)) {
-            return Answer.of(Answer.Outcome.RETRY, HTTP_407, "HTTP 407");
+            return ExportResult.of(ExportResult.Outcome.RETRY, HTTP_407, "HTTP 407");
         }
         String timeout = " within " + timeoutMillis + " ms";
         Connection used = connection;
@@ -135,13 +135,13 @@ final class CallTrace extends EventListener {
             silent.set(used);
             String stage =
                     answering ? "the answer was incomplete" : sent ? "no answer" : "the request could not be sent";
-            return Answer.of(Answer.Outcome.TIMEOUT, TIMEOUT, stage + timeout);
+            return ExportResult.of(ExportResult.Outcome.TIMEOUT, TIMEOUT, stage + timeout);
         }
         IOException reason = failure;
         if (failure instanceof InterruptedIOException) {
             if (connectFailure == null || connectFailure instanceof InterruptedIOException) {
-                return Answer.of(
-                        Answer.Outcome.RETRY,
+                return ExportResult.of(
+                        ExportResult.Outcome.RETRY,
                         TIMEOUT,
                         securing
                                 ? "connected, but the TLS handshake got no answer" + timeout
@@ -152,13 +152,13 @@ final class CallTrace extends EventListener {
         }
         boolean stale = connected && !connecting && !answering;
         if (stale && used == silent.get()) {
-            return Answer.of(
-                    Answer.Outcome.STALE_CONNECTION,
+            return ExportResult.of(
+                    ExportResult.Outcome.STALE_CONNECTION,
                     TIMEOUT,
                     "the connection was given up, as an earlier request on it got no answer" + timeout);
         }
-        return Answer.of(
-                stale ? Answer.Outcome.STALE_CONNECTION : Answer.Outcome.RETRY,
+        return ExportResult.of(
+                stale ? ExportResult.Outcome.STALE_CONNECTION : ExportResult.Outcome.RETRY,
                 ErrorTypes.of(reason),
                 cause(reason, protocol));
     }
@@ -167,7 +167,7 @@ final class CallTrace extends EventListener {
      * Adds the proxy to the detail of an answer, if there is one, because the answer may be from the proxy and not from
      * the endpoint.
      */
-    Answer throughProxy(Answer answer) {
+    ExportResult throughProxy(ExportResult answer) {
         Proxy used = proxy;
         if (used == null || !(used.address() instanceof InetSocketAddress address)) {
             return answer;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import io.opentelemetry.sdk.common.export.Compressor;
 import io.opentelemetry.sdk.common.export.MessageWriter;
@@ -90,7 +90,7 @@ final class GrpcTransport extends OtlpTransport {
     }
 
     @Override
-    Answer answer(Response response) throws IOException {
+    ExportResult answer(Response response) throws IOException {
         if (response.code() != 200) {
             return notGrpc(response);
         }
@@ -103,9 +103,9 @@ final class GrpcTransport extends OtlpTransport {
         String status = trailers.get("grpc-status");
         if (status == null) {
             return isGrpc(response)
-                    ? Answer.of(Answer.Outcome.RETRY, "UNKNOWN", "the answer has no grpc-status")
-                    : Answer.of(
-                            Answer.Outcome.ENDPOINT_REFUSES,
+                    ? ExportResult.of(ExportResult.Outcome.RETRY, "UNKNOWN", "the answer has no grpc-status")
+                    : ExportResult.of(
+                            ExportResult.Outcome.ENDPOINT_REFUSES,
                             "UNKNOWN",
                             "the endpoint answered in " + response.protocol() + " with content type "
                                     + Quoted.line(response.header("content-type")) + ", not in gRPC; is it "
@@ -114,23 +114,23 @@ final class GrpcTransport extends OtlpTransport {
         }
         int code = code(status);
         if (code != 0) {
-            return OtlpAnswers.grpc(
+            return OtlpResponses.grpc(
                     code,
-                    OtlpAnswers.grpcMessage(trailers.get("grpc-message")),
+                    OtlpResponses.grpcMessage(trailers.get("grpc-message")),
                     trailers.get("grpc-status-details-bin"));
         }
         // The status says success. Without a valid message only the points rejected in a partial success are unknown.
         return PartialSuccess.isResponse(message)
                 ? PartialSuccess.parse(message).answer()
-                : Answer.accepted(0, "(the message of its answer is not an ExportMetricsServiceResponse)");
+                : ExportResult.accepted(0, "(the message of its answer is not an ExportMetricsServiceResponse)");
     }
 
-    private Answer notGrpc(Response response) {
-        Answer answer = OtlpAnswers.http(response.code(), response.header("retry-after"), "", clock.instant());
-        if (answer.outcome() == Answer.Outcome.CONTENT_REFUSED) {
+    private ExportResult notGrpc(Response response) {
+        ExportResult answer = OtlpResponses.http(response.code(), response.header("retry-after"), "", clock.instant());
+        if (answer.outcome() == ExportResult.Outcome.CONTENT_REFUSED) {
             // An endpoint that speaks gRPC would have answered with a gRPC status.
             return answer.withOutcome(
-                    Answer.Outcome.ENDPOINT_REFUSES,
+                    ExportResult.Outcome.ENDPOINT_REFUSES,
                     "; does the endpoint speak " + OtlpProtocol.GRPC.description() + "?");
         }
         return answer;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import io.opentelemetry.sdk.common.export.Compressor;
 import io.opentelemetry.sdk.common.export.MessageWriter;
@@ -100,19 +100,19 @@ final class HttpTransport extends OtlpTransport {
     }
 
     @Override
-    Answer answer(Response response) throws IOException {
+    ExportResult answer(Response response) throws IOException {
         if (response.isSuccessful()) {
             return success(response, bounded(response.body().source()));
         }
         if (response.isRedirect()) {
-            return Answer.of(
-                    Answer.Outcome.ENDPOINT_REFUSES,
+            return ExportResult.of(
+                    ExportResult.Outcome.ENDPOINT_REFUSES,
                     Integer.toString(response.code()),
                     "HTTP " + response.code() + ": redirected to "
                             + Quoted.line(OtlpSettings.shown(response.header("location", "")))
                             + "; set otel.exporter.otlp.endpoint to that address");
         }
-        return OtlpAnswers.http(
+        return OtlpResponses.http(
                 response.code(), response.header("retry-after"), errorMessage(response), clock.instant());
     }
 
@@ -120,9 +120,9 @@ final class HttpTransport extends OtlpTransport {
      * Returns the answer to a request with status 2xx. It is a success only with an OTLP response, because login pages
      * and proxies also answer 200. An empty body of any type is a valid response, and so is a JSON object.
      */
-    private static Answer success(Response response, byte[] body) {
+    private static ExportResult success(Response response, byte[] body) {
         if (body.length == 0) {
-            return Answer.accepted(0, "");
+            return ExportResult.accepted(0, "");
         }
         String type = response.header("content-type", "");
         String lower = type == null ? "" : type.toLowerCase(Locale.ROOT).strip();
@@ -135,11 +135,11 @@ final class HttpTransport extends OtlpTransport {
                 && (body.length == MAX_ANSWER_BYTES || PartialSuccess.isResponse(body))) {
             return PartialSuccess.parse(body).answer();
         }
-        return Answer.of(
-                Answer.Outcome.ENDPOINT_REFUSES,
-                Answer.INVALID_RESPONSE,
+        return ExportResult.of(
+                ExportResult.Outcome.ENDPOINT_REFUSES,
+                ExportResult.INVALID_RESPONSE,
                 "HTTP " + response.code() + " with " + (lower.isEmpty() ? "no content type" : Quoted.line(type))
-                        + " and a body that is not an OTLP response" + OtlpAnswers.CHECK_ADDRESS);
+                        + " and a body that is not an OTLP response" + OtlpResponses.CHECK_ADDRESS);
     }
 
     private static String errorMessage(Response response) {
@@ -151,7 +151,7 @@ final class HttpTransport extends OtlpTransport {
             return "";
         }
         return isProtobuf(response)
-                ? OtlpAnswers.statusMessage(body)
+                ? OtlpResponses.statusMessage(body)
                 : Quoted.line(new String(body, StandardCharsets.UTF_8));
     }
 

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.metrics.Instrument;
 import io.opentelemetry.sdk.common.export.MessageWriter;
@@ -158,22 +158,22 @@ abstract class OtlpTransport implements AutoCloseable {
      *
      * @param message an {@code ExportMetricsServiceRequest}
      * @param ownMetrics whether it has the plugin's own metrics instead of pushes
-     * @param onAnswer called once, on another thread unless this is closed
+     * @param onResult called once, on another thread unless this is closed
      */
-    final void send(MessageWriter message, boolean ownMetrics, Consumer<Answer> onAnswer) {
+    final void send(MessageWriter message, boolean ownMetrics, Consumer<ExportResult> onResult) {
         try {
-            threads.execute(() -> deliver(onAnswer, answer(message, ownMetrics)));
+            threads.execute(() -> deliver(onResult, answer(message, ownMetrics)));
         } catch (RejectedExecutionException e) {
-            onAnswer.accept(Answer.of(Answer.Outcome.CANCELLED, Instrument.CANCELLED, "closed"));
+            onResult.accept(ExportResult.of(ExportResult.Outcome.CANCELLED, Instrument.CANCELLED, "closed"));
         } catch (OutOfMemoryError e) {
             // The process has as many threads as it may have.
-            onAnswer.accept(Answer.unexpected(e));
+            onResult.accept(ExportResult.unexpected(e));
         }
     }
 
-    private static void deliver(Consumer<Answer> onAnswer, Answer answer) {
+    private static void deliver(Consumer<ExportResult> onResult, ExportResult answer) {
         try {
-            onAnswer.accept(answer);
+            onResult.accept(answer);
         } catch (Throwable t) {
             // Out of memory, or a logger that throws in OpenTelemetry's exporter. The JVM would print it to stderr if
             // it ended the thread.
@@ -182,19 +182,19 @@ abstract class OtlpTransport implements AutoCloseable {
     }
 
     /** Sends a request and always returns an answer: without one the batch would stay in flight forever. */
-    private Answer answer(MessageWriter message, boolean ownMetrics) {
+    private ExportResult answer(MessageWriter message, boolean ownMetrics) {
         try {
             return exchange(message, ownMetrics);
         } catch (Throwable t) {
             // The JVM would print it to stderr if it ended the thread.
-            return Answer.unexpected(t);
+            return ExportResult.unexpected(t);
         }
     }
 
-    private Answer exchange(MessageWriter message, boolean ownMetrics) {
+    private ExportResult exchange(MessageWriter message, boolean ownMetrics) {
         CallTrace trace = new CallTrace(silent);
         long processedBefore = reachability.processed();
-        Answer answer;
+        ExportResult answer;
         try {
             Request.Builder request = new Request.Builder()
                     .url(settings.url())
@@ -203,15 +203,15 @@ abstract class OtlpTransport implements AutoCloseable {
                     .post(body(message));
             addHeaders(request);
             answer = exchange(client.newCall(request.build()), trace);
-            if (answer.outcome() != Answer.Outcome.ACCEPTED) {
+            if (answer.outcome() != ExportResult.Outcome.ACCEPTED) {
                 answer = trace.throughProxy(answer);
             }
         } catch (Throwable t) {
             // The endpoint's state must include it.
-            answer = Answer.unexpected(t);
+            answer = ExportResult.unexpected(t);
         }
-        if (closed && answer.outcome() != Answer.Outcome.ACCEPTED) {
-            return answer.withOutcome(Answer.Outcome.CANCELLED, "");
+        if (closed && answer.outcome() != ExportResult.Outcome.ACCEPTED) {
+            return answer.withOutcome(ExportResult.Outcome.CANCELLED, "");
         }
         try {
             reachability.answered(answer, processedBefore, ownMetrics);
@@ -222,7 +222,7 @@ abstract class OtlpTransport implements AutoCloseable {
         return answer;
     }
 
-    private Answer exchange(Call call, CallTrace trace) {
+    private ExportResult exchange(Call call, CallTrace trace) {
         calls.add(call);
         if (closed) {
             call.cancel();
@@ -243,7 +243,7 @@ abstract class OtlpTransport implements AutoCloseable {
     abstract RequestBody body(MessageWriter message);
 
     /** Reads the answer. */
-    abstract Answer answer(Response response) throws IOException;
+    abstract ExportResult answer(Response response) throws IOException;
 
     /**
      * Cancels the requests in flight and frees threads and sockets. Waits a moment for the threads to end. Repeatable.

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 
 /**
  * The content of an {@code ExportMetricsServiceResponse}: {@code partial_success} (field 1) with {@code
@@ -35,8 +35,8 @@ record PartialSuccess(long rejectedPoints, String message) {
     }
 
     /** Returns the answer of a backend that accepted a request with this response. */
-    Answer answer() {
-        return Answer.accepted(rejectedPoints, message);
+    ExportResult answer() {
+        return ExportResult.accepted(rejectedPoints, message);
     }
 
     /** Returns whether bytes are a valid {@code ExportMetricsServiceResponse}. An empty body is one. */

@@ -4,154 +4,101 @@
  */
 package dev.clienttelemetry.export.queue;
 
-import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.export.queue.PendingItems.Entry;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 
 /**
- * The content of one request, through all its attempts. The pushes of one client instance stand together, in order.
- * Owned by the {@link SendQueue} while it is kept for its next attempt, by the delivery otherwise. Not thread-safe, but
- * a destination may read it on any thread until it has answered.
+ * The content of one request, through all its attempts. The items of one source are adjacent and in order. The
+ * {@link SendQueue} owns a batch while it waits for a retry, and may evict its items; otherwise the delivery owns it. Not
+ * thread-safe, but an exporter may read it on any thread until it reports the result.
  */
 public final class Batch {
-    final List<PendingPushes.Entry> entries;
-    private int size;
-    private long points;
-    private long oldestReceivedNanos;
+    final List<Entry> entries = new ArrayList<>();
 
-    /** While it is kept for its next attempt: how many of its pushes were not evicted. */
-    int waiting;
+    boolean taken;
 
-    /** Creates an empty batch, to be filled by {@link SendQueue#takeBatch}. */
-    public Batch() {
-        this.entries = new ArrayList<>();
+    /** Returns whether the delivery owns it: it has left the queue, and is not yet parked, requeued, split or done. */
+    public boolean isTaken() {
+        return taken;
     }
 
-    private Batch(List<PendingPushes.Entry> entries) {
-        this.entries = new ArrayList<>(entries);
-        measure();
+    /** Returns the first item; there must be one. */
+    public ExportItem first() {
+        return entries.get(0).item;
     }
 
-    /** To be called after entries came or went. */
-    void measure() {
-        size = 0;
-        points = 0;
-        oldestReceivedNanos = entries.isEmpty() ? 0 : entries.get(0).push().receivedNanos();
-        for (PendingPushes.Entry entry : entries) {
-            if (entry.push().receivedNanos() - oldestReceivedNanos < 0) {
-                oldestReceivedNanos = entry.push().receivedNanos();
-            }
-            size += entry.push().size();
-            points += entry.push().points();
-        }
-    }
-
-    /** Returns the pushes, those of each client instance in order. */
-    public List<OutgoingPush> pushes() {
-        return entries.stream().map(PendingPushes.Entry::push).toList();
-    }
-
-    /** Returns the number of pushes. */
-    public int pushCount() {
+    /** Returns the number of items. */
+    public int itemCount() {
         return entries.size();
     }
 
-    /** Returns the client instance of the first push; there must be one. */
-    public ClientInstance firstInstance() {
-        return entries.get(0).push().instance();
-    }
-
-    /** Returns the size of all pushes in bytes. */
+    /** Returns the size of the request body in bytes. */
     public int size() {
-        return size;
+        return entries.stream().mapToInt(entry -> entry.item.size()).sum();
     }
 
-    /** Returns the number of data points. */
+    /** Returns the sum of {@link ExportItem#points}. */
     public long points() {
-        return points;
+        return entries.stream().mapToLong(entry -> entry.item.points()).sum();
     }
 
-    /** Returns when the oldest push was received, by the monotonic clock; unspecified if there is none. */
-    public long oldestReceivedNanos() {
-        return oldestReceivedNanos;
+    /** Returns when its oldest item was created, by the monotonic clock. */
+    public long oldestCreatedNanos() {
+        return earliest(entry -> entry.item.createdNanos());
     }
 
-    /**
-     * Notes the start of an attempt.
-     *
-     * @return the data points that are in a request for the first time
-     */
-    long begin(long nanos) {
-        long beginning = 0;
-        for (PendingPushes.Entry entry : entries) {
-            if (entry.begin(nanos)) {
-                beginning += entry.push().points();
-            }
-        }
-        return beginning;
-    }
-
-    /** Notes why an attempt failed, by {@code error.type} of OpenTelemetry's semantic conventions. */
-    public void failed(String errorType) {
-        for (PendingPushes.Entry entry : entries) {
-            entry.failed(errorType);
-        }
-    }
-
-    /** Returns when the first request with one of its pushes began; there must have been one. */
+    /** Returns when the first request with one of its items began; there must have been one. */
     public long firstAttemptNanos() {
-        long first = entries.get(0).firstAttemptNanos();
-        for (PendingPushes.Entry entry : entries) {
-            if (entry.firstAttemptNanos() - first < 0) {
-                first = entry.firstAttemptNanos();
-            }
-        }
-        return first;
+        return earliest(entry -> entry.firstAttemptNanos);
     }
 
-    /** Returns how many client instances have pushes in it. */
-    public int instances() {
-        int instances = 0;
-        PendingPushes.Lane last = null;
-        for (PendingPushes.Entry entry : entries) {
-            if (entry.lane != last) {
-                instances++;
-                last = entry.lane;
-            }
-        }
-        return instances;
+    private long earliest(ToLongFunction<Entry> nanos) {
+        return entries.stream()
+                .mapToLong(nanos)
+                .reduce((a, b) -> a - b < 0 ? a : b)
+                .orElseThrow();
     }
 
-    /** Divides it into the first half of its client instances and the others. */
+    /** Records why an attempt failed, as {@code error.type} of OpenTelemetry's semantic conventions. */
+    public void failed(String errorType) {
+        entries.forEach(entry -> entry.errorType = errorType);
+    }
+
+    /** Returns the number of distinct sources. */
+    public int sources() {
+        return sourceOffsets().length;
+    }
+
+    /** Splits a batch of several sources into two, each with half of the sources. */
     public List<Batch> halves() {
-        int half = instances() / 2;
-        int end = 0;
-        int instances = 0;
-        PendingPushes.Lane last = null;
-        for (; end < entries.size(); end++) {
-            PendingPushes.Lane lane = entries.get(end).lane;
-            if (lane != last) {
-                if (instances == half) {
-                    break;
-                }
-                instances++;
-                last = lane;
-            }
-        }
-        return List.of(new Batch(entries.subList(0, end)), new Batch(entries.subList(end, entries.size())));
+        int[] offsets = sourceOffsets();
+        int middle = offsets[offsets.length / 2];
+        List<Batch> halves = List.of(slice(0, middle), slice(middle, entries.size()));
+        taken = false;
+        return halves;
     }
 
-    /**
-     * Writes the body of an OTLP request: the bytes of all pushes. May be called again for another attempt.
-     *
-     * @param out left open
-     * @throws IOException if the stream throws it
-     */
+    private int[] sourceOffsets() {
+        return IntStream.range(0, entries.size())
+                .filter(i -> i == 0 || entries.get(i).lane != entries.get(i - 1).lane)
+                .toArray();
+    }
+
+    private Batch slice(int from, int to) {
+        Batch slice = new Batch();
+        slice.entries.addAll(entries.subList(from, to));
+        return slice;
+    }
+
+    /** Writes the body of an OTLP request, and leaves the stream open. */
     public void writeTo(OutputStream out) throws IOException {
-        for (PendingPushes.Entry entry : entries) {
-            entry.push().writeTo(out);
+        for (Entry entry : entries) {
+            out.write(entry.item.bytes());
         }
     }
 }

@@ -5,10 +5,10 @@
 package dev.clienttelemetry.export.queue;
 
 /**
- * How much a batch may hold. A batch of one push may exceed it.
+ * The capacity of a batch. A single item may exceed it.
  *
- * @param pushes the most pushes, at least 1
- * @param bytes the most bytes, at least 1
- * @param memoryBytes the most memory that its pushes count for, at least 1
+ * @param items the maximum number of items, at least 1
+ * @param bytes the maximum size of the request body
+ * @param memoryBytes the maximum sum of {@link ExportItem#cost}
  */
-public record BatchLimit(int pushes, long bytes, long memoryBytes) {}
+public record BatchLimit(int items, long bytes, long memoryBytes) {}

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.export.queue;
 
-import dev.clienttelemetry.export.budget.MemoryBudget;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
@@ -14,32 +13,27 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The pushes that are not yet converted, between the request threads and the workers. Thread-safe.
+ * Holds the unconverted pushes between the request threads and the workers. Thread-safe.
  *
- * <p>A push that finds no room evicts converted pushes that no exporter is sending; with cumulative conversion that
- * loses points in time but no increments.
+ * <p>If the buffer is full, a new push evicts converted ones: with cumulative conversion that loses samples but no
+ * increments. Unconverted pushes use at most half of the buffer. Otherwise an overload would fill all of it with them,
+ * and each converted push would be evicted before it is sent.
  */
 public final class Intake {
-    private final MemoryBudget budget;
-    private final SendQueues queues;
+    private final ExportBuffer buffer;
     private final TelemetryMetrics metrics;
     private final List<Queue<ReceivedPush>> unconverted = new ArrayList<>();
     private final AtomicInteger pushes = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
     private volatile boolean closed;
 
-    /**
-     * Creates an empty intake.
-     *
-     * @param budget bounds the memory
-     * @param queues receive the converted pushes
-     * @param metrics counts dropped and empty pushes
-     * @param workers the number of workers, each of which takes its own pushes
-     */
-    public Intake(MemoryBudget budget, SendQueues queues, TelemetryMetrics metrics, int workers) {
-        this.budget = budget;
-        this.queues = queues;
+    /** Creates an intake with one queue for each worker. */
+    public Intake(ExportBuffer buffer, TelemetryMetrics metrics, int workers) {
+        this.buffer = buffer;
         this.metrics = metrics;
         for (int worker = 0; worker < workers; worker++) {
             unconverted.add(new ConcurrentLinkedQueue<>());
@@ -53,24 +47,31 @@ public final class Intake {
                 unconverted.size());
     }
 
+    /** Returns whether the backlog leaves no room for a push of {@code size} bytes, so that copying it is useless. */
+    public boolean isFullFor(int size) {
+        long backlog = bytes.get();
+        return backlog > 0 && backlog + size > buffer.maxBytes() / 2;
+    }
+
     /**
-     * Accepts a push. Called on request threads: takes no lock while there is room, and never blocks for longer than
-     * eviction takes. A push that finds no room, or comes after {@link #close}, is counted and dropped.
+     * Queues a push, or counts it as dropped. Wakes no worker, because that would cost the request thread more than the
+     * rest of its work.
      *
-     * @return whether it was accepted
+     * @return whether it was queued
      */
     public boolean offer(ReceivedPush push) {
         if (closed) {
             metrics.dropped(PushDropReason.SHUTDOWN);
             return false;
         }
-        long cost = MemoryBudget.cost(push.size());
-        if (!budget.reserve(cost) && !queues.evictFor(cost)) {
-            metrics.dropped(cost > budget.maxBytes() ? PushDropReason.BUFFER_FULL : PushDropReason.CONVERSION_BACKLOG);
+        long cost = push.cost();
+        if (isFullFor(push.size()) || !buffer.reserve(cost)) {
+            metrics.dropped(cost > buffer.maxBytes() ? PushDropReason.BUFFER_FULL : PushDropReason.CONVERSION_BACKLOG);
             return false;
         }
         Queue<ReceivedPush> queue = unconverted.get(worker(push.instance()));
         pushes.incrementAndGet();
+        bytes.addAndGet(cost);
         queue.add(push);
         if (closed && queue.remove(push)) {
             drop(push, PushDropReason.SHUTDOWN);
@@ -79,42 +80,36 @@ public final class Intake {
         return true;
     }
 
-    /**
-     * Takes a push to convert; its bytes stay counted until {@link #converted} or {@link #failed}. Offering a push
-     * wakes no worker, because that would cost the request thread more than the rest of its work.
-     *
-     * @param worker which worker takes it, from 0
-     * @return its oldest unconverted push, or null if there is none
-     */
-    public ReceivedPush take(int worker) {
+    /** Takes a worker's oldest push. It stays counted until {@link #converted} or {@link #drop}. */
+    public @Nullable ReceivedPush take(int worker) {
         return unconverted.get(worker).poll();
     }
 
-    /**
-     * Replaces a taken push by its conversion.
-     *
-     * @param push a push from {@link #take}
-     * @param result what to send, or null if no point is left
-     * @param nanos the monotonic clock's time
-     */
-    public void converted(ReceivedPush push, OutgoingPush result, long nanos) {
-        long cost = MemoryBudget.cost(push.size());
+    /** Replaces a taken push by its conversion. Without a result or without any queue, the push counts as empty. */
+    public void converted(ReceivedPush push, @Nullable OutgoingPush result, long nanos) {
         try {
-            if (result == null || result.size() == 0) {
-                budget.release(cost);
+            if (result == null || !buffer.accepts(ExportItem.Kind.PUSH)) {
+                buffer.free(push.cost());
                 metrics.counter(Instrument.PUSHES_EMPTY).increment();
             } else {
-                queues.add(result, cost, nanos);
+                buffer.add(result, push.cost(), nanos);
             }
         } finally {
-            // The last step: a push is always counted in at least one stage.
-            pushes.decrementAndGet();
+            remove(push);
         }
     }
 
-    /** Drops a taken push that could not be converted. */
-    public void failed(ReceivedPush push) {
-        drop(push, PushDropReason.INTERNAL_ERROR);
+    /** Drops a taken push, and counts it for all exporters. */
+    public void drop(ReceivedPush push, PushDropReason reason) {
+        buffer.free(push.cost());
+        metrics.dropped(reason);
+        remove(push);
+    }
+
+    /** Must be the last step, so that a push is always counted in at least one stage. */
+    private void remove(ReceivedPush push) {
+        bytes.addAndGet(-push.cost());
+        pushes.decrementAndGet();
     }
 
     /** Returns how many pushes are accepted and neither converted nor dropped. */
@@ -122,7 +117,7 @@ public final class Intake {
         return pushes.get();
     }
 
-    /** Returns how long the oldest unconverted push has been here in nanoseconds; 0 if there is none. */
+    /** Returns the age of the oldest unconverted push in nanoseconds; 0 if there is none. */
     public long oldestAgeNanos(long nanos) {
         long age = 0;
         for (Queue<ReceivedPush> queue : unconverted) {
@@ -134,23 +129,13 @@ public final class Intake {
         return age;
     }
 
-    /** Accepts no more pushes and drops those that are not being converted. Repeatable. */
+    /** Accepts no more pushes and drops those that are not being converted. Idempotent. */
     public void close() {
         closed = true;
         for (Queue<ReceivedPush> queue : unconverted) {
             for (ReceivedPush push = queue.poll(); push != null; push = queue.poll()) {
                 drop(push, PushDropReason.SHUTDOWN);
             }
-        }
-    }
-
-    /** Counts the push before it leaves the intake, so that the counts add up when the intake is empty. */
-    private void drop(ReceivedPush push, PushDropReason reason) {
-        budget.release(MemoryBudget.cost(push.size()));
-        try {
-            metrics.dropped(reason);
-        } finally {
-            pushes.decrementAndGet();
         }
     }
 }

@@ -6,6 +6,7 @@ package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A checked push that is not yet converted.
@@ -21,5 +22,18 @@ public record ReceivedPush(
     /** Returns the size of the payload in bytes. */
     public int size() {
         return payload.length;
+    }
+
+    long cost() {
+        return ExportBuffer.cost(size(), client);
+    }
+
+    /** Returns the item that replaces this push. Only for the worker of its instance. */
+    public OutgoingPush converted(ExportItem.Kind kind, byte[] bytes, int points) {
+        long ageMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - receivedNanos);
+        long epochMillis = instance.nextEpochMillis(System.currentTimeMillis() - ageMs);
+        int intervalMs = (int) TimeUnit.NANOSECONDS.toMillis(instance.pushIntervalNanos());
+        return new OutgoingPush(
+                kind, instance, client, bytes, points, receivedNanos, epochMillis, intervalMs, terminating);
     }
 }

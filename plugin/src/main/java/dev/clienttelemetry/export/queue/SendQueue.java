@@ -4,49 +4,60 @@
  */
 package dev.clienttelemetry.export.queue;
 
-import dev.clienttelemetry.export.budget.MemoryBudget;
-import dev.clienttelemetry.export.budget.SharedBytes;
-import dev.clienttelemetry.instance.ClientInstance;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.export.queue.PendingItems.Entry;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The converted pushes of one exporter until its backend has them. Thread-safe; batches are filled and ended by one
- * thread.
- *
- * <p>Each push is counted once: as delivered or as dropped. A batch has exactly one owner: this queue while it is kept
- * for its next attempt, the delivery otherwise.
+ * Holds the items of one exporter, and counts each once: as delivered or as dropped. Thread-safe; one thread fills and
+ * completes batches. All times are those of the monotonic clock.
  */
 public final class SendQueue {
-    private final SendQueues all;
-    private final ReentrantLock lock;
-    private final Condition changed;
+    /** The argument of {@link #await} if no batch can be sent. */
+    public static final long NEVER = Long.MAX_VALUE;
+
+    private final ExportBuffer buffer;
+    private final Object lock;
     private final ExporterMetrics metrics;
-    private final boolean takesEnds;
-    private final PendingPushes pending = new PendingPushes();
+    private final Predicate<ExportItem.Kind> accepts;
+    private final Semaphore wakeUps = new Semaphore(0);
     private final AtomicInteger pushes = new AtomicInteger();
     private final AtomicLong pointsInFlight = new AtomicLong();
-    private volatile boolean closed;
+    private final AtomicLong heldBytes = new AtomicLong();
 
-    private long heldBytes;
-    private long wakeAtReadyBytes = Long.MAX_VALUE;
-    private boolean woken;
-    /** The clock of the delivery, for what other threads add and evict. */
-    private long nowNanos;
+    @GuardedBy("lock")
+    private final PendingItems pending = new PendingItems();
 
-    SendQueue(SendQueues all, ExporterMetrics metrics, boolean takesEnds) {
-        this.all = all;
-        this.lock = all.lock;
-        this.changed = lock.newCondition();
+    @GuardedBy("lock")
+    private long wakeAtReadyBytes = NEVER;
+
+    @GuardedBy("lock")
+    private boolean closed;
+
+    /** The delivery's latest time, for evictions by other threads. */
+    @GuardedBy("lock")
+    private long latestNanos;
+
+    SendQueue(ExportBuffer buffer, ExporterMetrics metrics, Predicate<ExportItem.Kind> accepts) {
+        this.buffer = buffer;
+        this.lock = buffer.lock;
         this.metrics = metrics;
-        this.takesEnds = takesEnds;
-        // Now, and not when it occurs under the lock: readers of the metrics take the locks in the other order.
+        this.accepts = accepts;
+        // Registers the series now, because readers of the metrics take the locks in the opposite order.
         metrics.attemptFailed(Instrument.CANCELLED);
+    }
+
+    /** Returns the memory that this queue shares with those of the other exporters. */
+    public ExportBuffer buffer() {
+        return buffer;
     }
 
     /** Returns the exporter's counters. */
@@ -64,293 +75,228 @@ public final class SendQueue {
         return pointsInFlight.get();
     }
 
-    /** Returns how long ago the oldest push was received that is not in flight, in nanoseconds; 0 if there is none. */
-    public long oldestAgeNanos(long nanos) {
-        lock.lock();
-        try {
-            OutgoingPush oldest = pending.oldest();
-            return oldest == null ? 0 : nanos - oldest.receivedNanos();
-        } finally {
-            lock.unlock();
+    /** Returns the age of the oldest item that is not in flight, in nanoseconds; 0 if there is none. */
+    public long oldestAgeNanos(long now) {
+        synchronized (lock) {
+            Entry oldest = pending.oldest();
+            return oldest == null ? 0 : now - oldest.item.createdNanos();
         }
     }
 
-    /** Returns how many pushes are not in flight, those of failed batches included. */
+    /** Returns how many items are not in flight, including those that wait for a retry. */
     public int waiting() {
-        lock.lock();
-        try {
+        synchronized (lock) {
             return pending.size();
-        } finally {
-            lock.unlock();
         }
     }
 
-    boolean takesEnds() {
-        return takesEnds;
-    }
-
-    /** The lock must be held, as for all methods of this class that are not public. */
-    boolean hasWaiting() {
-        return pending.size() > 0;
+    boolean accepts(ExportItem.Kind kind) {
+        return accepts.test(kind);
     }
 
     long heldBytes() {
-        return heldBytes;
+        return heldBytes.get();
     }
 
-    /** Returns the memory of pushes that cannot be evicted. */
     long inFlightBytes() {
-        return heldBytes - pending.cost();
+        synchronized (lock) {
+            return heldBytes.get() - pending.cost();
+        }
     }
 
-    /** Adds a push and counts it. */
-    void append(OutgoingPush push, SharedBytes bytes, long nanos) {
-        if (!push.isPush() && !takesEnds) {
+    void append(ExportItem item, ExportBuffer.Reservation reservation, long now) {
+        synchronized (lock) {
+            if (closed || !accepts(item.kind())) {
+                reservation.release();
+                notQueued(item.kind(), PushDropReason.SHUTDOWN);
+                return;
+            }
+            heldBytes.addAndGet(item.cost());
+            if (item.kind().isPush()) {
+                pushes.incrementAndGet();
+            }
+            pending.add(item, reservation, now);
+            wakeIfReady();
+        }
+    }
+
+    /** Counts an item as dropped, or as skipped if the exporter does not accept its kind. */
+    void notQueued(ExportItem.Kind kind, PushDropReason reason) {
+        if (accepts(kind)) {
+            count(kind, reason);
+        } else if (kind.isPush()) {
+            metrics.counter(Instrument.PUSHES_SKIPPED).increment();
+        }
+    }
+
+    private void count(ExportItem.Kind kind, @Nullable PushDropReason reason) {
+        if (kind == ExportItem.Kind.INSTANCE_END) {
             return;
         }
-        if (closed) {
-            lost(push, PushDropReason.SHUTDOWN);
-            return;
-        }
-        bytes.join();
-        heldBytes += MemoryBudget.cost(push.size());
-        count(push, 1);
-        pending.add(push, bytes, nanos);
-        if (pending.readyBytes() >= wakeAtReadyBytes || pending.hasReadyIsolated()) {
-            changed.signalAll();
-        }
-    }
-
-    private void count(OutgoingPush push, int difference) {
-        if (push.isPush()) {
-            pushes.addAndGet(difference);
-        }
-    }
-
-    void lost(OutgoingPush push, PushDropReason reason) {
-        if (push.isPush()) {
+        if (reason == null) {
+            metrics.counter(kind.isPush() ? Instrument.PUSHES_DELIVERED : Instrument.SNAPSHOTS_DELIVERED)
+                    .increment();
+        } else if (kind.isPush()) {
             metrics.pushesDropped().increment(reason);
+        } else {
+            metrics.counter(Instrument.SNAPSHOTS_DROPPED).increment();
         }
     }
 
     /**
-     * Fills a batch if there is one worth sending.
+     * Fills an empty batch if enough items are ready, or if the oldest one has waited for {@code lingerNanos}.
      *
-     * @param into an empty batch
-     * @param limit how much it may hold
-     * @param lingerNanos how long a push waits for others before a batch that is not full is sent; 0 for not at all
-     * @param nanos the monotonic clock's time
-     * @return whether there is one
+     * @return whether the batch has items
      */
-    public boolean takeBatch(Batch into, BatchLimit limit, long lingerNanos, long nanos) {
-        lock.lock();
-        try {
-            nowNanos = nanos;
-            boolean due = pending.hasReady()
-                    && (pending.readyBytes() >= limit.bytes()
-                            || nanos - pending.oldestReadyAddedNanos() >= lingerNanos);
-            if (pending.hasReadyIsolated() && (!due || pending.isolatedIsOlder())) {
-                pending.takeIsolated(into);
-            } else if (due) {
-                pending.takeBatch(into, limit);
-            }
-            return !into.entries.isEmpty();
-        } finally {
-            lock.unlock();
+    public boolean takeBatch(Batch batch, BatchLimit limit, long lingerNanos, long now) {
+        synchronized (lock) {
+            pending.fill(batch, limit, lingerNanos, now);
+            return batch.itemCount() > 0;
         }
     }
 
-    /** Returns in how many nanoseconds a batch that is not full is due; {@code Long.MAX_VALUE} if there is none. */
-    public long untilDue(long lingerNanos, long nanos) {
-        lock.lock();
-        try {
-            if (pending.hasReadyIsolated()) {
-                return 0;
-            }
-            return pending.hasReady()
-                    ? Math.max(0, pending.oldestReadyAddedNanos() + lingerNanos - nanos)
-                    : Long.MAX_VALUE;
-        } finally {
-            lock.unlock();
+    /** Returns the nanoseconds until a batch is due that is not full; {@code Long.MAX_VALUE} if nothing is ready. */
+    public long untilDue(long lingerNanos, long now) {
+        synchronized (lock) {
+            return pending.untilDue(lingerNanos, now);
         }
     }
 
     /**
-     * Waits until there is enough to send, {@link #wake} is called, or the time is up.
+     * Waits until enough items are ready, {@link #wake} is called, or the time is up.
      *
-     * @param readyBytes how much must be ready to be sent; {@code Long.MAX_VALUE} if no batch can be sent now
-     * @param timeoutNanos the longest wait
+     * @param readyBytes their total size; 0 for any item, or {@link #NEVER}
      */
     public void await(long readyBytes, long timeoutNanos) throws InterruptedException {
-        lock.lock();
-        try {
+        synchronized (lock) {
             wakeAtReadyBytes = readyBytes;
-            long left = timeoutNanos;
-            while (!woken
-                    && left > 0
-                    && pending.readyBytes() < readyBytes
-                    && (readyBytes == Long.MAX_VALUE || !pending.hasReadyIsolated())) {
-                left = changed.awaitNanos(left);
-            }
-            woken = false;
-            wakeAtReadyBytes = Long.MAX_VALUE;
-        } finally {
-            lock.unlock();
+            wakeIfReady();
+        }
+        if (wakeUps.tryAcquire(timeoutNanos, TimeUnit.NANOSECONDS)) {
+            wakeUps.drainPermits();
         }
     }
 
-    /** Ends {@link #await}, or the next one. */
+    @GuardedBy("lock")
+    private void wakeIfReady() {
+        if (wakeAtReadyBytes != NEVER && pending.hasReady(wakeAtReadyBytes)) {
+            wakeAtReadyBytes = NEVER;
+            wake();
+        }
+    }
+
+    /** Ends the current or the next {@link #await}. */
     public void wake() {
-        lock.lock();
-        try {
-            woken = true;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+        wakeUps.release();
     }
 
-    /** Drops pushes that were received too long ago and are not in flight. */
-    public void dropOlderThan(long maxAgeNanos, long nanos) {
-        lock.lock();
-        try {
-            nowNanos = nanos;
-            OutgoingPush oldest = pending.oldest();
-            while (oldest != null && nanos - oldest.receivedNanos() >= maxAgeNanos) {
+    /** Drops the items that are too old and not in flight. */
+    public void dropOlderThan(long maxAgeNanos, long now) {
+        synchronized (lock) {
+            latestNanos = now;
+            while (pending.size() > 0 && oldestAgeNanos(now) >= maxAgeNanos) {
                 evictOldest(PushDropReason.TOO_OLD);
-                oldest = pending.oldest();
             }
-        } finally {
-            lock.unlock();
         }
     }
 
-    /** Notes the start of an attempt. */
-    public void begin(Batch batch, long nanos) {
-        lock.lock();
-        try {
-            nowNanos = nanos;
-            pointsInFlight.addAndGet(batch.begin(nanos));
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Keeps a batch for another attempt. Its pushes may be evicted. */
-    public void keep(Batch batch) {
-        lock.lock();
-        try {
-            pending.keep(batch);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Takes a kept batch for another attempt; returns false if all its pushes were evicted. */
-    public boolean takeKept(Batch batch, long nanos) {
-        lock.lock();
-        try {
-            pending.take(batch, nanos);
-            return !batch.entries.isEmpty();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /**
-     * Ends a batch, and counts its pushes as delivered or dropped.
-     *
-     * @param reason why it is dropped; null if it was delivered
-     * @param nanos the monotonic clock's time
-     */
-    public void done(Batch batch, PushDropReason reason, long nanos) {
-        lock.lock();
-        try {
-            nowNanos = nanos;
-            boolean attempted = false;
-            for (PendingPushes.Entry entry : batch.entries) {
-                ended(entry, reason);
-                attempted |= entry.attempted();
+    /** Records the start of an attempt. */
+    public void begin(Batch batch, long now) {
+        for (Entry entry : batch.entries) {
+            if (!entry.attempted) {
+                entry.attempted = true;
+                entry.firstAttemptNanos = now;
+                pointsInFlight.addAndGet(entry.item.points());
             }
-            pending.done(batch, nanos);
-            if (reason != null && attempted) {
-                deliveryFailed(batch.entries.get(0), batch.firstAttemptNanos(), nanos);
+        }
+    }
+
+    /** Holds a batch for a retry. Its items may be evicted meanwhile. */
+    public void park(Batch batch) {
+        synchronized (lock) {
+            pending.park(batch);
+        }
+    }
+
+    /** Hands a parked batch back to the delivery; returns false if all its items were evicted. */
+    public boolean unpark(Batch batch) {
+        synchronized (lock) {
+            pending.unpark(batch);
+            return batch.itemCount() > 0;
+        }
+    }
+
+    /** Puts the items of a batch back, before the later items of their sources. */
+    public void requeue(Batch batch, long now) {
+        synchronized (lock) {
+            pending.requeue(batch, now);
+        }
+    }
+
+    /** Sends each item of a source in a request of its own for {@code isolationNanos}. */
+    public void isolate(Object source, long isolationNanos, long now) {
+        synchronized (lock) {
+            pending.isolate(source, now + isolationNanos, now);
+        }
+    }
+
+    /** Completes a batch: as dropped if there is a reason, otherwise as delivered. */
+    public void done(Batch batch, @Nullable PushDropReason reason, long now) {
+        synchronized (lock) {
+            if (reason != null && batch.itemCount() > 0) {
+                recordFailedExport(batch.entries.get(0), batch.firstAttemptNanos(), now);
             }
-        } finally {
-            lock.unlock();
+            batch.entries.forEach(entry -> complete(entry, reason));
+            pending.done(batch, now);
         }
     }
 
-    private void ended(PendingPushes.Entry entry, PushDropReason reason) {
-        OutgoingPush push = entry.push();
-        heldBytes -= MemoryBudget.cost(push.size());
-        entry.bytes().leave();
-        if (entry.attempted()) {
-            pointsInFlight.addAndGet(-push.points());
-        }
-        if (reason != null) {
-            lost(push, reason);
-            if (entry.attempted()) {
-                metrics.pointsFailed().of(entry.errorType()).add(push.points());
-            }
-        } else if (push.isPush()) {
-            metrics.counter(Instrument.PUSHES_DELIVERED).increment();
-        }
-        // Last: a push is always counted in at least one place.
-        count(push, -1);
-    }
-
-    /** Puts the pushes of a batch of one client instance back, before its later ones. */
-    public void giveBack(Batch batch, long nanos) {
-        lock.lock();
-        try {
-            pending.giveBack(batch, nanos);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Sends a client instance's pushes alone for a while. */
-    public void isolate(ClientInstance instance, long isolationNanos, long nanos) {
-        lock.lock();
-        try {
-            pending.isolate(instance, nanos + isolationNanos, nanos);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    /** Accepts no more pushes and drops those that are not in flight. Repeatable. */
+    /** Accepts no more items and drops those that are not in flight. Idempotent. */
     public void close() {
-        closed = true;
-        lock.lock();
-        try {
-            while (evictOldest(PushDropReason.SHUTDOWN)) {
-                // Until none is left.
+        synchronized (lock) {
+            closed = true;
+            while (pending.size() > 0) {
+                evictOldest(PushDropReason.SHUTDOWN);
             }
-        } finally {
-            lock.unlock();
         }
     }
 
-    /** Drops the oldest push that is not in flight; returns false if there is none. */
+    /** Drops the oldest item that is not in flight; returns false if there is none. */
     boolean evictOldest(PushDropReason reason) {
-        PendingPushes.Entry oldest = pending.oldestEntry();
-        if (oldest == null) {
-            return false;
+        synchronized (lock) {
+            Entry oldest = pending.oldest();
+            if (oldest == null) {
+                return false;
+            }
+            pending.removeOldest(latestNanos);
+            if (oldest.parkedIn == null || oldest.parkedIn.itemCount() == 0) {
+                recordFailedExport(oldest, oldest.firstAttemptNanos, latestNanos);
+            }
+            complete(oldest, reason);
+            return true;
         }
-        pending.removeOldest(nowNanos);
-        ended(oldest, reason);
-        if (oldest.wasLast()) {
-            deliveryFailed(oldest, oldest.firstAttemptNanos(), nowNanos);
-        }
-        oldest.forgetBytes();
-        return true;
     }
 
-    private void deliveryFailed(PendingPushes.Entry entry, long firstAttemptNanos, long nanos) {
-        if (entry.attempted()) {
-            metrics.deliveryErrors().of(entry.errorType()).record(Math.max(0, nanos - firstAttemptNanos));
+    private void complete(Entry entry, @Nullable PushDropReason reason) {
+        ExportItem item = entry.item;
+        heldBytes.addAndGet(-item.cost());
+        entry.reservation.release();
+        if (entry.attempted) {
+            pointsInFlight.addAndGet(-item.points());
+            if (reason != null) {
+                metrics.pointsFailed().of(entry.errorType).add(item.points());
+            }
+        }
+        count(item.kind(), reason);
+        // Last, so that a push is always counted in at least one place.
+        if (item.kind().isPush()) {
+            pushes.decrementAndGet();
+        }
+    }
+
+    private void recordFailedExport(Entry entry, long firstAttemptNanos, long now) {
+        if (entry.attempted) {
+            metrics.deliveryErrors().of(entry.errorType).record(Math.max(0, now - firstAttemptNanos));
         }
     }
 }

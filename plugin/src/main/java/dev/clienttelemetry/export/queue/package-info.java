@@ -1,5 +1,5 @@
 /**
- * Holds pushes in memory: the intake for unconverted pushes and a send queue for each exporter, which share converted
- * pushes by reference. May use {@code export.budget}, {@code instance} and {@code metrics}.
+ * Holds pending data within one bound in bytes: the intake has the unconverted pushes, and each exporter has a send
+ * queue. May use {@code instance} and {@code metrics}.
  */
 package dev.clienttelemetry.export.queue;

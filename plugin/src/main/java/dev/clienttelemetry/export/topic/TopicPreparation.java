@@ -205,7 +205,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
                     "Whether everyone may write to the topic {} cannot be checked ({}); the plugin's principal needs DESCRIBE"
                             + " on the cluster for that",
                     settings.name(),
-                    TopicAnswers.of(e).detail());
+                    TopicFailures.of(e).detail());
         }
     }
 

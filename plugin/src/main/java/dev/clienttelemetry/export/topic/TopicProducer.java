@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.topic;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,14 +30,14 @@ final class TopicProducer implements AutoCloseable {
     private final Supplier<String> refusal;
     private final Preparation preparation;
     private final Supplier<Producer<byte[], byte[]>> factory;
-    private final Consumer<Answer> onFailure;
+    private final Consumer<ExportResult> onFailure;
     private final long minPauseMs;
     private final long maxPauseMs;
     private final Thread thread;
 
     private volatile Producer<byte[], byte[]> current;
     /** Why there is no producer; null while the first one is being made. */
-    private volatile Answer lastFailure;
+    private volatile ExportResult lastFailure;
 
     private boolean checkRequested;
     private boolean closed;
@@ -60,7 +60,7 @@ final class TopicProducer implements AutoCloseable {
             Supplier<String> refusal,
             Preparation preparation,
             Supplier<Producer<byte[], byte[]>> factory,
-            Consumer<Answer> onFailure,
+            Consumer<ExportResult> onFailure,
             long minPauseMs,
             long maxPauseMs) {
         this.topic = topic;
@@ -86,7 +86,7 @@ final class TopicProducer implements AutoCloseable {
     }
 
     /** Returns why there is no producer; null if that is not known yet. */
-    Answer lastFailure() {
+    ExportResult lastFailure() {
         return lastFailure;
     }
 
@@ -200,7 +200,7 @@ final class TopicProducer implements AutoCloseable {
             // The producer's records show whether it works.
             return;
         }
-        lastFailure = TopicAnswers.of(failure);
+        lastFailure = TopicFailures.of(failure);
         if (producer != null) {
             // The producer would keep requesting metadata of the missing topic, which makes brokers create it.
             replace(producer);

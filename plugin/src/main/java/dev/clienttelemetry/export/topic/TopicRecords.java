@@ -8,7 +8,6 @@ import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,15 +16,12 @@ import org.apache.kafka.common.header.Headers;
 /** Makes the records of the telemetry topic. Their form is API: {@code src/site/markdown/topic.md}. Thread-safe. */
 final class TopicRecords {
     private static final Pattern NODE_ID = Pattern.compile("[0-9]{1,10}");
-    private static final byte[] NO_BYTES = {};
 
     private final String topic;
     private final BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels;
     private final ServiceIdentity host;
     /** Null if it is not a number: a gateway's may be any text. */
     private final byte[] nodeId;
-
-    private final AtomicLong lastOwnMillis = new AtomicLong();
 
     /**
      * Creates records of one host.
@@ -44,7 +40,7 @@ final class TopicRecords {
 
     /** Returns the record of a push or of an instance's end, the same one for each attempt. */
     ProducerRecord<byte[], byte[]> of(OutgoingPush push) {
-        byte[] value = push.isPush() ? push.bytes() : NO_BYTES;
+        byte[] value = push.bytes();
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
                 topic, null, push.receivedEpochMillis(), utf8(push.instance().idText()), value);
         Headers headers = record.headers();
@@ -57,19 +53,15 @@ final class TopicRecords {
         return record;
     }
 
-    /**
-     * Returns the record of the plugin's own metrics; null if the host has no node id that is a number, because then it
-     * has no key.
-     *
-     * @param value OTLP {@code MetricsData}
-     */
+    /** Returns whether the host has a numeric node id, which the key of its own metrics needs. */
+    boolean hasNodeId() {
+        return nodeId != null;
+    }
+
     ProducerRecord<byte[], byte[]> ofOwnMetrics(byte[] value, long epochMillis) {
-        if (nodeId == null) {
-            return null;
-        }
-        long time = lastOwnMillis.updateAndGet(last -> Math.max(last + 1, epochMillis));
+
         ProducerRecord<byte[], byte[]> record =
-                new ProducerRecord<>(topic, null, time, utf8("broker-" + host.nodeId()), value);
+                new ProducerRecord<>(topic, null, epochMillis, utf8("broker-" + host.nodeId()), value);
         addNodeId(record.headers());
         return record;
     }

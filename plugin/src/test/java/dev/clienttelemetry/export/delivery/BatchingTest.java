@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.RETRY;
-import static dev.clienttelemetry.export.Answer.Outcome.TOO_LARGE;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
+import static dev.clienttelemetry.export.ExportResult.Outcome.TOO_LARGE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -71,7 +71,7 @@ class BatchingTest extends DeliveryFixture {
 
     @Test
     void theOldestPushIsLookedForInEveryStage() {
-        assertThat(exporter.oldestPushAgeNanos()).isZero();
+        assertThat(exporter.oldestAgeNanos()).isZero();
         buffer.offer(Pushes.received(10, clock.getAsLong()));
         clock.advanceMillis(200);
         assertThat(buffer.intake.oldestAgeNanos(clock.getAsLong())).isEqualTo(TimeUnit.MILLISECONDS.toNanos(200));
@@ -79,21 +79,21 @@ class BatchingTest extends DeliveryFixture {
         buffer.converted(take(), pushes.push("a1"));
         clock.advanceMillis(300);
         push("b1");
-        assertThat(exporter.oldestPushAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(300));
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(exporter.oldestAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(300));
+        assertThat(buffer.queue.pointsInFlight()).isZero();
 
         stepAfter(LINGER_MS);
-        assertThat(exporter.oldestPushAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(300 + LINGER_MS));
-        assertThat(exporter.pointsInFlight()).isEqualTo(2 * 3);
+        assertThat(exporter.oldestAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(300 + LINGER_MS));
+        assertThat(buffer.queue.pointsInFlight()).isEqualTo(2 * 3);
 
         requests.next().answer(RETRY);
         stepAfter(1);
-        assertThat(exporter.oldestPushAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(301 + LINGER_MS));
+        assertThat(exporter.oldestAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(301 + LINGER_MS));
 
         stepAfter(60_000 - 301 - LINGER_MS - 1);
         requests.next().answer(ACCEPTED);
         exporter.step();
-        assertThat(exporter.oldestPushAgeNanos()).isZero();
+        assertThat(exporter.oldestAgeNanos()).isZero();
     }
 
     @Test
@@ -106,7 +106,7 @@ class BatchingTest extends DeliveryFixture {
         stepAfter(LINGER_MS);
 
         assertThat(requests.sent).containsExactly("a1 b1");
-        assertThat(exporter.oldestPushAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(LINGER_MS + 100));
+        assertThat(exporter.oldestAgeNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(LINGER_MS + 100));
     }
 
     @Test

@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.CONTENT_REFUSED;
-import static dev.clienttelemetry.export.Answer.Outcome.RECORD_TOO_LARGE;
-import static dev.clienttelemetry.export.Answer.Outcome.TIMEOUT;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REFUSED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RECORD_TOO_LARGE;
+import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -110,27 +110,6 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aClientThatTimesOutIsFoundAmongAllOthers() {
-        int rounds = 14;
-        for (int i = 1; i <= rounds; i++) {
-            push("a" + i, "b" + i, "c" + i, "d" + i, "e" + i);
-            stepAfter(LINGER_MS);
-            requests.answerAll(pushes -> !pushes.contains("c1"), ACCEPTED);
-            requests.answerAll(pushes -> true, TIMEOUT);
-            exporter.step();
-            stepAfter(1500);
-        }
-        requests.answerAll(pushes -> true, ACCEPTED);
-        exporter.step();
-
-        assertThat(metrics.pushesDropped().total()).isEqualTo(1);
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(1);
-        assertThat(requests.sent.stream().filter("c1"::equals))
-                .as("two tries alone")
-                .hasSize(2);
-    }
-
-    @Test
     void anEndpointThatAnswersNothingGetsNoMorePartsThanRequestsMayBeInFlight() {
         for (char client = 'a'; client <= 'z'; client++) {
             push(client + "1");
@@ -149,28 +128,6 @@ class BlameTest extends DeliveryFixture {
         exporter.step();
 
         assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isEqualTo(26);
-    }
-
-    @Test
-    void twoTimeoutsWhileOthersGetThroughAreTheBatchsFault() {
-        push("a1", "b1");
-        stepAfter(LINGER_MS);
-        for (int i = 0; i < 40 && buffer.pushes() > 0; i++) {
-            requests.answerAll(pushes -> !pushes.contains("a1"), ACCEPTED);
-            requests.answerAll(pushes -> true, TIMEOUT);
-            exporter.step();
-            if (i < 5) {
-                push("c" + i);
-            }
-            stepAfter(1500);
-        }
-
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(1);
-        assertThat(metrics.counter(Instrument.POINTS_SENT).total()).isEqualTo(6 * 3);
-        assertThat(requests.sent.stream().filter("a1"::equals))
-                .as("two tries alone")
-                .hasSize(2);
-        assertThat(requests.sent.stream().filter("a1 b1"::equals)).hasSize(2);
     }
 
     @Test
@@ -209,7 +166,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void whatWasAcceptedWhileABatchGotNoAnswerSpeaksAgainstIt() {
+    void aSlowBackendIsNotTakenToRefuseAPush() {
         push("a1");
         stepAfter(LINGER_MS);
         push("b1");
@@ -222,8 +179,34 @@ class BlameTest extends DeliveryFixture {
         stepAfter(1000);
         requests.next().answer(TIMEOUT);
         exporter.step();
+        assertThat(metrics.pushesDropped().total()).isZero();
 
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(1);
+        stepAfter(10_000);
+        requests.of("a1").answer(ACCEPTED);
+        exporter.step();
+        assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isEqualTo(2);
+    }
+
+    @Test
+    void pushesThatAlwaysTimeOutHoldUpNoOthersAndExpire() {
+        exporter = exporter(100, 8, 900_000);
+        for (char client = 'a'; client < 'u'; client++) {
+            push(client + "!");
+        }
+        int seconds = 1000;
+        for (int second = 0; second < seconds; second++) {
+            push("z" + second);
+            stepAfter(1000);
+            requests.answerAll(pushes -> !pushes.contains("!"), ACCEPTED);
+            requests.answerAll(pushes -> true, TIMEOUT);
+            if (second == 300) {
+                assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isGreaterThan(290);
+            }
+        }
+
+        assertThat(dropped(PushDropReason.TOO_OLD)).isEqualTo(20);
+        assertThat(metrics.pushesDropped().total()).isEqualTo(20);
+        assertThat(requests.sent).filteredOn("a!"::equals).hasSizeLessThan(20);
     }
 
     @Test

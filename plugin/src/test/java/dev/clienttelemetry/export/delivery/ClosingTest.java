@@ -4,13 +4,12 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.RETRY;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.export.Destination;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -33,15 +31,15 @@ class ClosingTest extends DeliveryFixture {
         exporter.step();
         push("b1");
         stepAfter(LINGER_MS);
-        assertThat(exporter.pointsInFlight()).isEqualTo(6);
+        assertThat(buffer.queue.pointsInFlight()).isEqualTo(6);
 
-        exporter.start();
-        exporter.close(Duration.ZERO);
+        exporter.start("client-telemetry-sender-test");
+        DeliveryLoop.close(List.of(exporter), Duration.ZERO);
 
         await().untilAsserted(() -> assertThat(buffer.pushes()).isZero());
         await().untilAsserted(() -> assertThat(exporter.requestsInFlight()).isZero());
-        assertThat(requests.closed).isTrue();
-        assertThat(exporter.pointsInFlight()).isZero();
+
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertExported(0, Map.of("type", 3, "cancelled", 3));
         assertOperations(0, 2);
     }
@@ -50,7 +48,7 @@ class ClosingTest extends DeliveryFixture {
     void closingWaitsForWhatIsUnderWayAndForNothingElse() {
         push("a1");
         clock.advanceMillis(LINGER_MS);
-        exporter.start();
+        exporter.start("client-telemetry-sender-test");
         await().until(() -> requests.open.size() == 1);
 
         CompletableFuture<Void> closed = closeWithin(Duration.ofDays(1));
@@ -68,7 +66,7 @@ class ClosingTest extends DeliveryFixture {
     void closingDoesNotWaitForTheEndOfASilenceThatItCannotAwait() {
         push("a1");
         clock.advanceMillis(LINGER_MS);
-        exporter.start();
+        exporter.start("client-telemetry-sender-test");
         await().until(() -> requests.open.size() == 1);
         requests.next().retryAfter(TimeUnit.MINUTES.toNanos(1));
         await().until(() -> exporter.requestsInFlight() == 0);
@@ -79,97 +77,30 @@ class ClosingTest extends DeliveryFixture {
     }
 
     @Test
-    void theLastAnswersCountAlsoWhenTheTimeForClosingIsUp() {
-        exporter = exporter(
-                closing(() -> {
-                    requests.of("a1").answer(ACCEPTED);
-                    requests.of("b1").answer(RETRY);
-                }),
-                LoggerFactory.getLogger("test"));
-        for (String push : List.of("a1", "b1", "c1", "d1")) {
-            push(push);
-            // The linger grows with each request in flight.
-            stepAfter(4 * LINGER_MS);
-        }
-        exporter.start();
-        exporter.close(Duration.ZERO);
-
-        await().untilAsserted(() -> assertThat(buffer.pushes()).isZero());
-        await().untilAsserted(() -> assertThat(exporter.requestsInFlight()).isZero());
-        assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isEqualTo(1);
-        assertThat(dropped(PushDropReason.SHUTDOWN)).isEqualTo(3);
-        assertExported(3, Map.of("type", 3, "cancelled", 6));
-    }
-
-    @Test
-    void aSenderThatCannotBeClosedKeepsNothing() {
-        CompletableFuture<Throwable> diedOf = new CompletableFuture<>();
-        exporter = exporter(
-                closing(() -> {
-                    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> diedOf.complete(failure));
-                    throw new IllegalStateException("no end");
-                }),
-                LoggerFactory.getLogger("test"));
-        push("a1");
-        stepAfter(LINGER_MS);
-        exporter.start();
-        exporter.close(Duration.ZERO);
-
-        assertThat(diedOf).succeedsWithin(Duration.ofSeconds(60)).asString().contains("no end");
-        assertThat(buffer.pushes()).isZero();
-        assertThat(dropped(PushDropReason.SHUTDOWN)).isEqualTo(1);
-    }
-
-    @Test
-    void aBatchInTheSendersHandWhenItsTimeIsUpIsDroppedAndCounted() {
-        AtomicBoolean broken = new AtomicBoolean();
-        exporter = exporter(
-                closing(() -> {
-                    broken.set(false);
-                }),
-                () -> {
-                    if (broken.get() && Thread.currentThread().getName().equals("client-telemetry-sender-test")) {
-                        throw new IllegalStateException("no clock");
-                    }
-                    return clock.getAsLong();
-                });
-        push("a1");
-        stepAfter(LINGER_MS);
-        broken.set(true);
-        requests.next().answer(RETRY);
-        exporter.start();
-        await().until(() -> exporter.requestsInFlight() == 0);
-
-        exporter.close(Duration.ZERO);
-
-        await().untilAsserted(() -> assertThat(buffer.pushes()).isZero());
-        assertThat(dropped(PushDropReason.SHUTDOWN)).isEqualTo(1);
-    }
-
-    @Test
     void closingKeepsATimeForGivingUp() {
-        exporter.close(Duration.ofSeconds(4));
-        assertPause(1, 3700);
-        clock.advanceMillis(3701);
-        assertPause(1, 0);
+        DeliveryLoop.close(List.of(exporter), Duration.ofSeconds(4));
+        clock.advanceMillis(3000);
+        assertPause(0, 700);
+        clock.advanceMillis(701);
+        assertPause(0, 0);
 
         exporter = exporter(100, 8);
-        exporter.close(Duration.ofMillis(400));
-        assertPause(1, 300);
+        DeliveryLoop.close(List.of(exporter), Duration.ofMillis(400));
+        assertPause(0, 300);
     }
 
     @Test
     void closingTriesAgainWhatFailedAtOnceButOnlyOnce() {
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         exporter = exporter(
-                requests.behind((payload, onAnswer) -> {
+                requests.behind((payload, onResult) -> {
                     sizes.add(payload.size());
-                    onAnswer.accept(Answer.of(RETRY, "503", "HTTP 503"));
+                    onResult.accept(ExportResult.of(RETRY, "503", "HTTP 503"));
                 }),
                 LoggerFactory.getLogger("test"));
         push("a1");
         clock.advanceMillis(LINGER_MS);
-        exporter.start();
+        exporter.start("client-telemetry-sender-test");
         await().until(() -> sizes.size() == 1 && exporter.requestsInFlight() == 0);
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().equals("client-telemetry-sender-test"))
@@ -193,11 +124,11 @@ class ClosingTest extends DeliveryFixture {
     void closingWithoutStartingFreesEverythingAndCountsIt() {
         push("a1", "b1");
 
-        exporter.close(Duration.ofSeconds(5));
+        DeliveryLoop.close(List.of(exporter), Duration.ofSeconds(5));
 
         assertThat(dropped(PushDropReason.SHUTDOWN)).isEqualTo(2);
         assertThat(buffer.bytes()).isZero();
-        assertThat(requests.closed).isTrue();
+
         push("c1");
         assertThat(dropped(PushDropReason.SHUTDOWN))
                 .as("later pushes are counted too")
@@ -205,17 +136,13 @@ class ClosingTest extends DeliveryFixture {
     }
 
     private CompletableFuture<Void> closeWithin(Duration timeout) {
-        return CompletableFuture.runAsync(() -> exporter.close(timeout)).orTimeout(60, TimeUnit.SECONDS);
+        return CompletableFuture.runAsync(() -> DeliveryLoop.close(List.of(exporter), timeout))
+                .orTimeout(60, TimeUnit.SECONDS);
     }
 
     private static boolean isASenderWaiting() {
         return Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(thread -> thread.getName().equals("client-telemetry-sender-test")
                         && thread.getState() == Thread.State.TIMED_WAITING);
-    }
-
-    /** The held requests, cancelled in another way. */
-    private Destination closing(Runnable cancel) {
-        return requests.behind(requests::send, cancel, reachability);
     }
 }

@@ -6,9 +6,7 @@ package dev.clienttelemetry.export.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.BackOff;
-import dev.clienttelemetry.export.DeliverySettings;
-import dev.clienttelemetry.export.Destination;
+import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.SetClock;
@@ -18,7 +16,6 @@ import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import io.opentelemetry.sdk.common.export.RetryPolicy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -50,11 +47,11 @@ abstract class DeliveryFixture {
         return exporter(new DeliverySettings(batchMaxBytes, LINGER_MS, maxAgeMs, inFlightMax), buffer, requests, clock);
     }
 
-    DeliveryLoop exporter(Destination destination, Logger log) {
+    DeliveryLoop exporter(Exporter destination, Logger log) {
         return exporter(settings(), buffer, destination, clock, log);
     }
 
-    DeliveryLoop exporter(Destination destination, LongSupplier brokenClock) {
+    DeliveryLoop exporter(Exporter destination, LongSupplier brokenClock) {
         return exporter(settings(), buffer, destination, brokenClock);
     }
 
@@ -63,20 +60,13 @@ abstract class DeliveryFixture {
     }
 
     static DeliveryLoop exporter(
-            DeliverySettings settings, OneExporter from, Destination destination, LongSupplier nanoClock) {
+            DeliverySettings settings, OneExporter from, Exporter destination, LongSupplier nanoClock) {
         return exporter(settings, from, destination, nanoClock, LoggerFactory.getLogger(DeliveryLoop.class));
     }
 
     private static DeliveryLoop exporter(
-            DeliverySettings settings, OneExporter from, Destination destination, LongSupplier nanoClock, Logger log) {
-        return new DeliveryLoop(
-                settings,
-                from.queues,
-                from.queue,
-                destination,
-                nanoClock,
-                new BackOff(RetryPolicy.getDefault(), () -> 0.5),
-                log);
+            DeliverySettings settings, OneExporter from, Exporter destination, LongSupplier nanoClock, Logger log) {
+        return new DeliveryLoop(settings, from.queue, destination, nanoClock, () -> 0.5, log);
     }
 
     void push(String... words) {

@@ -4,13 +4,14 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.ENDPOINT_REFUSES;
-import static dev.clienttelemetry.export.Answer.Outcome.RETRY;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.lang.reflect.Proxy;
@@ -31,7 +32,7 @@ class DeliveryLoopTest extends DeliveryFixture {
     void theSenderPausesUntilThereIsSomethingToDo() {
         exporter = exporter(9, 2);
         exporter.step();
-        assertPause(1, 30_000);
+        assertPause(0, 1000);
         push("a1");
         clock.advanceMillis(100);
         assertPause(9, 400);
@@ -53,9 +54,9 @@ class DeliveryLoopTest extends DeliveryFixture {
         requests.of("c1").answer(RETRY);
         stepAfter(0);
         stepAfter(300);
-        assertPause(1, 700);
+        assertPause(0, 700);
         clock.advanceMillis(800);
-        assertPause(1, 0);
+        assertPause(0, 0);
 
         requests.of("b12345678").retryAfter(TimeUnit.MILLISECONDS.toNanos(500));
         exporter.step();
@@ -83,9 +84,9 @@ class DeliveryLoopTest extends DeliveryFixture {
         AtomicBoolean broken = new AtomicBoolean();
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         exporter = exporter(
-                requests.behind((payload, onAnswer) -> {
+                requests.behind((payload, onResult) -> {
                     sizes.add(payload.size());
-                    onAnswer.accept(Answer.of(ACCEPTED, "", ""));
+                    onResult.accept(ExportResult.of(ACCEPTED, "", ""));
                 }),
                 () -> {
                     if (broken.getAndSet(false)) {
@@ -97,7 +98,7 @@ class DeliveryLoopTest extends DeliveryFixture {
             push("a1");
             clock.advanceMillis(LINGER_MS);
             broken.set(true);
-            exporter.start();
+            exporter.start("client-telemetry-sender-test");
             await().until(() -> sizes.size() == 1 && exporter.requestsInFlight() == 0);
             assertThat(log.lines("Sending failed unexpectedly and continues")).hasSize(1);
 
@@ -110,7 +111,7 @@ class DeliveryLoopTest extends DeliveryFixture {
 
             assertThat(log.lines("unexpectedly")).hasSize(1);
         } finally {
-            exporter.close(Duration.ofMillis(500));
+            DeliveryLoop.close(List.of(exporter), Duration.ofMillis(500));
         }
     }
 
@@ -118,11 +119,11 @@ class DeliveryLoopTest extends DeliveryFixture {
     void aSenderThatThrowsIsAFailedAttempt() {
         boolean[] broken = {true};
         exporter = exporter(
-                requests.behind((payload, onAnswer) -> {
+                requests.behind((payload, onResult) -> {
                     if (broken[0]) {
                         throw new AssertionError("no threads");
                     }
-                    requests.send(payload, onAnswer);
+                    requests.export(payload, onResult);
                 }),
                 LoggerFactory.getLogger("test"));
         push("a1");
@@ -145,9 +146,9 @@ class DeliveryLoopTest extends DeliveryFixture {
     @Test
     void onlyTheFirstAnswerToAnAttemptCounts() {
         exporter = exporter(
-                requests.behind((payload, onAnswer) -> {
-                    onAnswer.accept(Answer.of(ACCEPTED, "", ""));
-                    onAnswer.accept(Answer.of(ENDPOINT_REFUSES, "401", "no"));
+                requests.behind((payload, onResult) -> {
+                    onResult.accept(ExportResult.of(ACCEPTED, "", ""));
+                    onResult.accept(ExportResult.of(ENDPOINT_REFUSES, "401", "no"));
                     throw new IllegalStateException("after all");
                 }),
                 LoggerFactory.getLogger("test"));
@@ -162,8 +163,8 @@ class DeliveryLoopTest extends DeliveryFixture {
     }
 
     @ParameterizedTest
-    @EnumSource(Answer.Outcome.class)
-    void aLogThatThrowsHoldsNothingUp(Answer.Outcome outcome) {
+    @EnumSource(ExportResult.Outcome.class)
+    void aLogThatThrowsHoldsNothingUp(ExportResult.Outcome outcome) {
         exporter = exporter(requests, brokenLog());
         push("a1");
         stepAfter(LINGER_MS);
@@ -209,5 +210,24 @@ class DeliveryLoopTest extends DeliveryFixture {
         } catch (IllegalStateException e) {
             assertThat(e).hasMessage("no log");
         }
+    }
+
+    @Test
+    void theEndOfAnInstanceWakesAnIdleSender() {
+        long readyBytes = exporter.pause().readyBytes();
+        Thread sender = new Thread(() -> {
+            try {
+                buffer.queue.await(readyBytes, Long.MAX_VALUE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        sender.setDaemon(true);
+        sender.start();
+        await().until(() -> sender.getState() == Thread.State.TIMED_WAITING);
+
+        buffer.memory.add(OutgoingPush.endOf(pushes.instance(1), clock.getAsLong(), 0), clock.getAsLong());
+
+        await().until(() -> !sender.isAlive());
     }
 }

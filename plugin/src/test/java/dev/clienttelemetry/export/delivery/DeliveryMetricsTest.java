@@ -4,20 +4,22 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.CONTENT_REFUSED;
-import static dev.clienttelemetry.export.Answer.Outcome.RETRY;
-import static dev.clienttelemetry.export.Answer.Outcome.TIMEOUT;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REFUSED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
+import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,27 +29,21 @@ import org.slf4j.LoggerFactory;
 class DeliveryMetricsTest extends DeliveryFixture {
     @Test
     void dropsAreLoggedWhenTheyBeginAndWhenTheyHaveEnded() {
+        AtomicLong dropped = new AtomicLong();
+        DropLog drops = new DropLog("Pushes", "the cause", dropped::get, clock, LoggerFactory.getLogger(DropLog.class));
         try (CapturedLog log = new CapturedLog()) {
-            metrics.pushesDropped().increment(PushDropReason.BUFFER_FULL);
-            exporter.step();
-            assertThat(log.lines("WARN Pushes are being dropped, 1 until now: exporter test"))
-                    .singleElement()
-                    .asString()
-                    .contains("client.telemetry.buffer.max.bytes");
-            for (int i = 0; i < 10; i++) {
-                metrics.pushesDropped().increment(PushDropReason.BUFFER_FULL);
-                stepAfter(20_000);
+            for (int i = 0; i < 11; i++) {
+                dropped.incrementAndGet();
+                clock.advanceMillis(20_000);
+                drops.tick();
             }
-            stepAfter(59_999);
-            assertThat(log.lines()).hasSize(1);
+            clock.advanceMillis(59_999);
+            drops.tick();
+            assertThat(log.lines()).containsExactly("WARN Pushes are being dropped, 1 until now: the cause");
 
-            stepAfter(1);
-            stepAfter(60_000);
-
+            clock.advanceMillis(1);
+            drops.tick();
             assertThat(log.lines()).hasSize(2).last().asString().contains("INFO", "11 were dropped", "(after 260 s)");
-            metrics.pushesDropped().increment(PushDropReason.BUFFER_FULL);
-            exporter.step();
-            assertThat(log.lines("1 until now")).hasSize(2);
         }
     }
 
@@ -119,22 +115,24 @@ class DeliveryMetricsTest extends DeliveryFixture {
     void anExportLastsFromItsFirstAttemptToItsEndThroughTheWaitsBetween() {
         push("a1", "b1");
         stepAfter(LINGER_MS);
-        assertThat(exporter.pointsInFlight()).isEqualTo(6);
+        assertThat(buffer.queue.pointsInFlight()).isEqualTo(6);
         clock.advanceMillis(10);
         requests.next().answer(RETRY);
         exporter.step();
         stepAfter(500);
         assertThat(exporter.requestsInFlight()).isZero();
-        assertThat(exporter.pointsInFlight()).as("waits for its next attempt").isEqualTo(6);
+        assertThat(buffer.queue.pointsInFlight())
+                .as("waits for its next attempt")
+                .isEqualTo(6);
         assertOperations(0, 0);
         assertExported(0, Map.of());
         stepAfter(500);
-        assertThat(exporter.pointsInFlight()).isEqualTo(6);
+        assertThat(buffer.queue.pointsInFlight()).isEqualTo(6);
         clock.advanceMillis(10);
         requests.next().answer(ACCEPTED);
         exporter.step();
 
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertExported(6, Map.of());
         assertOperations(1, 0);
         assertThat(metrics.deliveryTime().totalNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(1020));
@@ -155,7 +153,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
         exporter.step();
         stepAfter(MAX_AGE_MS);
 
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertExported(0, Map.of("type", 3, "503", 3));
         assertOperations(0, 2);
         assertThat(metrics.deliveryErrors().of("503").count()).isEqualTo(1);
@@ -167,9 +165,9 @@ class DeliveryMetricsTest extends DeliveryFixture {
         push("a1");
         buffer.queue.dropOlderThan(0, clock.getAsLong());
         push("b1");
-        exporter.close(Duration.ZERO);
+        DeliveryLoop.close(List.of(exporter), Duration.ZERO);
 
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertExported(0, Map.of());
         assertOperations(0, 0);
     }
@@ -179,7 +177,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
         push("a1", "a2", "b1", "c1");
         stepAfter(LINGER_MS);
         for (int i = 0; !requests.open.isEmpty() && i < 20; i++) {
-            assertThat(exporter.pointsInFlight()
+            assertThat(buffer.queue.pointsInFlight()
                             + metrics.counter(Instrument.POINTS_SENT).total()
                             + metrics.pointsFailed().total())
                     .isEqualTo(12);
@@ -190,7 +188,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
         }
 
         assertThat(requests.sent).containsExactly("a1 a2 b1 c1", "a1 a2", "b1 c1", "a1", "a2");
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertExported(9, Map.of("type", 3));
         assertOperations(2, 1);
         assertThat(metrics.deliveryTime().totalNanos()).isEqualTo(TimeUnit.MILLISECONDS.toNanos(3 + 4));
@@ -203,7 +201,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
         requests.next().rejected(2);
         exporter.step();
 
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertExported(4, Map.of());
         assertThat(metrics.counter(Instrument.POINTS_REJECTED).total()).isEqualTo(2);
         assertOperations(0, 1);
@@ -211,18 +209,18 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @ParameterizedTest
-    @EnumSource(Answer.Outcome.class)
-    void everyAnswerEndsWithEachPointExportedOnce(Answer.Outcome outcome) {
+    @EnumSource(ExportResult.Outcome.class)
+    void everyAnswerEndsWithEachPointExportedOnce(ExportResult.Outcome outcome) {
         push("a1", "a2", "b1");
         stepAfter(LINGER_MS);
         for (int i = 0; buffer.pushes() > 0 && i < 20; i++) {
-            assertThat(exporter.pointsInFlight()).isPositive();
+            assertThat(buffer.queue.pointsInFlight()).isPositive();
             requests.answerAll(pushes -> true, outcome);
             stepAfter(10_000);
         }
 
         assertThat(buffer.pushes()).isZero();
-        assertThat(exporter.pointsInFlight()).isZero();
+        assertThat(buffer.queue.pointsInFlight()).isZero();
         assertThat(metrics.counter(Instrument.POINTS_SENT).total()
                         + metrics.pointsFailed().total())
                 .isEqualTo(9);
@@ -235,12 +233,12 @@ class DeliveryMetricsTest extends DeliveryFixture {
         try (CapturedLog log = new CapturedLog()) {
             Reachability changing =
                     new Reachability("http://backend", LoggerFactory.getLogger(DeliveryLoop.class), clock);
-            exporter = exporter(requests.behind(requests::send, requests::cancel, changing), clock);
+            exporter = exporter(new HeldRequests(changing), clock);
             for (int i = 0; i < 10; i++) {
-                changing.answered(Answer.of(RETRY, "503", "HTTP 503"), changing.processed(), false);
-                changing.answered(Answer.of(ACCEPTED, "", ""), changing.processed(), false);
+                changing.answered(ExportResult.of(RETRY, "503", "HTTP 503"), changing.processed(), false);
+                changing.answered(ExportResult.of(ACCEPTED, "", ""), changing.processed(), false);
             }
-            changing.answered(Answer.of(RETRY, "503", "HTTP 503"), changing.processed(), false);
+            changing.answered(ExportResult.of(RETRY, "503", "HTTP 503"), changing.processed(), false);
             int told = log.lines().size();
             exporter.step();
             assertThat(log.lines()).hasSize(told);

@@ -4,15 +4,14 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.export.Destination;
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.queue.Batch;
-import io.opentelemetry.sdk.metrics.export.MetricExporter;
+import dev.clienttelemetry.export.queue.ExportItem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Deque;
 import java.util.List;
@@ -23,28 +22,26 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Records requests and answers them when the test says so. For pushes whose bytes are words that end with a blank. */
-final class HeldRequests implements Destination {
+class HeldRequests implements Exporter {
     final Deque<Held> open = new ConcurrentLinkedDeque<>();
     /** All requests so far, each as its pushes with blanks between them. */
     final List<String> sent = new CopyOnWriteArrayList<>();
 
-    volatile boolean closed;
-
-    record Held(String pushes, Consumer<Answer> onAnswer) {
-        void answer(Answer.Outcome outcome) {
+    record Held(String pushes, Consumer<ExportResult> onResult) {
+        void answer(ExportResult.Outcome outcome) {
             answer(outcome, "as the test says");
         }
 
-        void answer(Answer.Outcome outcome, String detail) {
-            onAnswer.accept(Answer.of(outcome, "type", detail));
+        void answer(ExportResult.Outcome outcome, String detail) {
+            onResult.accept(ExportResult.of(outcome, "type", detail));
         }
 
         void retryAfter(long nanos) {
-            onAnswer.accept(new Answer(Answer.Outcome.RETRY, "503", "HTTP 503", nanos, 0));
+            onResult.accept(new ExportResult(ExportResult.Outcome.RETRY, "503", "HTTP 503", nanos, 0));
         }
 
         void rejected(long points) {
-            onAnswer.accept(Answer.accepted(points, "no"));
+            onResult.accept(ExportResult.accepted(points, "no"));
         }
     }
 
@@ -55,7 +52,7 @@ final class HeldRequests implements Destination {
     }
 
     @Override
-    public void send(Batch payload, Consumer<Answer> onAnswer) {
+    public void export(Batch payload, Consumer<ExportResult> onResult) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             payload.writeTo(out);
@@ -67,82 +64,32 @@ final class HeldRequests implements Destination {
         }
         String pushes = out.toString(StandardCharsets.UTF_8).strip();
         sent.add(pushes);
-        open.add(new Held(pushes, onAnswer));
+        open.add(new Held(pushes, onResult));
     }
 
-    /** Returns a destination that sends and cancels in another way and is otherwise this one. */
-    Destination behind(BiConsumer<Batch, Consumer<Answer>> send, Runnable cancel, Reachability state) {
-        HeldRequests held = this;
-        return new Destination() {
+    /** Returns an exporter that sends in another way. */
+    Exporter behind(BiConsumer<Batch, Consumer<ExportResult>> send) {
+        return new HeldRequests(reachability) {
             @Override
-            public String name() {
-                return held.name();
-            }
-
-            @Override
-            public String description() {
-                return held.description();
-            }
-
-            @Override
-            public InetSocketAddress serverAddress() {
-                return held.serverAddress();
-            }
-
-            @Override
-            public void send(Batch batch, Consumer<Answer> onAnswer) {
-                send.accept(batch, onAnswer);
-            }
-
-            @Override
-            public void cancel() {
-                cancel.run();
-            }
-
-            @Override
-            public Reachability reachability() {
-                return state;
-            }
-
-            @Override
-            public MetricExporter ownMetricsExporter() {
-                return held.ownMetricsExporter();
-            }
-
-            @Override
-            public void close() {
-                held.close();
+            public void export(Batch batch, Consumer<ExportResult> onResult) {
+                send.accept(batch, onResult);
             }
         };
     }
 
-    Destination behind(BiConsumer<Batch, Consumer<Answer>> send) {
-        return behind(send, this::cancel, reachability);
+    @Override
+    public Descriptor descriptor() {
+        return new Descriptor("test", "requests of a test", null, true, 0);
     }
 
     @Override
-    public String name() {
-        return "test";
-    }
-
-    @Override
-    public String description() {
-        return "requests of a test";
-    }
-
-    @Override
-    public InetSocketAddress serverAddress() {
-        return InetSocketAddress.createUnresolved("backend", 4318);
+    public boolean accepts(ExportItem.Kind kind) {
+        return true;
     }
 
     @Override
     public Reachability reachability() {
         return reachability;
-    }
-
-    @Override
-    public MetricExporter ownMetricsExporter() {
-        throw new UnsupportedOperationException("no own metrics in tests of pushes");
     }
 
     Held next() {
@@ -159,7 +106,7 @@ final class HeldRequests implements Destination {
         throw new IllegalStateException(push + " is not in flight");
     }
 
-    void answerAll(Predicate<String> which, Answer.Outcome outcome) {
+    void answerAll(Predicate<String> which, ExportResult.Outcome outcome) {
         for (Held held : List.copyOf(open)) {
             if (which.test(held.pushes())) {
                 open.remove(held);
@@ -170,14 +117,9 @@ final class HeldRequests implements Destination {
 
     @Override
     public void close() {
-        cancel();
-    }
 
-    @Override
-    public void cancel() {
-        closed = true;
         while (!open.isEmpty()) {
-            next().answer(Answer.Outcome.CANCELLED);
+            next().answer(ExportResult.Outcome.CANCELLED);
         }
     }
 }

@@ -4,20 +4,17 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import static dev.clienttelemetry.export.Answer.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.Answer.Outcome.ENDPOINT_REFUSES;
-import static dev.clienttelemetry.export.Answer.Outcome.RETRY;
-import static dev.clienttelemetry.export.Answer.Outcome.STALE_CONNECTION;
-import static dev.clienttelemetry.export.Answer.Outcome.TIMEOUT;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
+import static dev.clienttelemetry.export.ExportResult.Outcome.STALE_CONNECTION;
+import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.export.BackOff;
-import dev.clienttelemetry.export.DeliverySettings;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.queue.OneExporter;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
-import io.opentelemetry.sdk.common.export.RetryPolicy;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -61,10 +58,9 @@ class RetryTest extends DeliveryFixture {
 
     @Test
     void jitterStaysWithinAFifth() {
-        assertThat(new BackOff(RetryPolicy.getDefault(), () -> 0).nanos(1)).isEqualTo(800_000_000L);
-        assertThat(new BackOff(RetryPolicy.getDefault(), () -> 0.9999999).nanos(1))
-                .isBetween(1_199_999_000L, 1_200_000_000L);
-        assertThat(new BackOff(RetryPolicy.getDefault(), () -> 0.5).nanos(5000)).isEqualTo(5_000_000_000L);
+        assertThat(ResultPolicy.backOffNanos(1, 0)).isEqualTo(800_000_000L);
+        assertThat(ResultPolicy.backOffNanos(1, 0.9999999)).isBetween(1_199_999_000L, 1_200_000_000L);
+        assertThat(ResultPolicy.backOffNanos(5000, 0.5)).isEqualTo(5_000_000_000L);
     }
 
     @Test
@@ -134,7 +130,7 @@ class RetryTest extends DeliveryFixture {
     void silenceIsToldWhereOthersGotThrough() {
         push("a1");
         stepAfter(LINGER_MS);
-        reachability.answered(Answer.of(ACCEPTED, "", ""), 0, false);
+        reachability.answered(ExportResult.of(ACCEPTED, "", ""), 0, false);
 
         try (CapturedLog log = new CapturedLog()) {
             requests.next().retryAfter(TimeUnit.SECONDS.toNanos(20));
@@ -223,7 +219,7 @@ class RetryTest extends DeliveryFixture {
 
     @Test
     void ofABatchThatWaitsForItsNextAttemptTheOldestIsEvictedFirst() {
-        OneExporter small = new OneExporter(8 * 300, pluginMetrics, clock);
+        OneExporter small = new OneExporter(6000, pluginMetrics, clock);
         DeliveryLoop of = exporter(new DeliverySettings(1000, 0, MAX_AGE_MS, 1), small, requests, clock);
         push(small, "a1");
         push(small, "b1");
@@ -239,7 +235,7 @@ class RetryTest extends DeliveryFixture {
         of.step();
 
         assertThat(requests.sent).containsExactly("a1 b1", "b1");
-        assertThat(of.pointsInFlight()).isEqualTo(3);
+        assertThat(small.queue.pointsInFlight()).isEqualTo(3);
         assertExported(0, Map.of("type", 3));
         assertOperations(0, 0);
         requests.next().answer(RETRY);
@@ -247,7 +243,7 @@ class RetryTest extends DeliveryFixture {
         for (int i = 0; i < 7; i++) {
             push(small, "d" + i);
         }
-        assertThat(of.pointsInFlight()).as("those of the next batch").isEqualTo(7 * 3);
+        assertThat(small.queue.pointsInFlight()).as("those of the next batch").isEqualTo(7 * 3);
         assertExported(0, Map.of("type", 6));
         assertOperations(0, 1);
     }

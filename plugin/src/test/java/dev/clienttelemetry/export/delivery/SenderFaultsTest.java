@@ -6,9 +6,8 @@ package dev.clienttelemetry.export.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
-import dev.clienttelemetry.export.DeliverySettings;
-import dev.clienttelemetry.export.Destination;
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.SetClock;
@@ -55,9 +54,9 @@ class SenderFaultsTest {
                 call(Place.CLOCK);
                 return clock.getAsLong();
             };
-            Destination destination = requests.behind((batch, onAnswer) -> {
+            Exporter destination = requests.behind((batch, onResult) -> {
                 call(Place.DESTINATION);
-                requests.send(batch, onAnswer);
+                requests.export(batch, onResult);
             });
             this.exporter =
                     DeliveryFixture.exporter(new DeliverySettings(12, 0, MAX_AGE_MS, 3), buffer, destination, failing);
@@ -83,12 +82,12 @@ class SenderFaultsTest {
                 clock.advanceMillis(700);
                 step();
                 while (!requests.open.isEmpty() && random.nextInt(4) > 0) {
-                    requests.next().answer(Answer.Outcome.values()[random.nextInt(5)]);
+                    requests.next().answer(ExportResult.Outcome.values()[random.nextInt(5)]);
                 }
                 step();
             }
             for (int round = 0; round < 100 && buffer.pushes() > 0; round++) {
-                requests.answerAll(any -> true, Answer.Outcome.ACCEPTED);
+                requests.answerAll(any -> true, ExportResult.Outcome.ACCEPTED);
                 step();
                 clock.advanceMillis(1000);
             }
@@ -107,7 +106,7 @@ class SenderFaultsTest {
             assertThat(buffer.pushes()).as(where).isZero();
             assertThat(buffer.bytes()).as(where).isZero();
             assertThat(buffer.queue.waiting()).as(where).isZero();
-            assertThat(exporter.pointsInFlight()).as(where).isZero();
+            assertThat(buffer.queue.pointsInFlight()).as(where).isZero();
             assertThat(exporter.requestsInFlight()).as(where).isZero();
             assertThat(metrics.exporter("otlp")
                                     .counter(Instrument.PUSHES_DELIVERED)

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -75,7 +75,7 @@ class CallTraceTest {
                 Call.class.getClassLoader(), new Class<?>[] {Call.class}, (proxy, method, arguments) -> canceled);
     }
 
-    private Answer failed(Connection connection, IOException failure) {
+    private ExportResult failed(Connection connection, IOException failure) {
         CallTrace trace = new CallTrace(silent);
         trace.connectionAcquired(null, connection);
         return trace.failed(failure, OtlpProtocol.GRPC, 2000);
@@ -85,11 +85,11 @@ class CallTraceTest {
     void whatFailsOnAConnectionThatWasGivenUpAfterATimeoutFailedForThat() {
         Connection hung = connection();
         assertThat(failed(hung, new InterruptedIOException("timeout")).outcome())
-                .isEqualTo(Answer.Outcome.TIMEOUT);
+                .isEqualTo(ExportResult.Outcome.TIMEOUT);
 
         assertThat(failed(hung, new IOException()))
-                .isEqualTo(Answer.of(
-                        Answer.Outcome.STALE_CONNECTION,
+                .isEqualTo(ExportResult.of(
+                        ExportResult.Outcome.STALE_CONNECTION,
                         "timeout",
                         "the connection was given up, as an earlier request on it got no answer within 2000 ms"));
         assertThat(failed(connection(), new IOException()).errorType()).isEqualTo("java.io.IOException");
@@ -98,9 +98,10 @@ class CallTraceTest {
     /** TLS wraps what the socket below it throws. */
     @Test
     void aTimeoutBelowTlsIsOneToo() {
-        Answer answer = failed(connection(), new SSLException("fatal", new SocketTimeoutException("nothing was read")));
+        ExportResult answer =
+                failed(connection(), new SSLException("fatal", new SocketTimeoutException("nothing was read")));
 
-        assertThat(answer.outcome()).isEqualTo(Answer.Outcome.TIMEOUT);
+        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.TIMEOUT);
         assertThat(answer.errorType()).isEqualTo("timeout");
     }
 
@@ -127,20 +128,20 @@ class CallTraceTest {
     }
 
     private static Arguments row(
-            String way, IOException failure, Answer.Outcome outcome, String errorType, String detail) {
-        return Arguments.of(way, failure, Answer.of(outcome, errorType, detail));
+            String way, IOException failure, ExportResult.Outcome outcome, String errorType, String detail) {
+        return Arguments.of(way, failure, ExportResult.of(outcome, errorType, detail));
     }
 
     private static Arguments retry(String way, IOException failure, String errorType, String detail) {
-        return row(way, failure, Answer.Outcome.RETRY, errorType, detail);
+        return row(way, failure, ExportResult.Outcome.RETRY, errorType, detail);
     }
 
     private static Arguments stale(String way, IOException failure, String errorType, String detail) {
-        return row(way, failure, Answer.Outcome.STALE_CONNECTION, errorType, detail);
+        return row(way, failure, ExportResult.Outcome.STALE_CONNECTION, errorType, detail);
     }
 
     private static Arguments timeout(String way, IOException failure, String detail) {
-        return row(way, failure, Answer.Outcome.TIMEOUT, "timeout", detail + " within 2000 ms");
+        return row(way, failure, ExportResult.Outcome.TIMEOUT, "timeout", detail + " within 2000 ms");
     }
 
     private static IOException because(IOException failure, Exception cause) {
@@ -170,7 +171,7 @@ class CallTraceTest {
                 row(
                         "connected sent",
                         refused,
-                        Answer.Outcome.ENDPOINT_REFUSES,
+                        ExportResult.Outcome.ENDPOINT_REFUSES,
                         "407",
                         "HTTP 407; check the credentials in otel.exporter.otlp.headers"),
                 retry(
@@ -357,7 +358,7 @@ class CallTraceTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void whatAFailureMeansDependsOnHowFarTheCallCame(String way, IOException failure, Answer answer) {
+    void whatAFailureMeansDependsOnHowFarTheCallCame(String way, IOException failure, ExportResult answer) {
         assertThat(trace(way, connection()).failed(failure, OtlpProtocol.GRPC, 2000))
                 .isEqualTo(answer);
     }
@@ -368,8 +369,8 @@ class CallTraceTest {
         trace("connected sent", hung).failed(new InterruptedIOException("timeout"), OtlpProtocol.GRPC, 2000);
 
         for (String way : new String[] {"connected sent answering", "connecting connected sent"}) {
-            Answer answer = trace(way, hung).failed(new SocketException("reset"), OtlpProtocol.GRPC, 2000);
-            assertThat(answer.outcome()).as(way).isEqualTo(Answer.Outcome.RETRY);
+            ExportResult answer = trace(way, hung).failed(new SocketException("reset"), OtlpProtocol.GRPC, 2000);
+            assertThat(answer.outcome()).as(way).isEqualTo(ExportResult.Outcome.RETRY);
             assertThat(answer.errorType()).as(way).isEqualTo("java.net.SocketException");
         }
     }

@@ -112,7 +112,7 @@ class OtelPropertiesTest {
         assertThat(properties.getString("otel.service.name")).isNull();
         assertThat(properties.getString("otel.java.exporter.otlp.retry.disabled"))
                 .isNull();
-        OtlpDestination.open(properties).close();
+        OtlpExporter.open(properties).close();
     }
 
     @Test
@@ -167,7 +167,7 @@ class OtelPropertiesTest {
     @Test
     void theAggregationOfHistogramsIsNotReadWherePartsOfTheProcessSetIt() {
         for (String value : new String[] {"pie", "BASE2_EXPONENTIAL_BUCKET_HISTOGRAM"}) {
-            OtlpDestination.open(of(
+            OtlpExporter.open(of(
                             Map.of(),
                             Map.of(),
                             Map.of("OTEL_EXPORTER_OTLP_METRICS_DEFAULT_HISTOGRAM_AGGREGATION", value)))
@@ -200,7 +200,7 @@ class OtelPropertiesTest {
 
     @Test
     void anInvalidValueInServerPropertiesStopsTheStart() {
-        assertThatThrownBy(() -> OtlpDestination.open(of(
+        assertThatThrownBy(() -> OtlpExporter.open(of(
                         Map.of("otel.exporter.otlp.timeout", "ten"),
                         Map.of(),
                         Map.of("OTEL_EXPORTER_OTLP_COMPRESSION", "zstd"))))
@@ -240,8 +240,9 @@ class OtelPropertiesTest {
         assertThat(properties.fromElsewhere()).isEmpty();
         assertThat(properties.temporalityPreference()).isEqualTo("cumulative");
         assertThat(properties.exportInterval()).isEqualTo(Duration.ofMinutes(1));
-        try (OtlpDestination connection = OtlpDestination.open(properties)) {
-            assertThat(connection.description()).isEqualTo("http://localhost:4317, protocol grpc, compression none");
+        try (OtlpExporter connection = OtlpExporter.open(properties)) {
+            assertThat(connection.descriptor().backend())
+                    .isEqualTo("http://localhost:4317, protocol grpc, compression none");
         }
     }
 
@@ -259,8 +260,9 @@ class OtelPropertiesTest {
         assertThat(properties.fromElsewhere())
                 .containsExactly(
                         "otel.exporter.otlp.protocol (from the environment variable OTEL_EXPORTER_OTLP_PROTOCOL)");
-        try (OtlpDestination connection = OtlpDestination.open(properties)) {
-            assertThat(connection.description()).startsWith("http://server:1/v1/metrics, protocol http/protobuf");
+        try (OtlpExporter connection = OtlpExporter.open(properties)) {
+            assertThat(connection.descriptor().backend())
+                    .startsWith("http://server:1/v1/metrics, protocol http/protobuf");
         }
     }
 

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
@@ -44,7 +44,7 @@ class OtlpSettingsTest {
 
     private static String messageFor(Map<String, String> server) {
         try {
-            OtlpDestination.open(properties(server)).close();
+            OtlpExporter.open(properties(server)).close();
         } catch (ConfigException e) {
             assertThat(e.getCause()).as("a cause would be logged, unmasked").isNull();
             return e.getMessage();
@@ -63,9 +63,9 @@ class OtlpSettingsTest {
         "http/protobuf, http://[::1]:4318, ::1, 4318"
     })
     void theServersAddressIsThatOfTheEndpoint(String protocol, String endpoint, String host, int port) {
-        try (OtlpDestination connection = OtlpDestination.open(
+        try (OtlpExporter connection = OtlpExporter.open(
                 properties(Map.of("otel.exporter.otlp.protocol", protocol, "otel.exporter.otlp.endpoint", endpoint)))) {
-            assertThat(connection.serverAddress()).isEqualTo(InetSocketAddress.createUnresolved(host, port));
+            assertThat(connection.descriptor().address()).isEqualTo(InetSocketAddress.createUnresolved(host, port));
         }
     }
 
@@ -167,11 +167,11 @@ class OtlpSettingsTest {
     void aQueryOfTheMetricsEndpointIsSentAndNotShown() {
         String key = "otel.exporter.otlp.metrics.endpoint";
         String endpoint = "http://alice:pass@c:1/api/otlp?extra_label=env%3Ds3cr3t&x";
-        try (OtlpDestination connection = OtlpDestination.open(
-                properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf", key, endpoint)))) {
+        try (OtlpExporter connection =
+                OtlpExporter.open(properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf", key, endpoint)))) {
             assertThat(connection.transport().settings().url().toString())
                     .isEqualTo("http://c:1/api/otlp?extra_label=env%3Ds3cr3t&x");
-            assertThat(connection.description()).startsWith("http://c:1/api/otlp?(not shown), ");
+            assertThat(connection.descriptor().backend()).startsWith("http://c:1/api/otlp?(not shown), ");
         }
         assertThat(messageFor(Map.of(key, "http://c:1?s3cr3t")))
                 .contains(key, "must not have a query", "http://c:1?(not shown)")
@@ -199,9 +199,9 @@ class OtlpSettingsTest {
     @Test
     void theDefaultsAreOpenTelemetrys() {
         assertThat(check(Map.of()).description()).isEqualTo("http://localhost:4317, protocol grpc, compression none");
-        try (OtlpDestination grpc = OtlpDestination.open(properties(Map.of()));
-                OtlpDestination http =
-                        OtlpDestination.open(properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf")))) {
+        try (OtlpExporter grpc = OtlpExporter.open(properties(Map.of()));
+                OtlpExporter http =
+                        OtlpExporter.open(properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf")))) {
             assertThat(grpc.transport().settings().url().toString())
                     .isEqualTo("http://localhost:4317/opentelemetry.proto.collector.metrics.v1.MetricsService/Export");
             assertThat(http.transport().settings().url().toString()).isEqualTo("http://localhost:4318/v1/metrics");
@@ -225,12 +225,14 @@ class OtlpSettingsTest {
     })
     void httpPathsAreOpenTelemetrysAndShown(String key, String endpoint, String url) {
         OtelProperties properties = properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf", key, endpoint));
-        try (OtlpDestination connection = OtlpDestination.open(properties);
+        try (OtlpExporter connection = OtlpExporter.open(properties);
                 CapturedLog log = new CapturedLog()) {
             assertThat(connection.transport().settings().url().toString()).isEqualTo(url);
-            assertThat(connection.description()).startsWith(url + ", ");
+            assertThat(connection.descriptor().backend()).startsWith(url + ", ");
 
-            connection.reachability().answered(Answer.of(Answer.Outcome.ENDPOINT_REFUSES, "404", "HTTP 404"), 0, false);
+            connection
+                    .reachability()
+                    .answered(ExportResult.of(ExportResult.Outcome.ENDPOINT_REFUSES, "404", "HTTP 404"), 0, false);
 
             assertThat(log.lines()).singleElement().asString().contains("OTLP endpoint " + url + ": HTTP 404");
         }
@@ -273,7 +275,7 @@ class OtlpSettingsTest {
 
     private static List<String> warnings(String protocol, String key, String endpoint) {
         try (CapturedLog log = new CapturedLog()) {
-            OtlpDestination.open(properties(Map.of("otel.exporter.otlp.protocol", protocol, key, endpoint)))
+            OtlpExporter.open(properties(Map.of("otel.exporter.otlp.protocol", protocol, key, endpoint)))
                     .close();
             return log.lines().stream()
                     .filter(line -> line.startsWith("WARN otel."))
@@ -360,7 +362,7 @@ class OtlpSettingsTest {
                 keyFile.toString());
 
         if (remedy == null) {
-            OtlpDestination.open(properties(settings)).close();
+            OtlpExporter.open(properties(settings)).close();
         } else {
             String option = remedy.substring(0, remedy.indexOf(':'));
             assertThat(messageFor(settings))
@@ -405,9 +407,9 @@ class OtlpSettingsTest {
     void certificatesForAnEndpointWithoutTlsAreToldToHaveNoEffect() throws IOException {
         String trusted = authority.authorityPem().toString();
         try (CapturedLog log = new CapturedLog()) {
-            OtlpDestination.open(properties(Map.of("otel.exporter.otlp.certificate", trusted)))
+            OtlpExporter.open(properties(Map.of("otel.exporter.otlp.certificate", trusted)))
                     .close();
-            OtlpDestination.open(properties(Map.of(
+            OtlpExporter.open(properties(Map.of(
                             "otel.exporter.otlp.certificate",
                             trusted,
                             "otel.exporter.otlp.endpoint",
@@ -420,8 +422,7 @@ class OtlpSettingsTest {
     @Test
     void openTelemetrysHintsReachTheLogWithoutSecrets() {
         try (CapturedLog log = new CapturedLog()) {
-            OtlpDestination.open(
-                            properties(Map.of("otel.exporter.otlp.endpoint", "http://alice:s3cr3t@collector:4318")))
+            OtlpExporter.open(properties(Map.of("otel.exporter.otlp.endpoint", "http://alice:s3cr3t@collector:4318")))
                     .close();
             assertThat(String.join("\n", log.lines())).doesNotContain("s3cr3t");
         }

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.testing.receiver.Answer.Grpc;
 import dev.clienttelemetry.testing.receiver.Answer.Http;
@@ -33,9 +33,9 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
         receiver.answerWith(
                 request -> new dev.clienttelemetry.testing.receiver.Answer.PartialSuccess(3, "too\u001b[31m old"));
 
-        Answer answer = sendOnce(protocol, Map.of());
+        ExportResult answer = sendOnce(protocol, Map.of());
 
-        assertThat(answer.outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
         assertThat(answer.rejectedPoints()).isEqualTo(3);
         assertThat(answer.detail()).isEqualTo("too\\u001b[31m old");
     }
@@ -44,11 +44,11 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     void httpErrorsAreTold() {
         receiver.answerWith(request -> new Http(503, Map.of("Retry-After", "7"), "try\nlater"));
 
-        Answer answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
+        ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
 
         assertThat(answer)
-                .isEqualTo(new Answer(
-                        Answer.Outcome.RETRY,
+                .isEqualTo(new ExportResult(
+                        ExportResult.Outcome.RETRY,
                         "503",
                         "HTTP 503: try later; it asks to wait 7 s",
                         TimeUnit.SECONDS.toNanos(7),
@@ -76,9 +76,9 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                                     .getBytes(StandardCharsets.US_ASCII));
                     socket.getInputStream().read();
                 });
-                OtlpDestination connection =
+                OtlpExporter connection =
                         openAt(OtlpProtocol.HTTP_PROTOBUF, server.endpoint().toString(), Map.of())) {
-            assertThat(send(connection, payload())).isEqualTo(Answer.accepted(rejected, message));
+            assertThat(send(connection, payload())).isEqualTo(ExportResult.accepted(rejected, message));
         }
     }
 
@@ -98,7 +98,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                 "200 | application/json | 7 | ENDPOINT_REFUSES",
                 "200 | application/json | {not json | ENDPOINT_REFUSES"
             })
-    void aSuccessIsOneOnlyWithAnAnswerOfOtlp(int status, String type, String body, Answer.Outcome outcome)
+    void aSuccessIsOneOnlyWithAnAnswerOfOtlp(int status, String type, String body, ExportResult.Outcome outcome)
             throws IOException {
         try (RawServer server = new RawServer(socket -> {
             RawServer.readRequest(socket.getInputStream());
@@ -108,12 +108,12 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                             .getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().read();
         })) {
-            try (OtlpDestination connection =
+            try (OtlpExporter connection =
                     openAt(OtlpProtocol.HTTP_PROTOBUF, server.endpoint().toString(), Map.of())) {
-                Answer answer = send(connection, payload());
+                ExportResult answer = send(connection, payload());
 
                 assertThat(answer.outcome()).as(answer.detail()).isEqualTo(outcome);
-                if (outcome == Answer.Outcome.ENDPOINT_REFUSES) {
+                if (outcome == ExportResult.Outcome.ENDPOINT_REFUSES) {
                     assertThat(answer.errorType()).isEqualTo("invalid_response");
                     assertThat(answer.detail())
                             .contains(
@@ -154,9 +154,9 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
         receiver.answerWith(
                 request -> new Http(status, Map.of("Location", receiver.httpEndpoint() + "/elsewhere"), ""));
 
-        Answer answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
+        ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
 
-        assertThat(answer.outcome()).isEqualTo(Answer.Outcome.ENDPOINT_REFUSES);
+        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ENDPOINT_REFUSES);
         assertThat(answer.detail()).contains("/elsewhere", "otel.exporter.otlp.endpoint");
         assertThat(received).hasSize(1);
     }
@@ -173,30 +173,30 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
         receiver.answerWith(request -> new Grpc(Status.UNAVAILABLE.withDescription("über\nload"), null));
 
         assertThat(sendOnce(OtlpProtocol.GRPC, Map.of()))
-                .isEqualTo(Answer.of(Answer.Outcome.RETRY, "UNAVAILABLE", "gRPC UNAVAILABLE: über load"));
+                .isEqualTo(ExportResult.of(ExportResult.Outcome.RETRY, "UNAVAILABLE", "gRPC UNAVAILABLE: über load"));
     }
 
     @Test
     void retryInfoIsTold() {
         receiver.answerWith(request -> new Grpc(Status.RESOURCE_EXHAUSTED, Duration.ofMillis(2500)));
-        Answer throttled = sendOnce(OtlpProtocol.GRPC, Map.of());
+        ExportResult throttled = sendOnce(OtlpProtocol.GRPC, Map.of());
         receiver.answerWith(request -> new Grpc(Status.RESOURCE_EXHAUSTED, null));
-        Answer refused = sendOnce(OtlpProtocol.GRPC, Map.of());
+        ExportResult refused = sendOnce(OtlpProtocol.GRPC, Map.of());
 
-        assertThat(throttled.outcome()).isEqualTo(Answer.Outcome.RETRY);
+        assertThat(throttled.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
         assertThat(throttled.retryAfterNanos()).isEqualTo(2_500_000_000L);
-        assertThat(refused.outcome()).isEqualTo(Answer.Outcome.TOO_LARGE);
+        assertThat(refused.outcome()).isEqualTo(ExportResult.Outcome.TOO_LARGE);
     }
 
     @Test
     void aMessageLargerThanTheServerTakesIsTooLarge() {
         // The server stops reading, and OkHttp looks at the answer only when writing has timed out: a tenth before all.
-        try (OtlpDestination connection = open(OtlpProtocol.GRPC, Map.of("otel.exporter.otlp.timeout", "10s"))) {
+        try (OtlpExporter connection = open(OtlpProtocol.GRPC, Map.of("otel.exporter.otlp.timeout", "10s"))) {
             connect(connection);
 
-            Answer answer = send(connection, new Bytes(List.of(push("big", 5_000_000))));
+            ExportResult answer = send(connection, new Bytes(List.of(push("big", 5_000_000))));
 
-            assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.TOO_LARGE);
+            assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.TOO_LARGE);
         }
     }
 }

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -29,10 +29,10 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
             port = free.getLocalPort();
         }
         for (String host : List.of("127.0.0.1", "localhost")) {
-            try (OtlpDestination connection = openAt(protocol, "http://" + host + ":" + port, Map.of())) {
-                Answer answer = send(connection, payload());
+            try (OtlpExporter connection = openAt(protocol, "http://" + host + ":" + port, Map.of())) {
+                ExportResult answer = send(connection, payload());
 
-                assertThat(answer.outcome()).isEqualTo(Answer.Outcome.RETRY);
+                assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(answer.detail()).isEqualTo("connection refused");
                 assertThat(answer.errorType()).isEqualTo("java.net.ConnectException");
                 assertThat(connection.reachability().state()).isEqualTo(Reachability.State.UNREACHABLE);
@@ -42,7 +42,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @Test
     void anUnknownHostIsCalledThat() {
-        try (OtlpDestination connection = openAt(OtlpProtocol.GRPC, "http://no-such-host.invalid:4317", Map.of())) {
+        try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, "http://no-such-host.invalid:4317", Map.of())) {
             for (int i = 0; i < 2; i++) {
                 assertThat(send(connection, payload()).detail()).isEqualTo("unknown host: no-such-host.invalid");
             }
@@ -51,9 +51,8 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @Test
     void localhostWorksWhicheverAddressListens() {
-        try (OtlpDestination connection =
-                openAt(OtlpProtocol.GRPC, "http://localhost:" + receiver.grpcPort(), Map.of())) {
-            assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+        try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, "http://localhost:" + receiver.grpcPort(), Map.of())) {
+            assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
         }
     }
 
@@ -63,10 +62,12 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
         String other = protocol == OtlpProtocol.GRPC
                 ? receiver.httpEndpoint().toString()
                 : receiver.grpcEndpoint().toString();
-        try (OtlpDestination connection = openAt(protocol, other, Map.of("otel.exporter.otlp.timeout", "20s"))) {
-            Answer answer = send(connection, payload());
+        try (OtlpExporter connection = openAt(protocol, other, Map.of("otel.exporter.otlp.timeout", "20s"))) {
+            ExportResult answer = send(connection, payload());
 
-            assertThat(answer.outcome()).as(answer.detail()).isIn(Answer.Outcome.RETRY, Answer.Outcome.TIMEOUT);
+            assertThat(answer.outcome())
+                    .as(answer.detail())
+                    .isIn(ExportResult.Outcome.RETRY, ExportResult.Outcome.TIMEOUT);
             assertThat(answer.detail()).contains("does the endpoint speak " + protocol.description() + "?");
         }
     }
@@ -81,13 +82,13 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
                         }
                         socket.setSoLinger(true, 0);
                     });
-                    OtlpDestination connection = openAt(
+                    OtlpExporter connection = openAt(
                             protocol, hostile.endpoint().toString(), Map.of("otel.exporter.otlp.timeout", "20s"))) {
                 // Where it breaks, and how the system calls that, is by chance.
                 for (int i = 0; i < 30; i++) {
-                    Answer answer = send(connection, payload());
+                    ExportResult answer = send(connection, payload());
 
-                    assertThat(answer.outcome()).isEqualTo(Answer.Outcome.RETRY);
+                    assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                     assertThat(answer.detail())
                             .startsWith("the connection broke before an answer")
                             .contains("does the endpoint speak " + protocol.description() + "?");
@@ -105,8 +106,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
             socket.shutdownOutput();
             socket.getInputStream().readAllBytes();
         })) {
-            try (OtlpDestination connection =
-                    openAt(protocol, closing.endpoint().toString(), Map.of())) {
+            try (OtlpExporter connection = openAt(protocol, closing.endpoint().toString(), Map.of())) {
                 assertThat(send(connection, payload()).detail())
                         .contains("broke")
                         .doesNotContain(": ;", ": null");
@@ -124,11 +124,13 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
             socket.getOutputStream().flush();
             socket.getInputStream().readNBytes(100);
         })) {
-            try (OtlpDestination connection =
+            try (OtlpExporter connection =
                     openAt(protocol, garbage.endpoint().toString(), Map.of("otel.exporter.otlp.timeout", "20s"))) {
-                Answer answer = send(connection, payload());
+                ExportResult answer = send(connection, payload());
 
-                assertThat(answer.outcome()).as(answer.detail()).isIn(Answer.Outcome.RETRY, Answer.Outcome.TIMEOUT);
+                assertThat(answer.outcome())
+                        .as(answer.detail())
+                        .isIn(ExportResult.Outcome.RETRY, ExportResult.Outcome.TIMEOUT);
                 assertThat(answer.detail().chars()).allMatch(c -> c >= ' ');
                 assertThat(answer.detail()).hasSizeLessThan(500);
             }
@@ -142,11 +144,10 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
             socket.getInputStream().read();
             socket.setSoLinger(true, 0);
         })) {
-            try (OtlpDestination connection =
-                    openAt(protocol, resetting.endpoint().toString(), Map.of())) {
-                Answer answer = send(connection, payload());
+            try (OtlpExporter connection = openAt(protocol, resetting.endpoint().toString(), Map.of())) {
+                ExportResult answer = send(connection, payload());
 
-                assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.RETRY);
+                assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(answer.detail()).contains("broke");
                 assertThat(resetting.connections()).isEqualTo(1);
             }
@@ -161,15 +162,15 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
                     .write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             socket.getInputStream().read();
         })) {
-            try (OtlpDestination connection =
+            try (OtlpExporter connection =
                     openAt(OtlpProtocol.HTTP_PROTOBUF, closing.endpoint().toString(), Map.of())) {
-                assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+                assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
 
-                Answer answer = send(connection, payload());
+                ExportResult answer = send(connection, payload());
 
-                assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.STALE_CONNECTION);
+                assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.STALE_CONNECTION);
                 assertThat(connection.reachability().state()).isEqualTo(Reachability.State.REACHABLE);
-                assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+                assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
             }
         }
     }

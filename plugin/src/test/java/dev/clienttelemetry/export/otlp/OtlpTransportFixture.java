@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
@@ -83,44 +83,44 @@ abstract class OtlpTransportFixture {
     }
 
     /** Gets a connection that is kept, so that what comes next does not depend on how long connecting takes. */
-    static void connect(OtlpDestination connection) {
-        await().atMost(PATIENCE).until(() -> send(connection, payload()).outcome() == Answer.Outcome.ACCEPTED);
+    static void connect(OtlpExporter connection) {
+        await().atMost(PATIENCE).until(() -> send(connection, payload()).outcome() == ExportResult.Outcome.ACCEPTED);
     }
 
     static MessageWriter payload() {
         return new Bytes(List.of(push("first", 10), push("second", 10)));
     }
 
-    OtlpDestination open(OtlpProtocol protocol, Map<String, String> more) {
+    OtlpExporter open(OtlpProtocol protocol, Map<String, String> more) {
         String endpoint = protocol == OtlpProtocol.GRPC
                 ? receiver.grpcEndpoint().toString()
                 : receiver.httpEndpoint().toString();
         return openAt(protocol, endpoint, more);
     }
 
-    static OtlpDestination openAt(OtlpProtocol protocol, String endpoint, Map<String, String> more) {
+    static OtlpExporter openAt(OtlpProtocol protocol, String endpoint, Map<String, String> more) {
         Map<String, String> server = new HashMap<>(more);
         server.putIfAbsent("otel.exporter.otlp.protocol", protocol.configured());
         server.putIfAbsent("otel.exporter.otlp.endpoint", endpoint);
         // Where the test is not about it: the first request of a JVM, or a TLS handshake, may take long.
         server.putIfAbsent("otel.exporter.otlp.timeout", "60s");
-        return OtlpDestination.open(OtelProperties.of(server, Map.of(), Map.of()));
+        return OtlpExporter.open(OtelProperties.of(server, Map.of(), Map.of()));
     }
 
-    static Answer send(OtlpDestination connection, MessageWriter payload) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    static ExportResult send(OtlpExporter connection, MessageWriter payload) {
+        CompletableFuture<ExportResult> answer = new CompletableFuture<>();
         connection.transport().send(payload, false, answer::complete);
         return answer.orTimeout(90, TimeUnit.SECONDS).join();
     }
 
-    Answer sendOnce(OtlpProtocol protocol, Map<String, String> more) {
-        try (OtlpDestination connection = open(protocol, more)) {
+    ExportResult sendOnce(OtlpProtocol protocol, Map<String, String> more) {
+        try (OtlpExporter connection = open(protocol, more)) {
             return send(connection, payload());
         }
     }
 
-    static Answer sendTo(OtlpProtocol protocol, String endpoint, Map<String, String> more) {
-        try (OtlpDestination connection = openAt(protocol, endpoint, more)) {
+    static ExportResult sendTo(OtlpProtocol protocol, String endpoint, Map<String, String> more) {
+        try (OtlpExporter connection = openAt(protocol, endpoint, more)) {
             return send(connection, payload());
         }
     }

@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.otlp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Answer.Stall;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
@@ -33,9 +33,9 @@ class OtlpTransportTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     void pushesOneAfterTheOtherAreOneRequest(OtlpProtocol protocol) {
-        Answer answer = sendOnce(protocol, Map.of("otel.exporter.otlp.headers", "x-tenant=a%20b,x-other=c"));
+        ExportResult answer = sendOnce(protocol, Map.of("otel.exporter.otlp.headers", "x-tenant=a%20b,x-other=c"));
 
-        assertThat(answer).isEqualTo(Answer.accepted(0, ""));
+        assertThat(answer).isEqualTo(ExportResult.accepted(0, ""));
         assertThat(received).hasSize(1);
         ReceivedRequest request = received.get(0);
         assertThat(request.transport())
@@ -52,9 +52,9 @@ class OtlpTransportTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     void requestsAreCompressed(OtlpProtocol protocol) {
-        Answer answer = sendOnce(protocol, Map.of("otel.exporter.otlp.compression", "gzip"));
+        ExportResult answer = sendOnce(protocol, Map.of("otel.exporter.otlp.compression", "gzip"));
 
-        assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.ACCEPTED);
+        assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.ACCEPTED);
         assertThat(received.get(0).points()).extracting("name").containsExactly("first", "second");
         assertThat(received.get(0).headers())
                 .containsEntry(protocol == OtlpProtocol.GRPC ? "grpc-encoding" : "content-encoding", "gzip");
@@ -63,10 +63,10 @@ class OtlpTransportTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     void largeRequestsArrive(OtlpProtocol protocol) {
-        try (OtlpDestination connection = open(protocol, Map.of())) {
-            Answer answer = send(connection, new Bytes(List.of(push("big", 2_000_000), push("big", 1_900_000))));
+        try (OtlpExporter connection = open(protocol, Map.of())) {
+            ExportResult answer = send(connection, new Bytes(List.of(push("big", 2_000_000), push("big", 1_900_000))));
 
-            assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.ACCEPTED);
+            assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.ACCEPTED);
             assertThat(received.get(0).points()).hasSize(2);
         }
     }
@@ -79,8 +79,8 @@ class OtlpTransportTest extends OtlpTransportFixture {
             release.join();
             return dev.clienttelemetry.testing.receiver.Answer.ACCEPT;
         });
-        try (OtlpDestination connection = open(protocol, Map.of())) {
-            List<Answer> answers = new CopyOnWriteArrayList<>();
+        try (OtlpExporter connection = open(protocol, Map.of())) {
+            List<ExportResult> answers = new CopyOnWriteArrayList<>();
             for (int i = 0; i < 8; i++) {
                 connection.transport().send(payload(), false, answers::add);
             }
@@ -89,15 +89,15 @@ class OtlpTransportTest extends OtlpTransportFixture {
             assertThat(answers).isEmpty();
             release.complete(null);
             await().atMost(PATIENCE).until(() -> answers.size() == 8);
-            assertThat(answers).extracting(Answer::outcome).containsOnly(Answer.Outcome.ACCEPTED);
+            assertThat(answers).extracting(ExportResult::outcome).containsOnly(ExportResult.Outcome.ACCEPTED);
         }
     }
 
     @Test
     void closingGivesUpWhatIsInFlightAtOnce() {
         receiver.answerWith(request -> new Stall(false));
-        OtlpDestination connection = open(OtlpProtocol.GRPC, Map.of());
-        List<Answer> answers = new CopyOnWriteArrayList<>();
+        OtlpExporter connection = open(OtlpProtocol.GRPC, Map.of());
+        List<ExportResult> answers = new CopyOnWriteArrayList<>();
         for (int i = 0; i < 8; i++) {
             connection.transport().send(payload(), false, answers::add);
         }
@@ -106,16 +106,16 @@ class OtlpTransportTest extends OtlpTransportFixture {
         connection.close();
 
         await().atMost(PATIENCE).until(() -> answers.size() == 8);
-        assertThat(answers).extracting(Answer::outcome).containsOnly(Answer.Outcome.CANCELLED);
-        assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.CANCELLED);
+        assertThat(answers).extracting(ExportResult::outcome).containsOnly(ExportResult.Outcome.CANCELLED);
+        assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.CANCELLED);
     }
 
     @Test
     void closingEndsWritesThatHang() throws IOException {
         try (RawServer deaf = hungServer()) {
-            OtlpDestination connection =
+            OtlpExporter connection =
                     openAt(OtlpProtocol.GRPC, deaf.endpoint().toString(), Map.of("otel.exporter.otlp.timeout", "600s"));
-            List<Answer> answers = new CopyOnWriteArrayList<>();
+            List<ExportResult> answers = new CopyOnWriteArrayList<>();
             for (int i = 0; i < 8; i++) {
                 connection.transport().send(new Bytes(List.of(new byte[4_000_000])), false, answers::add);
             }
@@ -124,7 +124,7 @@ class OtlpTransportTest extends OtlpTransportFixture {
             connection.close();
 
             await().atMost(PATIENCE).until(() -> answers.size() == 8);
-            assertThat(answers).extracting(Answer::outcome).containsOnly(Answer.Outcome.CANCELLED);
+            assertThat(answers).extracting(ExportResult::outcome).containsOnly(ExportResult.Outcome.CANCELLED);
             await().atMost(PATIENCE).until(() -> !isAWriteUnderWay());
         }
     }
@@ -139,10 +139,10 @@ class OtlpTransportTest extends OtlpTransportFixture {
     @Test
     void userAndPasswordOfTheEndpointBecomeCredentials() {
         String endpoint = "http://alice:s3cr3t@127.0.0.1:" + receiver.httpPort();
-        try (OtlpDestination connection = openAt(OtlpProtocol.HTTP_PROTOBUF, endpoint, Map.of())) {
-            assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+        try (OtlpExporter connection = openAt(OtlpProtocol.HTTP_PROTOBUF, endpoint, Map.of())) {
+            assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
         }
-        try (OtlpDestination connection = openAt(
+        try (OtlpExporter connection = openAt(
                 OtlpProtocol.HTTP_PROTOBUF,
                 endpoint,
                 Map.of("otel.exporter.otlp.headers", "Authorization=Bearer%20x"))) {
@@ -181,10 +181,10 @@ class OtlpTransportTest extends OtlpTransportFixture {
                 "upgrade");
         String headers = String.join("=configured,", names) + "=configured";
         try (CapturedLog log = new CapturedLog();
-                OtlpDestination connection = open(protocol, Map.of("otel.exporter.otlp.headers", headers))) {
-            assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+                OtlpExporter connection = open(protocol, Map.of("otel.exporter.otlp.headers", headers))) {
+            assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
 
-            String told = connection.description();
+            String told = connection.descriptor().backend();
             List<String> shown = List.of(told.substring(told.indexOf("headers ") + 8, told.indexOf(" (values"))
                     .split(", "));
             String line = log.lines("not sent").get(0);
@@ -230,8 +230,8 @@ class OtlpTransportTest extends OtlpTransportFixture {
 
     private void comeAndGo() {
         for (OtlpProtocol protocol : OtlpProtocol.values()) {
-            try (OtlpDestination connection = open(protocol, Map.of())) {
-                assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+            try (OtlpExporter connection = open(protocol, Map.of())) {
+                assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
             }
         }
     }

@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.otlp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.testing.receiver.Answer.Stall;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
@@ -28,25 +28,25 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     void noAnswerEndsWithTheTimeout(OtlpProtocol protocol) {
-        try (OtlpDestination connection = open(protocol, SHORT_TIMEOUT)) {
+        try (OtlpExporter connection = open(protocol, SHORT_TIMEOUT)) {
             connect(connection);
             receiver.answerWith(request -> new Stall(false));
 
-            Answer answer = send(connection, payload());
+            ExportResult answer = send(connection, payload());
 
-            assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.TIMEOUT);
+            assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.TIMEOUT);
         }
     }
 
     @Test
     void aBodyThatStallsEndsWithTheTimeoutToo() {
-        try (OtlpDestination connection = open(OtlpProtocol.HTTP_PROTOBUF, SHORT_TIMEOUT)) {
+        try (OtlpExporter connection = open(OtlpProtocol.HTTP_PROTOBUF, SHORT_TIMEOUT)) {
             connect(connection);
             receiver.answerWith(request -> new Stall(true));
 
             assertThat(send(connection, payload()))
-                    .isEqualTo(
-                            Answer.of(Answer.Outcome.TIMEOUT, "timeout", "the answer was incomplete within 2000 ms"));
+                    .isEqualTo(ExportResult.of(
+                            ExportResult.Outcome.TIMEOUT, "timeout", "the answer was incomplete within 2000 ms"));
         }
     }
 
@@ -61,9 +61,9 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
                 out.write('x');
             } while (!over.await(50, TimeUnit.MILLISECONDS));
         })) {
-            try (OtlpDestination connection =
+            try (OtlpExporter connection =
                     openAt(OtlpProtocol.HTTP_PROTOBUF, dripping.endpoint().toString(), SHORT_TIMEOUT)) {
-                assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.TIMEOUT);
+                assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.TIMEOUT);
             }
         }
     }
@@ -72,10 +72,10 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @EnumSource(OtlpProtocol.class)
     void aServerThatReadsNothingEndsWithTheTimeout(OtlpProtocol protocol) throws IOException {
         try (RawServer deaf = new RawServer(socket -> Thread.currentThread().join())) {
-            try (OtlpDestination connection = openAt(protocol, deaf.endpoint().toString(), SHORT_TIMEOUT)) {
-                Answer answer = send(connection, new Bytes(List.of(push("big", 20_000_000))));
+            try (OtlpExporter connection = openAt(protocol, deaf.endpoint().toString(), SHORT_TIMEOUT)) {
+                ExportResult answer = send(connection, new Bytes(List.of(push("big", 20_000_000))));
 
-                assertThat(answer.outcome()).as(answer.detail()).isEqualTo(Answer.Outcome.TIMEOUT);
+                assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.TIMEOUT);
             }
         }
     }
@@ -85,18 +85,18 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @Test
     void aServerThatStopsReadingAmidRequestsHoldsUpNoneBeyondItsTimeout() throws IOException {
         try (RawServer deaf = hungServer();
-                OtlpDestination connection =
+                OtlpExporter connection =
                         openAt(OtlpProtocol.GRPC, deaf.endpoint().toString(), SHORT_TIMEOUT)) {
             MessageWriter large = new Bytes(List.of(new byte[4_000_000]));
             for (int round = 1; round <= 3; round++) {
-                List<Answer> answers = new CopyOnWriteArrayList<>();
+                List<ExportResult> answers = new CopyOnWriteArrayList<>();
                 for (int i = 0; i < 8; i++) {
                     connection.transport().send(large, false, answers::add);
                 }
 
                 await().atMost(PATIENCE).until(() -> answers.size() == 8);
 
-                assertThat(answers).extracting(Answer::errorType).containsOnly("timeout");
+                assertThat(answers).extracting(ExportResult::errorType).containsOnly("timeout");
             }
             assertThat(deaf.connections()).isGreaterThanOrEqualTo(3);
         }
@@ -107,10 +107,10 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     void aTlsHandshakeWithoutAnAnswerIsCalledThat(OtlpProtocol protocol) throws IOException {
         try (RawServer quiet = new RawServer(socket -> socket.getInputStream().readAllBytes())) {
             String endpoint = quiet.endpoint().toString().replace("http://", "https://");
-            try (OtlpDestination connection = openAt(protocol, endpoint, SHORT_TIMEOUT)) {
-                Answer answer = send(connection, payload());
+            try (OtlpExporter connection = openAt(protocol, endpoint, SHORT_TIMEOUT)) {
+                ExportResult answer = send(connection, payload());
 
-                assertThat(answer.outcome()).isEqualTo(Answer.Outcome.RETRY);
+                assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(answer.errorType()).isEqualTo("timeout");
                 assertThat(answer.detail())
                         .contains("the TLS handshake got no answer within 2000 ms", "does the endpoint speak TLS?");
@@ -122,11 +122,11 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @Test
     void anHttp2ConnectionThatDiedSilentlyIsReplaced() throws IOException {
         try (SilentRelay relay = new SilentRelay(receiver.grpcPort())) {
-            try (OtlpDestination connection = openAt(OtlpProtocol.GRPC, relay.endpoint(), SHORT_TIMEOUT)) {
+            try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, relay.endpoint(), SHORT_TIMEOUT)) {
                 connect(connection);
                 relay.fallSilent();
 
-                assertThat(send(connection, payload()).outcome()).isEqualTo(Answer.Outcome.TIMEOUT);
+                assertThat(send(connection, payload()).outcome()).isEqualTo(ExportResult.Outcome.TIMEOUT);
 
                 connect(connection);
                 assertThat(relay.connections()).isGreaterThanOrEqualTo(2);

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.testing.receiver.Answer.Http;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
@@ -31,9 +31,9 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
     void anAnswerInAProxysNameIsARefusal() {
         receiver.answerWith(request -> new Http(407, Map.of(), "who are you?"));
 
-        Answer answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
+        ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
 
-        assertThat(answer.outcome()).isEqualTo(Answer.Outcome.ENDPOINT_REFUSES);
+        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ENDPOINT_REFUSES);
         assertThat(answer.errorType()).isEqualTo("407");
         assertThat(answer.detail()).startsWith("HTTP 407");
     }
@@ -44,9 +44,9 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
         try (OtlpReceiver secure = OtlpReceiver.builder()
                 .tls(new Certificates(directory).mutualTls())
                 .start()) {
-            Answer answer = sendTo(protocol, plain(protocol, secure), Map.of());
+            ExportResult answer = sendTo(protocol, plain(protocol, secure), Map.of());
 
-            assertThat(answer.outcome()).isEqualTo(Answer.Outcome.RETRY);
+            assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
             assertThat(answer.detail())
                     .endsWith("Or TLS? With it the endpoint begins with https://")
                     .doesNotContain("limit=");
@@ -107,7 +107,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
     private static final List<String> PROXY =
             List.of("http.proxyHost", "http.proxyPort", "https.proxyHost", "https.proxyPort");
 
-    private static Answer throughProxy(int port, OtlpProtocol protocol, String endpoint) {
+    private static ExportResult throughProxy(int port, OtlpProtocol protocol, String endpoint) {
         try {
             for (String key : PROXY) {
                 System.setProperty(key, key.endsWith("Host") ? "127.0.0.1" : String.valueOf(port));
@@ -126,9 +126,9 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
             port = free.getLocalPort();
         }
         for (String scheme : List.of("http", "https")) {
-            Answer answer = throughProxy(port, protocol, scheme + "://collector.invalid:4317");
+            ExportResult answer = throughProxy(port, protocol, scheme + "://collector.invalid:4317");
 
-            assertThat(answer.outcome()).isEqualTo(Answer.Outcome.RETRY);
+            assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
             assertThat(answer.errorType()).isEqualTo("java.net.ConnectException");
             assertThat(answer.detail())
                     .isEqualTo("through the proxy 127.0.0.1:" + port + " of the JVM's settings: connection refused");
@@ -148,7 +148,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
                 int port = refusing.endpoint().getPort();
                 String proxy = "the proxy 127.0.0.1:" + port + " of the JVM's settings";
                 for (String scheme : List.of("http", "https")) {
-                    Answer answer =
+                    ExportResult answer =
                             throughProxy(port, OtlpProtocol.HTTP_PROTOBUF, scheme + "://collector.invalid:4318");
 
                     assertThat(answer.detail()).contains(proxy, status.substring(0, 3));
@@ -192,19 +192,19 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
                 String endpoint = protocol == OtlpProtocol.GRPC
                         ? mutual.grpcEndpoint().toString()
                         : mutual.httpEndpoint().toString();
-                Answer welcome = sendTo(protocol, endpoint, known);
-                assertThat(welcome.outcome()).as(welcome.detail()).isEqualTo(Answer.Outcome.ACCEPTED);
+                ExportResult welcome = sendTo(protocol, endpoint, known);
+                assertThat(welcome.outcome()).as(welcome.detail()).isEqualTo(ExportResult.Outcome.ACCEPTED);
 
-                Answer unknown = sendTo(protocol, endpoint, trusting);
-                assertThat(unknown.outcome()).as("without a client certificate").isEqualTo(Answer.Outcome.RETRY);
+                ExportResult unknown = sendTo(protocol, endpoint, trusting);
+                assertThat(unknown.outcome()).as("without a client certificate").isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(unknown.detail()).containsAnyOf("certificate", "TLS", "broke");
 
-                Answer distrusted = sendTo(protocol, endpoint, Map.of());
-                assertThat(distrusted.outcome()).as("not trusting the server").isEqualTo(Answer.Outcome.RETRY);
+                ExportResult distrusted = sendTo(protocol, endpoint, Map.of());
+                assertThat(distrusted.outcome()).as("not trusting the server").isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(distrusted.detail()).contains("TLS handshake failed", "otel.exporter.otlp.certificate");
 
-                Answer misnamed = sendTo(protocol, endpoint.replace("127.0.0.1", "127.0.0.2"), known);
-                assertThat(misnamed.outcome()).as("another host's certificate").isEqualTo(Answer.Outcome.RETRY);
+                ExportResult misnamed = sendTo(protocol, endpoint.replace("127.0.0.1", "127.0.0.2"), known);
+                assertThat(misnamed.outcome()).as("another host's certificate").isEqualTo(ExportResult.Outcome.RETRY);
             }
         }
     }

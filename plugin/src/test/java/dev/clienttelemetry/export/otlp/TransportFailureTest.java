@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Answer;
+import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
@@ -73,8 +73,8 @@ class TransportFailureTest {
                 : new HttpTransport(settings, Headers.of(), reachability, Clock.systemUTC());
     }
 
-    private static Answer send(OtlpTransport transport, MessageWriter payload) {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    private static ExportResult send(OtlpTransport transport, MessageWriter payload) {
+        CompletableFuture<ExportResult> answer = new CompletableFuture<>();
         transport.send(payload, false, answer::complete);
         return answer.orTimeout(150, TimeUnit.SECONDS).join();
     }
@@ -106,12 +106,12 @@ class TransportFailureTest {
         Reachability reachability = new Reachability("endpoint", logThatThrows(), System::nanoTime);
         OtlpTransport transport = transport(protocol, reachability);
         try {
-            assertThat(send(transport, empty()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+            assertThat(send(transport, empty()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
             assertThat(received).hasSize(1);
 
             receiver.close();
-            Answer failed = send(transport, empty());
-            assertThat(failed.outcome()).isNotEqualTo(Answer.Outcome.ACCEPTED);
+            ExportResult failed = send(transport, empty());
+            assertThat(failed.outcome()).isNotEqualTo(ExportResult.Outcome.ACCEPTED);
             assertThat(failed.detail()).doesNotContain("no log");
         } finally {
             transport.close();
@@ -125,10 +125,10 @@ class TransportFailureTest {
                 new Reachability("endpoint", org.slf4j.LoggerFactory.getLogger("test"), System::nanoTime);
         OtlpTransport transport = transport(protocol, reachability);
         try {
-            Answer failed = send(transport, payload(new byte[10], new StackOverflowError("too deep")));
-            assertThat(failed.outcome()).isEqualTo(Answer.Outcome.RETRY);
+            ExportResult failed = send(transport, payload(new byte[10], new StackOverflowError("too deep")));
+            assertThat(failed.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
             assertThat(failed.errorType()).isEqualTo("java.lang.StackOverflowError");
-            assertThat(send(transport, empty()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+            assertThat(send(transport, empty()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
         } finally {
             transport.close();
         }
@@ -149,7 +149,7 @@ class TransportFailureTest {
                 throw new IllegalStateException("no log");
             });
             Thread thread = told.orTimeout(60, TimeUnit.SECONDS).join();
-            assertThat(send(transport, empty()).outcome()).isEqualTo(Answer.Outcome.ACCEPTED);
+            assertThat(send(transport, empty()).outcome()).isEqualTo(ExportResult.Outcome.ACCEPTED);
 
             transport.close();
             thread.join(TimeUnit.SECONDS.toMillis(60));

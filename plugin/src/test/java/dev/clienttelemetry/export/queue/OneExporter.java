@@ -4,23 +4,20 @@
  */
 package dev.clienttelemetry.export.queue;
 
-import dev.clienttelemetry.export.budget.MemoryBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.function.LongSupplier;
 
 /** Intake and send queue of a plugin with one exporter. */
 public final class OneExporter {
-    public final MemoryBudget budget;
-    public final SendQueues queues;
+    public final ExportBuffer memory;
     public final SendQueue queue;
     public final Intake intake;
     private final LongSupplier clock;
 
     public OneExporter(long maxBytes, TelemetryMetrics metrics, LongSupplier clock) {
-        this.budget = new MemoryBudget(maxBytes);
-        this.queues = new SendQueues(budget);
-        this.queue = queues.open(metrics.exporter("otlp"), false);
-        this.intake = new Intake(budget, queues, metrics, 1);
+        this.memory = new ExportBuffer(maxBytes);
+        this.queue = memory.open(metrics.exporter("otlp"), kind -> true);
+        this.intake = new Intake(memory, metrics, 1);
         this.clock = clock;
     }
 
@@ -42,7 +39,7 @@ public final class OneExporter {
     }
 
     public long bytes() {
-        return budget.bytes();
+        return memory.bytes();
     }
 
     /** Takes whatever is there; returns null if there is nothing. */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(180)
 class SendQueueTest {
-    private static final int PAYLOAD = 744;
+    private static final int PAYLOAD = 432;
     /** What a push counts for: with the overhead, 1000. */
     private static final int COST = 1000;
 
@@ -72,8 +72,8 @@ class SendQueueTest {
         assertThat(buffer.bytes()).as("converted").isEqualTo(COST + 100);
         Batch batch = takeBatch(10_000);
         assertThat(buffer.bytes()).as("in flight").isEqualTo(COST + 100);
-        buffer.queue.keep(batch);
-        assertThat(buffer.queue.takeKept(batch, 0)).isTrue();
+        buffer.queue.park(batch);
+        assertThat(buffer.queue.unpark(batch)).isTrue();
         assertThat(buffer.bytes()).as("in flight again").isEqualTo(COST + 100);
 
         buffer.queue.done(batch, null, 0);
@@ -90,7 +90,7 @@ class SendQueueTest {
     void aPushThatCannotBeConvertedIsFreedAndCounted() {
         offer();
 
-        buffer.intake.failed(take());
+        buffer.intake.drop(take(), PushDropReason.INTERNAL_ERROR);
 
         assertThat(buffer.bytes()).isZero();
         assertThat(buffer.pushes()).isZero();
@@ -104,7 +104,7 @@ class SendQueueTest {
         offer();
 
         buffer.converted(take(), null);
-        buffer.converted(take(), pushes.push(1, 0));
+        buffer.converted(take(), null);
 
         assertThat(buffer.bytes()).isZero();
         assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();
@@ -162,7 +162,7 @@ class SendQueueTest {
         Batch batch = takeBatch(100_000);
 
         assertThat(batch.entries)
-                .extracting(entry -> entry.push().instance().idLeastSignificantBits())
+                .extracting(entry -> ((OutgoingPush) entry.item).instance().idLeastSignificantBits())
                 .first()
                 .isEqualTo(2L);
     }
@@ -175,16 +175,14 @@ class SendQueueTest {
         }
         Batch failed = takeBatch(100_000);
         buffer.queue.begin(failed, 0);
-        buffer.queue.keep(failed);
+        buffer.queue.park(failed);
         for (int i = 0; i < 14; i++) {
             offer();
             convert(100 + i);
         }
 
         assertThat(dropped(PushDropReason.BUFFER_FULL)).isEqualTo(14);
-        assertThat(failed.entries)
-                .hasSize(14)
-                .allSatisfy(entry -> assertThat(entry.push().size()).isZero());
+        assertThat(failed.entries).isEmpty();
     }
 
     @Test
@@ -284,8 +282,8 @@ class SendQueueTest {
         assertThat(buffer.queue.untilDue(500, clock.getAsLong() + 501)).isZero();
 
         Batch batch = takeBatch(10_000);
-        buffer.queue.isolate(batch.firstInstance(), 1000, clock.getAsLong());
-        buffer.queue.giveBack(batch, clock.getAsLong());
+        buffer.queue.isolate(batch.first().source(), 1000, clock.getAsLong());
+        buffer.queue.requeue(batch, clock.getAsLong());
         assertThat(buffer.queue.untilDue(500, clock.getAsLong()))
                 .as("goes alone")
                 .isZero();
@@ -325,7 +323,7 @@ class SendQueueTest {
 
     @Test
     void waitingEndsForAPushThatGoesAloneUnlessNothingIsToBeSent() throws InterruptedException {
-        buffer.queue.isolate(pushes.instance(1), TimeUnit.DAYS.toNanos(1), clock.getAsLong());
+        buffer.queue.isolate(pushes.push(1, 0).source(), TimeUnit.DAYS.toNanos(1), clock.getAsLong());
         takeBatch(1);
         Thread waiting = waitingFor(100 * PAYLOAD);
         offer();
@@ -357,7 +355,7 @@ class SendQueueTest {
                 assertThat(offer()).isTrue();
                 taken.incrementAndGet();
                 switch (i % 3) {
-                    case 0 -> buffer.intake.failed(take());
+                    case 0 -> buffer.intake.drop(take(), PushDropReason.INTERNAL_ERROR);
                     case 1 -> buffer.converted(take(), null);
                     default -> {
                         convert(1);
@@ -389,7 +387,7 @@ class SendQueueTest {
             taken++;
         }
 
-        assertThat(taken).isEqualTo(16 * COST / 258);
+        assertThat(taken).isEqualTo(8 * COST / (COST - PAYLOAD + 2) + 1);
     }
 
     @Test
@@ -405,12 +403,12 @@ class SendQueueTest {
         Batch first = takeBatch(PAYLOAD);
         buffer.queue.begin(first, start + 100);
         first.failed("503");
-        buffer.queue.giveBack(first, start + 200);
+        buffer.queue.requeue(first, start + 200);
         buffer.queue.done(busy, null, start + 300);
 
         Batch both = takeBatch(10 * PAYLOAD);
-        assertThat(both.instances()).isEqualTo(2);
-        assertThat(both.entries.get(0).attempted()).isFalse();
+        assertThat(both.sources()).isEqualTo(2);
+        assertThat(both.entries.get(0).attempted).isFalse();
         buffer.queue.begin(both, start + 1000);
 
         assertThat(both.firstAttemptNanos()).isEqualTo(start + 100);
@@ -450,7 +448,7 @@ class SendQueueTest {
             Deque<Batch> kept = new ArrayDeque<>();
             long[] lastSent = new long[5];
             long offered = 0;
-            Set<PendingPushes.Entry> begun = Collections.newSetFromMap(new IdentityHashMap<>());
+            Set<PendingItems.Entry> begun = Collections.newSetFromMap(new IdentityHashMap<>());
             long deliveredPoints = 0;
             for (int i = 0; i < 2000; i++) {
                 clock.advanceMillis(1);
@@ -469,7 +467,7 @@ class SendQueueTest {
                         if (!converting.isEmpty()) {
                             ReceivedPush raw = converting.removeFirst();
                             switch (random.nextInt(10)) {
-                                case 0 -> any.intake.failed(raw);
+                                case 0 -> any.intake.drop(raw, PushDropReason.INTERNAL_ERROR);
                                 case 1 -> any.converted(raw, null);
                                 default -> any.converted(raw, pushes.push(random.nextInt(5), 1 + random.nextInt(1500)));
                             }
@@ -486,13 +484,14 @@ class SendQueueTest {
                     case 5 -> {
                         if (!inFlight.isEmpty()) {
                             Batch batch = inFlight.removeFirst();
-                            for (PendingPushes.Entry entry : batch.entries) {
-                                int instance = (int) entry.push().instance().idLeastSignificantBits();
-                                assertThat(entry.push().receivedNanos() - lastSent[instance])
+                            for (PendingItems.Entry entry : batch.entries) {
+                                int instance = (int)
+                                        ((OutgoingPush) entry.item).instance().idLeastSignificantBits();
+                                assertThat(entry.item.createdNanos() - lastSent[instance])
                                         .as("order of instance %d, seed %d", instance, seed)
                                         .satisfies(later -> assertThat(lastSent[instance] == 0 || later > 0)
                                                 .isTrue());
-                                lastSent[instance] = entry.push().receivedNanos();
+                                lastSent[instance] = entry.item.createdNanos();
                             }
                             deliveredPoints += batch.points();
                             any.queue.done(batch, null, clock.getAsLong());
@@ -502,17 +501,17 @@ class SendQueueTest {
                         if (!inFlight.isEmpty()) {
                             Batch batch = inFlight.removeFirst();
                             batch.failed("503");
-                            if (batch.instances() > 1 && random.nextBoolean()) {
+                            if (batch.sources() > 1 && random.nextBoolean()) {
                                 for (Batch half : batch.halves()) {
-                                    any.queue.keep(half);
+                                    any.queue.park(half);
                                     kept.add(half);
                                 }
-                            } else if (batch.instances() == 1 && random.nextBoolean()) {
+                            } else if (batch.sources() == 1 && random.nextBoolean()) {
                                 any.queue.isolate(
-                                        batch.firstInstance(), TimeUnit.MILLISECONDS.toNanos(100), clock.getAsLong());
-                                any.queue.giveBack(batch, clock.getAsLong());
+                                        batch.first().source(), TimeUnit.MILLISECONDS.toNanos(100), clock.getAsLong());
+                                any.queue.requeue(batch, clock.getAsLong());
                             } else {
-                                any.queue.keep(batch);
+                                any.queue.park(batch);
                                 kept.add(batch);
                             }
                         }
@@ -520,7 +519,7 @@ class SendQueueTest {
                     default -> {
                         if (!kept.isEmpty()) {
                             Batch batch = kept.removeFirst();
-                            if (any.queue.takeKept(batch, clock.getAsLong())) {
+                            if (any.queue.unpark(batch)) {
                                 any.queue.begin(batch, clock.getAsLong());
                                 inFlight.add(batch);
                             }
@@ -558,7 +557,24 @@ class SendQueueTest {
                 + counted.exporter("otlp").pushesDropped().total();
     }
 
-    private static long points(Set<PendingPushes.Entry> entries) {
-        return entries.stream().mapToLong(entry -> entry.push().points()).sum();
+    private static long points(Set<PendingItems.Entry> entries) {
+        return entries.stream().mapToLong(entry -> entry.item.points()).sum();
+    }
+
+    /** Two pushes arrive for each one that is converted, and the sender takes a batch whenever four are ready. */
+    @Test
+    void anOverloadIsDroppedBeforeConversion() {
+        for (int i = 0; i < 1000; i++) {
+            offer();
+            offer();
+            convert(i);
+            if (buffer.queue.waiting() >= 4) {
+                buffer.queue.done(takeBatch(100_000), null, 0);
+            }
+        }
+
+        assertThat(dropped(PushDropReason.BUFFER_FULL)).isZero();
+        assertThat(metrics.exporter("otlp").counter(Instrument.PUSHES_DELIVERED).total())
+                .isEqualTo(1000);
     }
 }

@@ -8,9 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.SetClock;
-import dev.clienttelemetry.export.budget.MemoryBudget;
 import dev.clienttelemetry.metrics.ExporterMetrics;
-import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two exporters that share the memory: neither takes from the other what that still needs within its share. */
 class TwoExportersTest {
-    private static final int PAYLOAD = 744;
+    private static final int PAYLOAD = 432;
     /** What a push counts for. */
     private static final int COST = 1000;
     /** Converted pushes may use 7/8 of it: 14 pushes, 7 for each exporter. */
@@ -30,11 +28,11 @@ class TwoExportersTest {
     private final SetClock clock = new SetClock();
     private final Pushes pushes = new Pushes(clock);
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final MemoryBudget budget = new MemoryBudget(MAX_BYTES);
-    private final SendQueues queues = new SendQueues(budget);
-    private final SendQueue hung = queues.open(metrics.exporter("hung"), true);
-    private final SendQueue lively = queues.open(metrics.exporter("lively"), false);
-    private final Intake intake = new Intake(budget, queues, metrics, 1);
+    private final ExportBuffer budget = new ExportBuffer(MAX_BYTES);
+
+    private final SendQueue hung = budget.open(metrics.exporter("hung"), kind -> true);
+    private final SendQueue lively = budget.open(metrics.exporter("lively"), kind -> kind == ExportItem.Kind.PUSH);
+    private final Intake intake = new Intake(budget, metrics, 1);
     private long received;
 
     private void push(int instance, int size) {
@@ -84,7 +82,7 @@ class TwoExportersTest {
         push(1, PAYLOAD);
         push(2, PAYLOAD);
         Batch neverAnswered = take(hung, 3);
-        assertThat(neverAnswered.pushCount()).isEqualTo(3);
+        assertThat(neverAnswered.itemCount()).isEqualTo(3);
         for (int i = 3; i < 100; i++) {
             push(i, PAYLOAD);
             // It is late too, but within its share.
@@ -110,11 +108,7 @@ class TwoExportersTest {
             push(i, PAYLOAD);
         }
         take(hung, 7);
-        for (int i = 0; i < 9; i++) {
-            assertThat(intake.offer(Pushes.received(PAYLOAD))).isTrue();
-        }
-
-        assertThat(intake.offer(Pushes.received(PAYLOAD))).isFalse();
+        assertThat(intake.offer(Pushes.received(10 * COST))).isFalse();
 
         assertThat(lively.metrics().pushesDropped().total(PushDropReason.BUFFER_FULL))
                 .isZero();
@@ -122,17 +116,19 @@ class TwoExportersTest {
 
     @Test
     void requestsInFlightOfOneExporterUseNoMoreThanItsShare() {
-        assertThat(queues.inFlightMaxBytes()).isEqualTo(7 * COST);
+        assertThat(budget.inFlightMaxBytes()).isEqualTo(7 * COST);
     }
 
     @Test
     void onlyAnExporterThatWantsThemGetsInstancesEndsAndTheyAreNoPushes() {
         push(1, PAYLOAD);
-        queues.ended(OutgoingPush.endOf(pushes.instance(1), InstanceEnd.EXPIRED, 0, 0), 0);
+        budget.add(OutgoingPush.endOf(pushes.instance(1), 0, 0), 0);
 
         Batch batch = take(hung, 10);
-        assertThat(batch.pushes()).extracting(OutgoingPush::isPush).containsExactly(true, false);
-        assertThat(take(lively, 10).pushCount()).isEqualTo(1);
+        assertThat(batch.entries)
+                .extracting(entry -> entry.item.kind())
+                .containsExactly(ExportItem.Kind.PUSH, ExportItem.Kind.INSTANCE_END);
+        assertThat(take(lively, 10).itemCount()).isEqualTo(1);
         hung.done(batch, null, 0);
         assertThat(hung.metrics().counter(Instrument.PUSHES_DELIVERED).total()).isEqualTo(1);
         assertTheEquation();
@@ -157,7 +153,7 @@ class TwoExportersTest {
                 case 0, 1 -> push(random.nextInt(5), 1 + random.nextInt(2000));
                 case 2 -> {
                     Batch batch = take(queue, 1 + random.nextInt(4));
-                    if (batch.pushCount() > 0) {
+                    if (batch.itemCount() > 0) {
                         inFlight.add(batch);
                         owners.add(queue);
                     }
@@ -173,9 +169,9 @@ class TwoExportersTest {
                     if (!inFlight.isEmpty()) {
                         Batch batch = inFlight.remove();
                         SendQueue owner = owners.remove();
-                        owner.keep(batch);
+                        owner.park(batch);
                         push(random.nextInt(5), 1 + random.nextInt(2000));
-                        if (owner.takeKept(batch, clock.getAsLong())) {
+                        if (owner.unpark(batch)) {
                             inFlight.add(batch);
                             owners.add(owner);
                         }

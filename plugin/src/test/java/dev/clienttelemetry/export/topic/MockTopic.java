@@ -5,7 +5,6 @@
 package dev.clienttelemetry.export.topic;
 
 import dev.clienttelemetry.metrics.ServiceIdentity;
-import io.opentelemetry.sdk.metrics.export.AggregationTemporalitySelector;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,12 +16,12 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.slf4j.LoggerFactory;
 
-/** A topic destination on Kafka's mock producers. */
+/** A topic exporter on Kafka's mock producers. */
 public final class MockTopic {
     static final String NAME = "telemetry";
     static final ServiceIdentity HOST = new ServiceIdentity("cluster-1", "7", "1", Map.of());
 
-    /** All producers that the destination created, the last one being the one in use. */
+    /** All producers that the exporter created, the last one being the one in use. */
     final List<MockProducer<byte[], byte[]>> producers = new CopyOnWriteArrayList<>();
 
     final AtomicInteger preparations = new AtomicInteger();
@@ -35,23 +34,22 @@ public final class MockTopic {
     /** Whether records are accepted at once. */
     private final boolean autoComplete;
 
-    public final TopicDestination destination;
+    public final TopicExporter exporter;
 
     public MockTopic(boolean autoComplete) {
         this.autoComplete = autoComplete;
         TopicSettings settings =
                 new TopicSettings(NAME, true, 6, 3, 21_600_000, 1L << 30, TopicSettings.producer(Map.of(), 1 << 20));
-        destination = new TopicDestination(
+        exporter = new TopicExporter(
                 settings,
                 (host, push) -> Map.of(
                         "client_instance_id", push.instance().idText(),
                         "client_id", String.valueOf(push.client().clientId()),
                         "broker_id", host.nodeId()),
-                AggregationTemporalitySelector.alwaysCumulative(),
                 () -> obstacle,
                 this::prepare,
                 this::producer,
-                LoggerFactory.getLogger(TopicDestination.class),
+                LoggerFactory.getLogger(TopicExporter.class),
                 1);
     }
 

@@ -1,0 +1,52 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.queue;
+
+/** The unit that is queued, retried and dropped. The concatenated bytes of several items are one OTLP request. */
+public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
+    /** The content of an item. Exporters choose their items by it. */
+    enum Kind {
+        /** A push of an instance that {@code client.telemetry.instances.export} selects. */
+        PUSH,
+        /** A push of any other instance. */
+        UNSELECTED_PUSH,
+        /** The end of an instance without a terminating push to export. It has no bytes, and no metric counts it. */
+        INSTANCE_END,
+        /** The metrics of one application at the end of an interval. */
+        APPLICATION_METRICS,
+        /** One collection of the plugin's own metrics. */
+        OWN_METRICS;
+
+        boolean isPush() {
+            return this == PUSH || this == UNSELECTED_PUSH;
+        }
+    }
+
+    /** Returns the kind of content. */
+    Kind kind();
+
+    /** Returns the item's source. Items with equal sources are delivered in order. */
+    Object source();
+
+    /** Returns OTLP {@code MetricsData}, which must not be changed. */
+    byte[] bytes();
+
+    /** Returns how many data points about clients it has. */
+    int points();
+
+    /** Returns when it was received or collected, by the monotonic clock. */
+    long createdNanos();
+
+    /** Returns the heap that it retains, in bytes. */
+    long cost();
+
+    /** Names it for the log, with the text of clients quoted. */
+    String describe();
+
+    /** Returns the length of {@link #bytes}. */
+    default int size() {
+        return bytes().length;
+    }
+}

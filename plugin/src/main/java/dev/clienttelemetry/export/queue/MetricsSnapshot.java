@@ -1,0 +1,64 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.queue;
+
+import dev.clienttelemetry.core.message.Quoted;
+import io.opentelemetry.exporter.internal.otlp.metrics.MetricsRequestMarshaler;
+import io.opentelemetry.sdk.metrics.data.MetricData;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Collection;
+
+/**
+ * Metrics that the plugin computed: one interval of an application, or one collection of its own metrics.
+ *
+ * @param epochMillis when they were collected
+ */
+public record MetricsSnapshot(Kind kind, Object source, byte[] bytes, int points, long createdNanos, long epochMillis)
+        implements ExportItem {
+
+    /**
+     * Encodes the metrics of an application.
+     *
+     * @param application its identity, equal in all intervals
+     */
+    public static MetricsSnapshot ofApplication(
+            Object application, Collection<MetricData> metrics, long nanos, long epochMillis) {
+        int points = metrics.stream()
+                .mapToInt(metric -> metric.getData().getPoints().size())
+                .sum();
+        return new MetricsSnapshot(Kind.APPLICATION_METRICS, application, encode(metrics), points, nanos, epochMillis);
+    }
+
+    /** Encodes the plugin's own metrics. */
+    public static MetricsSnapshot ofOwnMetrics(Collection<MetricData> metrics, long nanos, long epochMillis) {
+        return new MetricsSnapshot(Kind.OWN_METRICS, Kind.OWN_METRICS, encode(metrics), 0, nanos, epochMillis);
+    }
+
+    private static byte[] encode(Collection<MetricData> metrics) {
+        // An ExportMetricsServiceRequest has the same fields as MetricsData.
+        MetricsRequestMarshaler request = MetricsRequestMarshaler.create(metrics);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(request.getBinarySerializedSize());
+        try {
+            request.writeBinaryTo(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    @Override
+    public long cost() {
+        return ExportBuffer.OVERHEAD_BYTES + size();
+    }
+
+    @Override
+    public String describe() {
+        return kind == Kind.OWN_METRICS
+                ? "the plugin's own metrics"
+                : size() + " bytes of metrics of application " + Quoted.line(source.toString());
+    }
+}

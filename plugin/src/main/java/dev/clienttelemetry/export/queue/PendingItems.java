@@ -1,0 +1,260 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.queue;
+
+import dev.clienttelemetry.metrics.Instrument;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The items of one exporter that are not in flight, including those that wait for a retry. Keeps two orders: all items
+ * by age, for eviction, and the items of each source, for sending. A source with items in a batch is not ready until that
+ * batch is done. Not thread-safe.
+ */
+final class PendingItems {
+    /** Bounds the isolated sources, because a client can create any number of instance ids. */
+    static final int MAX_ISOLATED = 4096;
+
+    /** An item in the queue of one exporter. */
+    static final class Entry {
+        final ExportItem item;
+        final ExportBuffer.Reservation reservation;
+        final Lane lane;
+        boolean attempted;
+        long firstAttemptNanos;
+
+        /** The {@code error.type} to count if the item is dropped after an attempt. */
+        String errorType = Instrument.CANCELLED;
+
+        /** The batch in which it waits for a retry. */
+        @Nullable
+        Batch parkedIn;
+
+        private final long sequence;
+        private final long addedNanos;
+
+        private Entry(
+                ExportItem item, ExportBuffer.Reservation reservation, Lane lane, long sequence, long addedNanos) {
+            this.item = item;
+            this.reservation = reservation;
+            this.lane = lane;
+            this.sequence = sequence;
+            this.addedNanos = addedNanos;
+        }
+    }
+
+    /** The items of one source. */
+    static final class Lane {
+        private final Object source;
+        private final ArrayDeque<Entry> waiting = new ArrayDeque<>(2);
+        private long waitingBytes;
+        private int itemsInBatch;
+        private @Nullable TreeSet<Lane> readyIn;
+
+        private Lane(Object source) {
+            this.source = source;
+        }
+
+        private long oldestSequence() {
+            return waiting.getFirst().sequence;
+        }
+    }
+
+    private final TreeSet<Entry> byAge = new TreeSet<>(Comparator.comparingLong(entry -> entry.sequence));
+    private final Map<Object, Lane> lanes = new HashMap<>();
+    private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
+    private final TreeSet<Lane> readyIsolated = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
+
+    /** By the hash code of the source, so that no text of a client is retained. A collision costs only extra requests. */
+    private final Map<Integer, Long> isolatedUntilNanos = new LinkedHashMap<>();
+
+    private long readyBytes;
+    private long cost;
+    private long lastSequence;
+
+    void add(ExportItem item, ExportBuffer.Reservation reservation, long now) {
+        Lane lane = lanes.computeIfAbsent(item.source(), Lane::new);
+        Entry entry = new Entry(item, reservation, lane, ++lastSequence, now);
+        unready(lane);
+        lane.waiting.addLast(entry);
+        lane.waitingBytes += item.size();
+        link(entry);
+        makeReady(lane, now);
+    }
+
+    int size() {
+        return byAge.size();
+    }
+
+    long cost() {
+        return cost;
+    }
+
+    @Nullable
+    Entry oldest() {
+        return byAge.isEmpty() ? null : byAge.first();
+    }
+
+    /** Returns whether an isolated item is ready, or other items of at least {@code bytes} in total. */
+    boolean hasReady(long bytes) {
+        return !readyIsolated.isEmpty() || (!ready.isEmpty() && readyBytes >= bytes);
+    }
+
+    /** Returns the nanoseconds until a batch is due that is not full; {@code Long.MAX_VALUE} if nothing is ready. */
+    long untilDue(long lingerNanos, long now) {
+        return readyIsolated.isEmpty() ? remainingLinger(lingerNanos, now) : 0;
+    }
+
+    private long remainingLinger(long lingerNanos, long now) {
+        return ready.isEmpty()
+                ? Long.MAX_VALUE
+                : Math.max(0, ready.first().waiting.getFirst().addedNanos + lingerNanos - now);
+    }
+
+    void removeOldest(long now) {
+        Entry entry = byAge.first();
+        Lane lane = entry.lane;
+        unready(lane);
+        unlink(entry);
+        if (entry.parkedIn == null) {
+            lane.waiting.removeFirst();
+            lane.waitingBytes -= entry.item.size();
+        } else {
+            entry.parkedIn.entries.remove(entry);
+            lane.itemsInBatch--;
+        }
+        makeReady(lane, now);
+    }
+
+    /** Moves the oldest items that are due into an empty batch. An isolated item gets the batch for itself. */
+    void fill(Batch batch, BatchLimit limit, long lingerNanos, long now) {
+        boolean due = readyBytes >= limit.bytes() || remainingLinger(lingerNanos, now) == 0;
+        if (!readyIsolated.isEmpty()
+                && (!due
+                        || readyIsolated.first().oldestSequence()
+                                < ready.first().oldestSequence())) {
+            moveFirst(readyIsolated.first(), batch);
+        } else if (due) {
+            fill(batch, limit);
+        }
+    }
+
+    private void fill(Batch batch, BatchLimit limit) {
+        long bytes = 0;
+        long memory = 0;
+        while (!ready.isEmpty()) {
+            Lane lane = ready.first();
+            while (!lane.waiting.isEmpty()) {
+                ExportItem next = lane.waiting.getFirst().item;
+                bytes += next.size();
+                memory += next.cost();
+                boolean fits =
+                        batch.itemCount() < limit.items() && bytes <= limit.bytes() && memory <= limit.memoryBytes();
+                if (!fits && batch.itemCount() > 0) {
+                    return;
+                }
+                moveFirst(lane, batch);
+            }
+        }
+    }
+
+    private void moveFirst(Lane lane, Batch batch) {
+        unready(lane);
+        Entry entry = lane.waiting.removeFirst();
+        lane.waitingBytes -= entry.item.size();
+        lane.itemsInBatch++;
+        unlink(entry);
+        batch.entries.add(entry);
+        batch.taken = true;
+    }
+
+    void park(Batch batch) {
+        batch.taken = false;
+        for (Entry entry : batch.entries) {
+            entry.parkedIn = batch;
+            link(entry);
+        }
+    }
+
+    void unpark(Batch batch) {
+        batch.taken = true;
+        for (Entry entry : batch.entries) {
+            entry.parkedIn = null;
+            unlink(entry);
+        }
+    }
+
+    void done(Batch batch, long now) {
+        batch.taken = false;
+        for (Entry entry : batch.entries) {
+            entry.lane.itemsInBatch--;
+            makeReady(entry.lane, now);
+        }
+    }
+
+    void requeue(Batch batch, long now) {
+        for (int i = batch.itemCount() - 1; i >= 0; i--) {
+            Entry entry = batch.entries.get(i);
+            entry.lane.waiting.addFirst(entry);
+            entry.lane.waitingBytes += entry.item.size();
+            link(entry);
+        }
+        done(batch, now);
+    }
+
+    void isolate(Object source, long untilNanos, long now) {
+        Iterator<Long> times = isolatedUntilNanos.values().iterator();
+        while (times.hasNext() && (times.next() - now <= 0 || isolatedUntilNanos.size() >= MAX_ISOLATED)) {
+            times.remove();
+        }
+        isolatedUntilNanos.remove(source.hashCode());
+        isolatedUntilNanos.put(source.hashCode(), untilNanos);
+    }
+
+    /** A lane's position depends on its first item: call this before that changes, and {@link #makeReady} afterwards. */
+    private void unready(Lane lane) {
+        if (lane.readyIn != null) {
+            if (lane.readyIn == ready) {
+                readyBytes -= lane.waitingBytes;
+            }
+            lane.readyIn.remove(lane);
+            lane.readyIn = null;
+        }
+    }
+
+    private void makeReady(Lane lane, long now) {
+        if (lane.itemsInBatch > 0) {
+            return;
+        }
+        if (lane.waiting.isEmpty()) {
+            lanes.remove(lane.source);
+            return;
+        }
+        Long until = isolatedUntilNanos.get(lane.source.hashCode());
+        if (until != null && until - now > 0) {
+            lane.readyIn = readyIsolated;
+        } else {
+            lane.readyIn = ready;
+            readyBytes += lane.waitingBytes;
+        }
+        lane.readyIn.add(lane);
+    }
+
+    private void link(Entry entry) {
+        byAge.add(entry);
+        cost += entry.item.cost();
+    }
+
+    private void unlink(Entry entry) {
+        byAge.remove(entry);
+        cost -= entry.item.cost();
+    }
+}

@@ -1,0 +1,216 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.topic;
+
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.Exporter;
+import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.queue.Batch;
+import dev.clienttelemetry.export.queue.ExportItem;
+import dev.clienttelemetry.export.queue.MetricsSnapshot;
+import dev.clienttelemetry.export.queue.OutgoingPush;
+import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.ServiceIdentity;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes pushes to a topic of the cluster: a record for each push and for each client instance's end. The producer
+ * never blocks and does not retry; what fails goes back to the queue. Thread-safe.
+ */
+public final class TopicExporter implements Exporter {
+    private static final Logger LOG = LoggerFactory.getLogger(TopicExporter.class);
+
+    private static final long MIN_PAUSE_MS = 1_000;
+    private static final long MAX_PAUSE_MS = 10_000;
+
+    private final TopicSettings settings;
+    private final BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels;
+
+    private final Reachability reachability;
+    final TopicProducer producer;
+    private final Set<Attempt> inFlight = ConcurrentHashMap.newKeySet();
+    private volatile TopicRecords records;
+    private volatile String nodeId;
+    private volatile boolean cancelled;
+
+    /** A record that was passed to the producer. Its first answer counts. */
+    private final class Attempt {
+        private final Consumer<ExportResult> onResult;
+        private final boolean ownMetrics;
+        private final long processedBefore;
+        private final AtomicBoolean answered = new AtomicBoolean();
+
+        Attempt(Consumer<ExportResult> onResult, boolean ownMetrics) {
+            this.onResult = onResult;
+            this.ownMetrics = ownMetrics;
+            this.processedBefore = reachability.processed();
+            inFlight.add(this);
+        }
+
+        void completed(Producer<byte[], byte[]> by, Throwable failure) {
+            if (failure == null) {
+                answer(ExportResult.accepted(0, ""), true);
+                return;
+            }
+            if (TopicFailures.isFatal(failure)) {
+                producer.replace(by);
+            } else if (TopicFailures.mayBeMissing(failure)) {
+                producer.requestCheck();
+            }
+            answer(TopicFailures.of(failure), !TopicFailures.isBufferFull(failure));
+        }
+
+        void answer(ExportResult answer, boolean concernsCluster) {
+            if (answered.compareAndSet(false, true)) {
+                inFlight.remove(this);
+                if (concernsCluster) {
+                    reachability.answered(answer, processedBefore, ownMetrics);
+                }
+                onResult.accept(answer);
+            }
+        }
+
+        void cancel() {
+            answer(ExportResult.of(ExportResult.Outcome.CANCELLED, Instrument.CANCELLED, ""), false);
+        }
+    }
+
+    TopicExporter(
+            TopicSettings settings,
+            BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels,
+            Supplier<String> refusal,
+            TopicProducer.Preparation preparation,
+            Supplier<Producer<byte[], byte[]>> factory,
+            Logger log,
+            long minPauseMs) {
+        this.settings = settings;
+        this.labels = labels;
+
+        this.reachability = new Reachability("Topic " + settings.name(), log, System::nanoTime);
+        this.producer = new TopicProducer(
+                settings.name(),
+                refusal,
+                preparation,
+                factory,
+                failure -> reachability.answered(failure, reachability.processed(), false),
+                minPauseMs,
+                Math.max(minPauseMs, MAX_PAUSE_MS));
+    }
+
+    /**
+     * Creates the exporter; connects to nothing.
+     *
+     * @param settings the settings
+     * @param labels returns all known labels of a push by their keys
+     * @param refusal returns why no bootstrap server can be connected to, null if one can; takes at most half a second
+     */
+    public static TopicExporter open(
+            TopicSettings settings,
+            BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels,
+            Supplier<String> refusal) {
+        return new TopicExporter(
+                settings,
+                labels,
+                refusal,
+                new TopicPreparation(settings, () -> Admin.create(settings.admin()), LOG),
+                () -> new KafkaProducer<>(settings.producer(), new ByteArraySerializer(), new ByteArraySerializer()),
+                LOG,
+                MIN_PAUSE_MS);
+    }
+
+    @Override
+    public Descriptor descriptor() {
+        return new Descriptor("topic", "the topic " + settings.name(), null, false, settings.bufferMemory());
+    }
+
+    /** Accepts every instance, but no application metrics, because readers of the topic aggregate by themselves. */
+    @Override
+    public boolean accepts(ExportItem.Kind kind) {
+        return switch (kind) {
+            case PUSH, UNSELECTED_PUSH, INSTANCE_END -> true;
+            case APPLICATION_METRICS -> false;
+            case OWN_METRICS -> records != null && records.hasNodeId();
+        };
+    }
+
+    @Override
+    public void start(ServiceIdentity identity) {
+        nodeId = identity.nodeId();
+        records = new TopicRecords(settings.name(), labels, identity);
+        producer.start();
+    }
+
+    @Override
+    public void export(Batch batch, Consumer<ExportResult> onResult) {
+        TopicRecords started = Objects.requireNonNull(records, "not started");
+        ExportItem item = batch.first();
+        ProducerRecord<byte[], byte[]> record = item instanceof OutgoingPush push
+                ? started.of(push)
+                : started.ofOwnMetrics(item.bytes(), ((MetricsSnapshot) item).epochMillis());
+        Attempt attempt = new Attempt(onResult, item.kind() == ExportItem.Kind.OWN_METRICS);
+        if (cancelled) {
+            attempt.cancel();
+        } else {
+            send(record, attempt);
+        }
+    }
+
+    private void send(ProducerRecord<byte[], byte[]> record, Attempt attempt) {
+        Producer<byte[], byte[]> by = producer.current();
+        if (by == null) {
+            ExportResult failure = producer.lastFailure();
+            attempt.answer(
+                    failure == null
+                            ? ExportResult.of(ExportResult.Outcome.RETRY, "not_ready", "the topic is being prepared")
+                            : failure,
+                    false);
+            return;
+        }
+        try {
+            by.send(record, (written, failure) -> attempt.completed(by, failure));
+        } catch (RuntimeException failure) {
+            attempt.completed(by, failure);
+        }
+    }
+
+    @Override
+    public void prepareClose() {
+        if (!producer.mayDeliver(nodeId)) {
+
+            cancel();
+        }
+    }
+
+    private void cancel() {
+        cancelled = true;
+        inFlight.forEach(Attempt::cancel);
+    }
+
+    @Override
+    public Reachability reachability() {
+        return reachability;
+    }
+
+    @Override
+    public void close() {
+
+        cancel();
+        producer.close();
+    }
+}

@@ -1,0 +1,97 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.topic;
+
+import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.ExportResult.Outcome;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.producer.BufferExhaustedException;
+import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTimestampException;
+import org.apache.kafka.common.errors.OutOfOrderSequenceException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.RecordBatchTooLargeException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.protocol.Errors;
+
+/**
+ * Translates the failures of Kafka's clients into answers. Nearly all are retried: a topic that is missing, has no
+ * leader or too few replicas, or must not be written to, is a matter of the cluster, and not of the push.
+ */
+final class TopicFailures {
+    private TopicFailures() {}
+
+    /** Returns the answer to a record that failed. */
+    static ExportResult of(Throwable thrown) {
+        Throwable failure = cause(thrown);
+        if (failure instanceof RecordTooLargeException || failure instanceof RecordBatchTooLargeException) {
+            return ExportResult.of(
+                    Outcome.RECORD_TOO_LARGE,
+                    Errors.MESSAGE_TOO_LARGE.name(),
+                    text(failure) + ". Raise client.telemetry.producer.max.request.size, and the topic's"
+                            + " max.message.bytes (for all topics message.max.bytes of the brokers)");
+        }
+        if (failure instanceof InvalidTimestampException
+                || failure instanceof InvalidRecordException
+                || failure instanceof PolicyViolationException) {
+            return ExportResult.of(Outcome.CONTENT_REFUSED, type(failure), type(failure) + ": " + text(failure));
+        }
+        String advice = failure instanceof AuthorizationException
+                ? ". The principal of the plugin's producer needs " + PluginClient.PRODUCER.permission()
+                : "";
+        return ExportResult.of(Outcome.RETRY, type(failure), type(failure) + ": " + text(failure) + advice);
+    }
+
+    /** Returns whether the record did not fit into {@code buffer.memory}, which says nothing about the cluster. */
+    static boolean isBufferFull(Throwable failure) {
+        return failure instanceof BufferExhaustedException;
+    }
+
+    /** Returns whether the topic may be missing. */
+    static boolean mayBeMissing(Throwable failure) {
+        return failure instanceof UnknownTopicOrPartitionException
+                // The producer has no metadata of the topic.
+                || failure instanceof TimeoutException && !isBufferFull(failure);
+    }
+
+    /** Returns whether the producer must be replaced. */
+    static boolean isFatal(Throwable failure) {
+        return failure instanceof ProducerFencedException
+                || failure instanceof InvalidProducerEpochException
+                || failure instanceof OutOfOrderSequenceException
+                || failure instanceof UnsupportedVersionException
+                || failure instanceof IllegalStateException
+                || failure.getClass() == KafkaException.class;
+    }
+
+    private static Throwable cause(Throwable thrown) {
+        boolean wrapped = thrown instanceof ExecutionException || thrown instanceof CompletionException;
+        return wrapped && thrown.getCause() != null ? thrown.getCause() : thrown;
+    }
+
+    private static String type(Throwable failure) {
+        if (failure instanceof TimeoutException || failure instanceof java.util.concurrent.TimeoutException) {
+            return isBufferFull(failure) ? "buffer_full" : "timeout";
+        }
+        Errors error = Errors.forException(failure);
+        return error == Errors.UNKNOWN_SERVER_ERROR ? failure.getClass().getSimpleName() : error.name();
+    }
+
+    private static String text(Throwable failure) {
+        String message = failure.getMessage();
+        String text = message == null ? failure.getClass().getSimpleName() : Quoted.line(message.strip());
+        return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+    }
+}

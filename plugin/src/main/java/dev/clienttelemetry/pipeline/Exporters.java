@@ -1,0 +1,201 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import dev.clienttelemetry.connection.ConfigText;
+import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.export.Exporter;
+import dev.clienttelemetry.export.delivery.DeliveryLoop;
+import dev.clienttelemetry.export.delivery.DeliverySettings;
+import dev.clienttelemetry.export.delivery.DropLog;
+import dev.clienttelemetry.export.otlp.OtelProperties;
+import dev.clienttelemetry.export.otlp.OtlpExporter;
+import dev.clienttelemetry.export.queue.ExportBuffer;
+import dev.clienttelemetry.export.queue.Intake;
+import dev.clienttelemetry.export.queue.OutgoingPush;
+import dev.clienttelemetry.export.queue.SendQueue;
+import dev.clienttelemetry.export.topic.TopicExporter;
+import dev.clienttelemetry.export.topic.TopicSettings;
+import dev.clienttelemetry.instance.Labels;
+import dev.clienttelemetry.metrics.ExporterMetrics;
+import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.PushDropReason;
+import dev.clienttelemetry.metrics.ServiceIdentity;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import dev.clienttelemetry.reporter.ClientTelemetryConfig;
+import dev.clienttelemetry.reporter.ExporterKeys;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Connects the configured exporters to their queues. Each exporter has two: one for the data of clients, and one for the
+ * plugin's own metrics, which thereby bypass a backlog.
+ */
+final class Exporters {
+    private static final Logger LOG = LoggerFactory.getLogger(Exporters.class);
+    private static final long OWN_METRICS_BYTES = 1024 * 1024;
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(300);
+
+    /** For an exporter that takes one item at a time and batches by itself. */
+    private static final int UNBATCHED_IN_FLIGHT_MAX = 64;
+
+    private record Route(
+            String name, Exporter exporter, SendQueue queue, DeliveryLoop clients, DeliveryLoop ownMetrics) {}
+
+    final ExportBuffer buffer;
+    final ExportBuffer ownMetricsBuffer = new ExportBuffer(OWN_METRICS_BYTES);
+    final Intake intake;
+    private final List<Route> routes = new ArrayList<>();
+    private final List<DropLog> dropLogs = new ArrayList<>();
+
+    Exporters(
+            List<Exporter> exporters,
+            DeliverySettings settings,
+            long bufferMaxBytes,
+            int workers,
+            TelemetryMetrics metrics) {
+        long exportersBytes = exporters.stream()
+                .mapToLong(exporter -> exporter.descriptor().memoryBytes())
+                .sum();
+        buffer = new ExportBuffer(bufferMaxBytes - exportersBytes);
+        intake = new Intake(buffer, metrics, workers);
+        metrics.provide(Instrument.BUFFER_BYTES, buffer::bytes);
+        metrics.provide(Instrument.BUFFER_LIMIT, buffer::maxBytes);
+        for (Exporter exporter : exporters) {
+            connect(exporter, settings, metrics.exporter(exporter.descriptor().name()));
+        }
+        // Unconverted pushes are dropped for all exporters alike.
+        ExporterMetrics first = metrics.exporter(
+                routes.isEmpty() ? ExporterKeys.PROMETHEUS : routes.get(0).name());
+        logDrops(
+                "Pushes",
+                () -> first.pushesDropped().total(PushDropReason.CONVERSION_BACKLOG),
+                "they arrive faster than they are converted, and fill their half of client.telemetry.buffer.max.bytes."
+                        + " Their increments are lost. Raise the push interval, or subscribe to fewer metrics");
+    }
+
+    /** Creates the exporters that send, in the order of the configuration. Connects to nothing. */
+    static List<Exporter> create(ClientTelemetryConfig config, OtelProperties otel) {
+        List<Exporter> created = new ArrayList<>();
+        try {
+            for (String name : config.exporters()) {
+                if (name.equals(ExporterKeys.OTLP)) {
+                    created.add(OtlpExporter.open(otel));
+                } else if (name.equals(ExporterKeys.TOPIC)) {
+                    created.add(topic(config.topic()));
+                }
+            }
+            return created;
+        } catch (RuntimeException | Error e) {
+            created.forEach(Exporter::close);
+            throw e;
+        }
+    }
+
+    private static Exporter topic(TopicSettings settings) {
+        String addresses = ConfigText.of(settings.producer().get("bootstrap.servers"));
+        return TopicExporter.open(
+                settings, Exporters::labels, () -> new ListenerProbe(PROBE_TIMEOUT).refusal(addresses));
+    }
+
+    /** Returns all labels of a push, also those that are not configured for the payload. */
+    private static Map<String, String> labels(ServiceIdentity host, OutgoingPush push) {
+        Map<String, String> labels = new LinkedHashMap<>();
+        for (Label label : Label.values()) {
+            String value = Labels.value(label, host.nodeId(), host.clusterId(), push.instance(), push.client());
+            if (value != null && !value.isEmpty()) {
+                labels.put(label.key(), value);
+            }
+        }
+        return labels;
+    }
+
+    private void connect(Exporter exporter, DeliverySettings configured, ExporterMetrics metrics) {
+        String name = exporter.descriptor().name();
+        DeliverySettings settings =
+                exporter.descriptor().batching() ? configured : configured.withoutLinger(UNBATCHED_IN_FLIGHT_MAX);
+        SendQueue queue = buffer.open(metrics, exporter::accepts);
+        SendQueue ownQueue = ownMetricsBuffer.open(metrics, exporter::accepts);
+        DeliveryLoop loop = new DeliveryLoop(settings, queue, exporter);
+        routes.add(new Route(
+                name, exporter, queue, loop, new DeliveryLoop(settings.withoutLinger(1), ownQueue, exporter)));
+
+        // Read in the direction of the pushes, so that none is missed.
+        metrics.provide(Instrument.PUSHES_PENDING, () -> (long) intake.pushes() + queue.pushes());
+        metrics.provide(
+                Instrument.OLDEST_PUSH_AGE,
+                () -> Math.max(intake.oldestAgeNanos(System.nanoTime()), loop.oldestAgeNanos()));
+        metrics.provide(Instrument.POINTS_IN_FLIGHT, queue::pointsInFlight);
+        metrics.provide(Instrument.BACKEND_REACHABLE, () -> switch (exporter.reachability()
+                .state()) {
+            case REACHABLE -> 1;
+            case UNREACHABLE -> 0;
+            case UNKNOWN -> Instrument.NOT_KNOWN;
+        });
+        logDrops(
+                "Pushes",
+                () -> metrics.pushesDropped().total(PushDropReason.BUFFER_FULL),
+                "exporter " + name + " is slower than the clients, and the memory of"
+                        + " client.telemetry.buffer.max.bytes is full. The oldest pushes are dropped first");
+        logDrops(
+                "Snapshots of application metrics or own metrics",
+                metrics.counter(Instrument.SNAPSHOTS_DROPPED)::total,
+                "the backend of exporter " + name + " refuses them, is too slow, or is unreachable");
+    }
+
+    private void logDrops(String subject, LongSupplier dropped, String cause) {
+        dropLogs.add(new DropLog(subject, cause, dropped, System::nanoTime, LOG));
+    }
+
+    List<Exporter> all() {
+        return routes.stream().map(Route::exporter).toList();
+    }
+
+    void start(ServiceIdentity identity) {
+        for (Route route : routes) {
+            route.exporter().start(identity);
+            route.clients().start("client-telemetry-sender-" + route.name());
+            route.ownMetrics().start("client-telemetry-own-metrics-" + route.name());
+        }
+    }
+
+    /** To be called by one thread, about once a second. */
+    void logDrops() {
+        dropLogs.forEach(DropLog::tick);
+    }
+
+    void flushClientData(Duration timeout) {
+        DeliveryLoop.close(routes.stream().map(Route::clients).toList(), timeout);
+    }
+
+    void flushOwnMetrics(Duration timeout) {
+        DeliveryLoop.close(routes.stream().map(Route::ownMetrics).toList(), timeout);
+    }
+
+    void logStop() {
+        List<String> dropped = new ArrayList<>();
+        for (Route route : routes) {
+            // A push that is still pending is dropped when its thread ends.
+            SendQueue queue = route.queue();
+            long pushes =
+                    queue.metrics().pushesDropped().total(PushDropReason.SHUTDOWN) + intake.pushes() + queue.pushes();
+            if (pushes > 0) {
+                dropped.add(pushes + " by exporter " + route.name());
+            }
+        }
+        if (dropped.isEmpty()) {
+            LOG.info("Client telemetry has stopped; no push was pending");
+        } else {
+            LOG.warn("Client telemetry has stopped; pending pushes that were dropped: {}", String.join(", ", dropped));
+        }
+    }
+}

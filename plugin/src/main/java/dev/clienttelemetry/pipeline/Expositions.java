@@ -1,0 +1,90 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import dev.clienttelemetry.application.ApplicationMetrics;
+import dev.clienttelemetry.export.Exporter;
+import dev.clienttelemetry.export.prometheus.PrometheusEndpoint;
+import dev.clienttelemetry.export.prometheus.PrometheusSettings;
+import dev.clienttelemetry.export.queue.ExportBuffer;
+import dev.clienttelemetry.export.queue.ExportItem;
+import dev.clienttelemetry.export.queue.MetricsSnapshot;
+import dev.clienttelemetry.metrics.CollectingReader;
+import dev.clienttelemetry.metrics.ExporterAddress;
+import dev.clienttelemetry.metrics.JmxExposition;
+import dev.clienttelemetry.metrics.OpenTelemetryExposition;
+import dev.clienttelemetry.metrics.ServiceIdentity;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Publishes the plugin's own metrics: in JMX if the host is a broker, to the exporters, and to scrapes. Thread-safe. */
+final class Expositions {
+    private static final String BROKERS_REGISTRY = "org.apache.kafka.server.metrics.KafkaYammerMetrics";
+    private static final Logger LOG = LoggerFactory.getLogger(Expositions.class);
+
+    private final TelemetryMetrics metrics;
+    private final ExportBuffer buffer;
+    private final List<ExporterAddress> addresses;
+    private final CollectingReader exported;
+    private final List<Runnable> onClose = new CopyOnWriteArrayList<>();
+
+    Expositions(TelemetryMetrics metrics, Exporters exporters, String temporalityPreference) {
+        this.metrics = metrics;
+        this.buffer = exporters.ownMetricsBuffer;
+        this.addresses = exporters.all().stream()
+                .map(Exporter::descriptor)
+                .map(exporter -> new ExporterAddress(exporter.name(), exporter.address()))
+                .toList();
+        this.exported = new CollectingReader(temporalityPreference);
+    }
+
+    void open(ServiceIdentity identity, @Nullable PrometheusSettings prometheus, ApplicationMetrics applications) {
+        if (isBroker()) {
+            onClose.add(new JmxExposition(metrics)::close);
+        }
+        if (buffer.accepts(ExportItem.Kind.OWN_METRICS)) {
+            onClose.add(new OpenTelemetryExposition(metrics, exported, addresses, identity)::close);
+        }
+        if (prometheus != null) {
+            CollectingReader scraped = new CollectingReader("cumulative");
+            onClose.add(new OpenTelemetryExposition(metrics, scraped, addresses, identity)::close);
+            try {
+                onClose.add(
+                        0,
+                        PrometheusEndpoint.open(prometheus, identity, scraped::collect, applications::scrape)::close);
+            } catch (PrometheusEndpoint.CannotListenException e) {
+                // The broker starts without the endpoint.
+                LOG.error(e.getMessage());
+            }
+        }
+    }
+
+    /** Collects the current values and queues them for the exporters. */
+    synchronized void export() {
+        long now = System.nanoTime();
+        MetricsSnapshot snapshot = MetricsSnapshot.ofOwnMetrics(exported.collect(), now, System.currentTimeMillis());
+        if (snapshot.size() > 0) {
+            buffer.add(snapshot, now);
+        }
+    }
+
+    void close() {
+        onClose.forEach(Runnable::run);
+    }
+
+    /** {@link JmxExposition} must not be loaded on other hosts, because they lack its libraries. */
+    private static boolean isBroker() {
+        try {
+            Class.forName(BROKERS_REGISTRY, false, Expositions.class.getClassLoader());
+            return true;
+        } catch (ClassNotFoundException anotherHost) {
+            return false;
+        }
+    }
+}

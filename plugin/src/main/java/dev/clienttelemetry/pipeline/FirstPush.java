@@ -1,0 +1,93 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.export.queue.ReceivedPush;
+import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Logs once that the first push with a data point has arrived. Warns once if no push, or only empty ones, arrived
+ * within ten minutes, and names the likely causes, because on a new installation nothing else shows whether clients
+ * push at all. For one thread.
+ */
+final class FirstPush {
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final Logger log;
+    private final LongSupplier nanoClock;
+    private final TelemetryMetrics metrics;
+    private final long startNanos;
+    private final AtomicBoolean arrived = new AtomicBoolean();
+    private boolean warnedOfNone;
+    private boolean warnedOfEmpty;
+    private long notEmptyNanos;
+
+    /**
+     * Starts the ten minutes.
+     *
+     * @param metrics has the pushes that never get as far as {@link #received}, such as empty ones
+     */
+    FirstPush(Logger log, LongSupplier nanoClock, TelemetryMetrics metrics) {
+        this.log = log;
+        this.nanoClock = nanoClock;
+        this.metrics = metrics;
+        this.startNanos = nanoClock.getAsLong();
+        this.notEmptyNanos = startNanos;
+    }
+
+    void received(ReceivedPush push) {
+        if (arrived.get() || !arrived.compareAndSet(false, true)) {
+            return;
+        }
+        Client client = push.client();
+        log.info(
+                "The first push of client metrics has arrived: client id {}, software {} {}, {} bytes",
+                Quoted.orUnknown(client.clientId()),
+                Quoted.orUnknown(client.softwareName()),
+                Quoted.orUnknown(client.softwareVersion()),
+                push.size());
+    }
+
+    /** To be called about once a second. */
+    void check() {
+        if (arrived.get()) {
+            return;
+        }
+        long now = nanoClock.getAsLong();
+        long empty = metrics.counter(Instrument.PUSHES_EMPTY).total();
+        if (empty == 0) {
+            notEmptyNanos = now;
+            // Pushes that were refused or dropped have log lines of their own.
+            boolean none = metrics.counter(Instrument.PUSHES).total() == 0
+                    && metrics.refusals().total() == 0;
+            if (none && !warnedOfNone && now - startNanos >= PATIENCE_NANOS) {
+                warnedOfNone = true;
+                log.warn(
+                        "No client has pushed metrics to this broker within ten minutes. Likely causes: there is no subscription"
+                                + " (kafka-client-metrics.sh --bootstrap-server ... --describe shows them) or none matches; the clients"
+                                + " cannot push (Java before 3.7, librdkafka before 2.5, enable.metrics.push=false); they have been"
+                                + " connected since before the plugin was added and must reconnect; they are connected to other brokers,"
+                                + " or to a listener behind a proxy that hides the telemetry requests");
+            }
+        } else if (!warnedOfEmpty && now - notEmptyNanos >= PATIENCE_NANOS) {
+            warnedOfEmpty = true;
+            log.warn(
+                    "Clients push, but for ten minutes every push was empty: {} pushes. Likely causes: no metric's name begins"
+                            + " with what the subscriptions ask for (kafka-client-metrics.sh --bootstrap-server ... --describe"
+                            + " shows them), for example because of a misspelt prefix; or another plugin for client telemetry is"
+                            + " called first and reads the shared buffer to its end. In that case name"
+                            + " dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter first in metric.reporters, instead"
+                            + " of ClientTelemetryReporter",
+                    empty);
+        }
+    }
+}

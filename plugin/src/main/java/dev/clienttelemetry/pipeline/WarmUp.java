@@ -1,0 +1,129 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.otlp.SyntheticPush;
+import dev.clienttelemetry.export.queue.ExportBuffer;
+import dev.clienttelemetry.export.queue.Intake;
+import dev.clienttelemetry.export.queue.ReceivedPush;
+import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.Uuid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads and compiles the code of a push before the first push comes: sends synthetic pushes through the check, the
+ * client's table and the conversion, on a thread of its own. It uses state and metrics of its own, so nothing of it
+ * shows anywhere.
+ *
+ * <p>Without it the first call of {@code exportMetrics} in a fresh broker loads classes on a request thread, and the
+ * first seconds of a high load are converted by interpreted code.
+ */
+final class WarmUp {
+    /** Enough for the JVM to compile the code that runs for each metric and for each push. */
+    static final int PUSHES = 2_000;
+
+    /** Pushes of each client before it terminates: in a fresh broker many pushes are those of new clients. */
+    private static final int PUSHES_OF_A_CLIENT = 8;
+
+    /** How long the warm-up waits for the broker, whose own start needs the CPU; clients connect after it. */
+    static final Duration DELAY = Duration.ofSeconds(5);
+
+    /** The pause between two pushes, so that the warm-up takes only a part of one core. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
+    private static final int MAX_PAYLOAD_BYTES = 1 << 20;
+
+    private final TelemetryMetrics metrics = new TelemetryMetrics();
+    private final ClientInstances instances = new ClientInstances(System::nanoTime);
+    private final Intake intake = new Intake(new ExportBuffer(MAX_PAYLOAD_BYTES), metrics, 1);
+    private final PushReceiver receiver =
+            new PushReceiver(new PushPayload(MAX_PAYLOAD_BYTES, false), instances, intake, metrics, ended -> {});
+    private final PushConverter converter;
+    private final Thread thread = new Thread(this::run, "client-telemetry-warm-up");
+    private final Duration delay;
+    private volatile boolean stopped;
+
+    WarmUp(ConversionSettings settings, Duration delay) {
+        this.delay = delay;
+        this.converter = new PushConverter(settings, metrics);
+        thread.setDaemon(true);
+        thread.setPriority(Thread.MIN_PRIORITY);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Has the thread end after the current push. */
+    void stop() {
+        stopped = true;
+        LockSupport.unpark(thread);
+    }
+
+    private void run() {
+        try {
+            waitForTheBroker();
+
+            byte[][] ofJava = new byte[PUSHES_OF_A_CLIENT][];
+            byte[][] ofLibrdkafka = new byte[PUSHES_OF_A_CLIENT][];
+            for (int push = 0; push < PUSHES_OF_A_CLIENT; push++) {
+                ofJava[push] = SyntheticPush.ofJava(push);
+                ofLibrdkafka[push] = SyntheticPush.ofLibrdkafka(push);
+            }
+            for (int number = 0; number < PUSHES && !stopped; number++) {
+                int client = number / PUSHES_OF_A_CLIENT;
+                push(client, number % PUSHES_OF_A_CLIENT, client % 2 == 0 ? ofJava : ofLibrdkafka);
+                LockSupport.parkNanos(this, PAUSE_NANOS);
+            }
+        } catch (Throwable unexpected) {
+            // The first pushes are then slower, and nothing else happens.
+            LOG.debug("The warm-up ended early", unexpected);
+        }
+    }
+
+    private void waitForTheBroker() {
+        long end = System.nanoTime() + delay.toNanos();
+        for (long left = delay.toNanos(); left > 0 && !stopped; left = end - System.nanoTime()) {
+            LockSupport.parkNanos(this, left);
+        }
+    }
+
+    private void push(int id, int number, byte[][] pushes) {
+        boolean terminating = number == pushes.length - 1;
+        Client client = Client.of("warm-up", "warm-up", "1.0");
+        receiver.accept(new Synthetic(new Uuid(id, id), client, terminating, 300_000, ByteBuffer.wrap(pushes[number])));
+        ReceivedPush push = Objects.requireNonNull(intake.take(0));
+        intake.converted(push, null, 0);
+        converter.convert(push.instance(), push.client(), push.payload(), push.receivedNanos());
+        if (terminating) {
+            converter.forget(push.instance());
+        }
+    }
+
+    /** Returns the counts of the synthetic pushes, for tests. */
+    TelemetryMetrics metrics() {
+        return metrics;
+    }
+
+    /** Waits until all pushes are made, for tests. */
+    void join() throws InterruptedException {
+        thread.join();
+    }
+
+    private record Synthetic(
+            Uuid clientInstanceId, Client client, boolean terminating, int pushIntervalMs, ByteBuffer payload)
+            implements ClientPush {}
+}

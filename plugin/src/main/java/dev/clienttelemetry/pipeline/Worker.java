@@ -1,0 +1,163 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.export.queue.ExportBuffer;
+import dev.clienttelemetry.export.queue.Intake;
+import dev.clienttelemetry.export.queue.OutgoingPush;
+import dev.clienttelemetry.export.queue.ReceivedPush;
+import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.metrics.PushDropReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A thread that processes the pushes of its share of the client instances, in order. It is the only writer of their
+ * cumulative state, which therefore needs no lock. No failure of one push affects the next.
+ */
+final class Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+
+    /** The worker polls, because waking it would cost a request thread more than copying a large push. */
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private record End(ClientInstance instance, long nanos) {}
+
+    private final int number;
+    private final Intake intake;
+    private final ExportBuffer buffer;
+    private final Function<ReceivedPush, @Nullable OutgoingPush> process;
+    private final Consumer<ClientInstance> forget;
+    private final FirstPush firstPush;
+    private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
+    private final Queue<End> ends = new ConcurrentLinkedQueue<>();
+    private final Thread thread;
+    private volatile boolean finishing;
+
+    /**
+     * Creates a worker that does not run yet.
+     *
+     * @param number its queue in the intake, from 0
+     * @param process see {@link PushProcessor#process}
+     * @param forget drops the state of an ended instance
+     */
+    Worker(
+            int number,
+            Intake intake,
+            ExportBuffer buffer,
+            Function<ReceivedPush, @Nullable OutgoingPush> process,
+            Consumer<ClientInstance> forget,
+            FirstPush firstPush) {
+        this.number = number;
+        this.intake = intake;
+        this.buffer = buffer;
+        this.process = process;
+        this.forget = forget;
+        this.firstPush = firstPush;
+        this.thread = new Thread(this::run, "client-telemetry-worker-" + (number + 1));
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Ends an instance that has no terminating push in the intake, after its pending pushes. Never blocks. */
+    void ended(ClientInstance instance) {
+        ends.add(new End(instance, System.nanoTime()));
+    }
+
+    /**
+     * Stops the workers when the intake is empty or the time is up.
+     *
+     * @return whether all pushes were processed
+     */
+    static boolean finish(List<Worker> workers, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        workers.forEach(worker -> worker.finishing = true);
+        boolean finished = true;
+        for (Worker worker : workers) {
+            try {
+                TimeUnit.NANOSECONDS.timedJoin(worker.thread, deadline - System.nanoTime());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            finished &= !worker.thread.isAlive();
+            worker.thread.interrupt();
+        }
+        return finished;
+    }
+
+    private void run() {
+        while (!Thread.interrupted()) {
+            try {
+                // Both are read before the intake, so that no earlier push is missed.
+                boolean last = finishing;
+                long now = System.nanoTime();
+                ReceivedPush push = intake.take(number);
+                exportEnds(push == null ? now : push.receivedNanos());
+                if (push != null) {
+                    export(push);
+                } else if (last) {
+                    return;
+                } else {
+                    LockSupport.parkNanos(this, IDLE_NANOS);
+                }
+            } catch (Throwable unexpected) {
+                limitedLog.error("A worker failed unexpectedly and continues", unexpected);
+            }
+        }
+    }
+
+    private void export(ReceivedPush push) {
+        OutgoingPush result = null;
+        boolean processed = false;
+        try {
+            result = process.apply(push);
+            processed = true;
+        } catch (Throwable unexpected) {
+            intake.drop(push, PushDropReason.INTERNAL_ERROR);
+            limitedLog.error(
+                    "A push could not be converted and is dropped; the counters of its client restart", unexpected);
+        }
+        if (processed) {
+            intake.converted(push, result, System.nanoTime());
+        }
+        if (push.terminating() && result == null) {
+            exportEnd(push.instance());
+        } else if (push.terminating()) {
+            forget.accept(push.instance());
+        }
+        if (result != null) {
+            firstPush.received(push);
+        }
+    }
+
+    private void exportEnds(long beforeNanos) {
+        while (!ends.isEmpty() && ends.element().nanos() - beforeNanos < 0) {
+            exportEnd(ends.remove().instance());
+        }
+    }
+
+    private void exportEnd(ClientInstance instance) {
+        try {
+            long now = System.nanoTime();
+            forget.accept(instance);
+            buffer.add(OutgoingPush.endOf(instance, now, instance.nextEpochMillis(System.currentTimeMillis())), now);
+        } catch (Throwable unexpected) {
+            limitedLog.error("The end of a client instance could not be processed", unexpected);
+        }
+    }
+}

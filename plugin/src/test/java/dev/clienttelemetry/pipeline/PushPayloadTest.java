@@ -1,0 +1,238 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.reporter.Codec;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Random;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+public class PushPayloadTest {
+    private static final byte[] PUSH = resource("/payloads/java-4.4.0-consumer-1.otlp");
+    private final PushPayload payloads = new PushPayload(1_048_576, true);
+
+    @Test
+    void aPlainPayloadIsCopiedOut() throws Exception {
+        ByteBuffer data = ByteBuffer.wrap(PUSH.clone());
+
+        byte[] sound = payloads.read(data);
+
+        assertThat(sound).isEqualTo(PUSH).isNotSameAs(data.array());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"slice", "direct", "read-only"})
+    void theHostsBufferStaysAsItWas(String kind) throws Exception {
+        byte[] network = new byte[PUSH.length + 20];
+        System.arraycopy(PUSH, 0, network, 7, PUSH.length);
+        ByteBuffer data =
+                switch (kind) {
+                    case "direct" -> ByteBuffer.allocateDirect(network.length).put(network);
+                    case "read-only" -> ByteBuffer.wrap(network).asReadOnlyBuffer();
+                    default ->
+                        ByteBuffer.wrap(network, 3, network.length - 3).slice().position(0);
+                };
+        int start = kind.equals("slice") ? 4 : 7;
+        data.position(start).limit(start + PUSH.length);
+
+        byte[] sound = payloads.read(data);
+
+        assertThat(sound).isEqualTo(PUSH);
+        assertThat(data.position()).isEqualTo(start);
+        assertThat(data.limit()).isEqualTo(start + PUSH.length);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatKafka37LeavesCompressedIsDecompressed(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, PUSH);
+
+        assertThat(Codec.recognise(compressed)).isEqualTo(codec);
+        assertThat(payloads.read(ByteBuffer.wrap(compressed))).isEqualTo(PUSH);
+    }
+
+    @Test
+    void aRawBlockOfSnappyFromFranzGoIsDecompressed() throws Exception {
+        byte[] raw = resource("/payloads/franz-go-raw-snappy.bin");
+
+        byte[] sound = payloads.read(ByteBuffer.wrap(raw));
+
+        assertThat(MetricsData.parseFrom(sound)
+                        .getResourceMetrics(0)
+                        .getScopeMetrics(0)
+                        .getScope()
+                        .getName())
+                .isEqualTo("kgo");
+        assertThat(new PushPayload(sound.length, true).read(ByteBuffer.wrap(raw)))
+                .isEqualTo(sound);
+        assertThat(new PushPayload(sound.length - 1, true).read(ByteBuffer.wrap(raw)))
+                .isNull();
+        assertThatThrownBy(() -> new PushPayload(1_048_576, false).read(ByteBuffer.wrap(raw)))
+                .isInstanceOf(MalformedPushException.class);
+    }
+
+    @Test
+    void everyCutAndFlipOfARawBlockOfSnappyEndsInAnAnswer() {
+        byte[] raw = resource("/payloads/franz-go-raw-snappy.bin");
+        Random random = new Random(7);
+        for (int i = 0; i < 5000; i++) {
+            byte[] hostile = Arrays.copyOf(raw, random.nextInt(raw.length + 1));
+            for (int flips = random.nextInt(4); flips > 0 && hostile.length > 0; flips--) {
+                hostile[random.nextInt(hostile.length)] ^= (byte) (1 << random.nextInt(8));
+            }
+            try {
+                payloads.read(ByteBuffer.wrap(hostile));
+            } catch (MalformedPushException refused) {
+                assertThat(refused.getMessage()).isNotBlank();
+            }
+        }
+    }
+
+    @Test
+    void aRawBlockOfSnappyThatClaimsGigabytesIsRefusedWithoutAllocatingThem() {
+        assertRefused(new byte[] {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1}, RefusalReason.INVALID_TAG);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whereTheHostDecompressesCompressedBytesAreUnsound(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, PUSH);
+
+        assertThat(Codec.isLeftToPlugins()).as("on Kafka 4.4").isFalse();
+        assertThatThrownBy(() -> new PushPayload(1_048_576, false).read(ByteBuffer.wrap(compressed)))
+                .isInstanceOf(MalformedPushException.class)
+                .hasMessageNotContaining("decompress");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theBoundHoldsDecompressed(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, PUSH);
+
+        assertThat(new PushPayload(Integer.MAX_VALUE, true).read(ByteBuffer.wrap(compressed)))
+                .isEqualTo(PUSH);
+        assertThat(new PushPayload(PUSH.length, true).read(ByteBuffer.wrap(compressed)))
+                .isEqualTo(PUSH);
+        assertThat(new PushPayload(PUSH.length - 1, true).read(ByteBuffer.wrap(compressed)))
+                .isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBombStopsAtTheBound(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, new byte[200_000_000]);
+
+        assertThat(payloads.read(ByteBuffer.wrap(compressed))).isNull();
+    }
+
+    @Test
+    void aSnappyBlockThatClaimsGigabytesIsNotAllocatedFor() {
+        byte[] header = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0, 0, 0, 0, 1, 0, 0, 0, 1};
+        byte[] hugeChunk = concat(header, new byte[] {0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff, 1, 2, 3});
+        byte[] hugeResult =
+                concat(header, new byte[] {0, 0, 0, 6, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1});
+
+        assertRefused(hugeChunk, RefusalReason.UNDECOMPRESSABLE);
+        assertThat(Codec.recognise(hugeResult)).isEqualTo(Codec.SNAPPY);
+        assertThatNothingIsAllocated(hugeResult);
+    }
+
+    private void assertThatNothingIsAllocated(byte[] bytes) {
+        // 2 GiB would not fit into the tests' heap: null says that the declared length was enough to know.
+        try {
+            assertThat(payloads.read(ByteBuffer.wrap(bytes))).isNull();
+        } catch (MalformedPushException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatDoesNotDecompressIsRefused(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, PUSH);
+        byte[] garbled = compressed.clone();
+        new Random(1).nextBytes(garbled);
+        System.arraycopy(compressed, 0, garbled, 0, 8);
+
+        assertRefused(Arrays.copyOf(compressed, compressed.length / 2), RefusalReason.UNDECOMPRESSABLE);
+        assertRefused(garbled, RefusalReason.UNDECOMPRESSABLE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyCutAndFlipOfACompressedPayloadEndsInAnAnswer(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, Arrays.copyOf(PUSH, 2000));
+        Random random = new Random(7);
+        for (int i = 0; i < 2000; i++) {
+            byte[] hostile = Arrays.copyOf(compressed, 8 + random.nextInt(compressed.length - 8));
+            for (int flips = random.nextInt(4); flips > 0; flips--) {
+                hostile[4 + random.nextInt(hostile.length - 4)] ^= (byte) (1 << random.nextInt(8));
+            }
+            try {
+                payloads.read(ByteBuffer.wrap(hostile));
+            } catch (MalformedPushException refused) {
+                assertThat(refused.getMessage()).isNotBlank();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatDecompressesToUnsoundBytesIsRefusedForThose(Codec codec) throws Exception {
+        byte[] compressed = compress(codec, Arrays.copyOf(PUSH, PUSH.length - 1));
+
+        assertRefused(compressed, RefusalReason.TRUNCATED);
+    }
+
+    private void assertRefused(byte[] bytes, RefusalReason reason) {
+        assertThatThrownBy(() -> payloads.read(ByteBuffer.wrap(bytes)))
+                .asInstanceOf(InstanceOfAssertFactories.type(MalformedPushException.class))
+                .extracting(MalformedPushException::reason)
+                .isEqualTo(reason);
+    }
+
+    public static byte[] compress(Codec codec, byte[] bytes) throws IOException {
+        ByteBufferOutputStream compressed = new ByteBufferOutputStream(1024);
+        Compression compression =
+                Compression.of(codec.name().toLowerCase(java.util.Locale.ROOT)).build();
+        try (OutputStream out = compression.wrapForOutput(compressed, (byte) 2)) {
+            out.write(bytes);
+        }
+        ByteBuffer buffer = compressed.buffer().flip();
+        byte[] result = new byte[buffer.remaining()];
+        buffer.get(result);
+        return result;
+    }
+
+    public static byte[] resource(String name) {
+        try (InputStream in = PushPayloadTest.class.getResourceAsStream(name)) {
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static byte[] concat(byte[] first, byte[] second) {
+        byte[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        return both;
+    }
+}
