@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;

@@ -4,27 +4,24 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
-import dev.clienttelemetry.cli.fleet.SeenClients;
-import dev.clienttelemetry.cli.fleet.SkippedRecords;
-import dev.clienttelemetry.cli.terminal.Inventory;
+import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.terminal.NumberText;
+import dev.clienttelemetry.cli.terminal.Tables;
 import dev.clienttelemetry.cli.terminal.TerminalText;
-import dev.clienttelemetry.cli.terminal.TextTable;
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.SoftwareRow;
+import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.subscription.ClusterException;
-import java.io.PrintWriter;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,167 +35,127 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true,
         mixinStandardHelpOptions = true,
         description = {
-            "List the client software of the cluster, from the topic that the plugin writes: how many instances of which"
-                    + " software, version and principal, when they were seen, and which versions are known to be harmful.",
-            "Needs READ on the topic, and no consumer group."
+            "List the client software of the cluster: which applications run which version, which versions are known to be"
+                    + " harmful, and which software is connected but does not push.",
+            FleetOptions.PERMISSIONS
         })
 final class ClientsCommand implements Callable<Integer> {
-    private static final Clock CLOCK = Clock.systemUTC();
-    /** No line is cut. */
-    private static final int ANY_WIDTH = 10_000;
+    private static final int MAX_NAMES = 20;
 
     @Spec
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOptions cluster;
-
-    @Mixin
-    private TopicOptions topicOptions;
+    private FleetOptions fleet;
 
     @Option(
             names = "--last",
             paramLabel = "PERIOD",
-            defaultValue = "1h",
-            description =
-                    "How far to read back, for example 90s, 30m or 6h; ${DEFAULT-VALUE} by default. The topic keeps"
-                            + " records for 6 h by default.")
+            defaultValue = "10m",
+            description = "How far to read back, for example 30m or 6h; ${DEFAULT-VALUE} by default.")
     private Duration last;
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "text",
-            description = "${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} by default. JSON has one object a line.")
+            description = "text (the default), json or csv.")
     private Format format;
 
-    /** How the list is printed. */
     enum Format {
         TEXT,
         JSON,
-        CSV;
-
-        /** Returns the name as the option takes it. */
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        CSV
     }
 
     @Override
-    public Integer call() throws ClusterException {
-        SkippedRecords skipped = new SkippedRecords();
-        SeenClients clients = new SeenClients(skipped, Duration.ZERO);
-        try (TopicAccess access = cluster.openTopic(topicOptions.topic())) {
-            access.read(skipped, CLOCK, topic -> {
-                topic.seekBack(last);
-                topic.readToEnd(clients::add);
-                return ExitCode.OK;
-            });
-        }
-        List<Inventory.Entry> entries = Inventory.of(clients.all(), CLOCK.millis(), HarmfulVersions.bundled())
-                .entries();
-        PrintWriter out = spec.commandLine().getOut();
-        switch (format) {
-            case TEXT -> {
-                out.println(Counted.of(clients.all().size(), "client instance"));
-                if (!entries.isEmpty()) {
-                    text(entries, CLOCK.millis()).forEach(out::println);
-                }
-            }
-            case JSON -> entries.forEach(entry -> out.println(Json.line(fields(entry))));
-            case CSV -> {
-                out.println("software_name,software_version,principal,instances,active,first_seen,last_seen,harms");
-                entries.forEach(entry -> out.println(csv(entry)));
-            }
-            default -> throw new IllegalStateException();
-        }
-        if (!skipped.text().isEmpty()) {
-            spec.commandLine().getErr().println(skipped.text());
+    public Integer call() throws ClusterException, InterruptedException {
+        Snapshot snapshot = fleet.read(FleetSettings.of(last));
+        FleetView view = new FleetView(snapshot, List.of());
+        if (format == Format.JSON) {
+            fleet.printJson(snapshot, Map.of("software", view.software()));
+        } else {
+            (format == Format.CSV ? csv(view.software()) : text(view, fleet.tables(snapshot)))
+                    .forEach(spec.commandLine().getOut()::println);
+            fleet.printNotes(snapshot);
         }
         return ExitCode.OK;
     }
 
-    static List<String> text(List<Inventory.Entry> entries, long nowMs) {
-        TextTable table = new TextTable()
-                .text("SOFTWARE", 32)
-                .text("VERSION", 32)
-                .text("PRINCIPAL", 40)
-                .number("INSTANCES")
-                .number("ACTIVE")
-                .number("FIRST SEEN")
-                .number("LAST SEEN")
-                .text("", 9);
-        List<String> harms = new ArrayList<>();
-        for (Inventory.Entry entry : entries) {
-            table.row(List.of(
-                    entry.software(),
-                    entry.version(),
-                    entry.principal(),
-                    Integer.toString(entry.instances()),
-                    Integer.toString(entry.active()),
-                    ago(entry.firstMs(), nowMs),
-                    ago(entry.lastMs(), nowMs),
-                    entry.harms().isEmpty() ? "" : "! harmful"));
-            entry.harms()
-                    .forEach((harm, instances) -> harms.addAll(Paragraph.lines(
-                            "! ",
-                            entry.software() + " " + entry.version() + " of " + entry.principal() + ", "
-                                    + Counted.of(instances, "instance") + ": " + harm.text() + ", see "
-                                    + harm.reference())));
+    static List<String> text(FleetView view, Tables tables) {
+        List<String> lines = new ArrayList<>(tables.software(view.software()));
+        lines.add("");
+        for (SoftwareRow row : view.software()) {
+            String software = row.softwareName() + " " + row.softwareVersion();
+            for (Harm harm : row.harms()) {
+                String kind = harm.kind().equals("*") ? "" : " (" + harm.kind() + ")";
+                String users = row.applications().isEmpty()
+                        ? ""
+                        : " This version runs in " + Tables.names(row.applications(), MAX_NAMES) + ".";
+                lines.addAll(Paragraph.lines(
+                        "! ",
+                        software + kind + " " + harm.text() + "." + users + " See " + harm.reference(),
+                        tables.width()));
+            }
+            if (row.notPushingReason() != null) {
+                lines.addAll(Paragraph.lines(
+                        "- ",
+                        software + " does not push. Likely reason: " + row.notPushingReason() + ".",
+                        tables.width()));
+            }
         }
-        List<String> lines = new ArrayList<>(table.lines(ANY_WIDTH));
-        lines.addAll(harms);
+        List<ApplicationId> silent = view.applications().stream()
+                .filter(row -> row.membersNotPushing() > 0)
+                .map(row -> new ApplicationId(row.application(), row.principal()))
+                .toList();
+        if (!silent.isEmpty()) {
+            lines.addAll(Paragraph.lines(
+                    "- ",
+                    "Applications with group members that do not push: " + Tables.names(silent, MAX_NAMES),
+                    tables.width()));
+        }
+        if (view.snapshot().brokers().values().stream()
+                .allMatch(broker -> broker.connections().isEmpty())) {
+            lines.addAll(Paragraph.lines(
+                    "- ",
+                    "Software that does not push is missing, because no broker has reported its connections.",
+                    tables.width()));
+        }
         return lines;
     }
 
-    private static Map<String, Object> fields(Inventory.Entry entry) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("software_name", entry.software());
-        fields.put("software_version", entry.version());
-        fields.put("principal", entry.principal());
-        fields.put("instances", entry.instances());
-        fields.put("active", entry.active());
-        fields.put("first_seen", time(entry.firstMs()));
-        fields.put("last_seen", time(entry.lastMs()));
-        List<Map<String, Object>> harms = new ArrayList<>();
-        entry.harms().forEach((harm, instances) -> {
-            Map<String, Object> one = new LinkedHashMap<>();
-            one.put("instances", instances);
-            one.put("harm", harm.text());
-            one.put("reference", harm.reference());
-            harms.add(one);
-        });
-        fields.put("harms", harms);
-        return fields;
+    static List<String> csv(List<SoftwareRow> rows) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "software_name,software_version,instances,active,connections,applications,first_seen,last_seen,not_pushing_reason,harms");
+        for (SoftwareRow row : rows) {
+            lines.add(Stream.of(
+                            row.softwareName(),
+                            row.softwareVersion(),
+                            Integer.toString(row.instances()),
+                            Integer.toString(row.active()),
+                            Double.isNaN(row.connections()) ? "" : NumberText.exact(row.connections()),
+                            row.applications().stream()
+                                    .map(id -> id.name() + " (" + id.principal() + ")")
+                                    .collect(Collectors.joining("; ")),
+                            Objects.toString(row.firstSeen(), ""),
+                            Objects.toString(row.lastSeen(), ""),
+                            Objects.toString(row.notPushingReason(), ""),
+                            row.harms().stream()
+                                    .map(harm -> harm.text() + " (" + harm.reference() + ")")
+                                    .collect(Collectors.joining("; ")))
+                    .map(ClientsCommand::cell)
+                    .collect(Collectors.joining(",")));
+        }
+        return lines;
     }
 
-    static String csv(Inventory.Entry entry) {
-        Map<String, Object> fields = fields(entry);
-        fields.put(
-                "harms",
-                entry.harms().keySet().stream().map(ClientsCommand::harmText).collect(Collectors.joining("; ")));
-        return fields.values().stream().map(ClientsCommand::cell).collect(Collectors.joining(","));
-    }
-
-    private static String harmText(Harm harm) {
-        return harm.text() + " (" + harm.reference() + ")";
-    }
-
-    /** Returns a cell as RFC 4180 has it. A spreadsheet would run a text that begins like a formula. */
-    private static String cell(Object value) {
-        String text = TerminalText.of(value.toString());
+    /** Quotes a cell by RFC 4180, and keeps a spreadsheet from running it as a formula. */
+    private static String cell(String value) {
+        String text = TerminalText.of(value);
         if (text.matches("[=+@-].*")) {
             text = "'" + text;
         }
-        return text.matches("[^\",]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
-    }
-
-    private static String ago(long epochMs, long nowMs) {
-        return NumberText.age(Math.max(0, nowMs - epochMs) / 1000.0) + " ago";
-    }
-
-    private static String time(long epochMs) {
-        return Instant.ofEpochMilli(epochMs).truncatedTo(ChronoUnit.SECONDS).toString();
+        return text.matches("[^\",;]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 }

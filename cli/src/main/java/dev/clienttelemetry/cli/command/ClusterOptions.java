@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.source.Connection;
 import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
@@ -21,10 +22,8 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -35,9 +34,6 @@ import picocli.CommandLine.Spec.Target;
 final class ClusterOptions {
     /** The Admin client's timeout, unless --command-config sets one. */
     private static final int API_TIMEOUT_MS = 6_000;
-
-    /** Bounds the memory of a consumer. */
-    private static final int FETCH_BYTES = 16 << 20;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
     /** The process that writes to the pipe may ask the user for a password. */
@@ -83,30 +79,18 @@ final class ClusterOptions {
         }
     }
 
-    /**
-     * Opens a consumer that reads a topic without a group.
-     *
-     * @param topic the topic's name
-     * @throws ClusterException if no broker can be reached
-     */
-    TopicAccess openTopic(String topic) throws ClusterException {
+    /** Checks the settings, and returns a connection for a source. The cluster need not be reachable yet. */
+    Connection connection() throws ClusterException {
         Map<String, Object> settings = settings();
-        settings.keySet().removeAll(List.of(ConsumerConfig.GROUP_ID_CONFIG, "group.protocol"));
-        settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-        settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
-        // Retention may delete records before they are read.
-        settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
-        settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, Integer.toString(FETCH_BYTES));
-        settings.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "2000");
-        ConnectionFailure failure = failure(validated(settings), "READ on the topic " + Quoted.text(topic));
+        ConnectionFailure failure = failure(validated(settings), "the permissions that live.md lists");
         try {
-            return new TopicAccess(
-                    topic,
-                    new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()),
-                    failure);
+            Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
-            throw notCreated(e, failure);
+            if (!ConnectionFailure.isUnknownHost(e)) {
+                throw notCreated(e, failure);
+            }
         }
+        return new Connection(settings, failure::text);
     }
 
     private Map<String, Object> settings() {
@@ -120,10 +104,8 @@ final class ClusterOptions {
             settings.put(REQUEST_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
         }
         settings.putAll(given);
-        if (AdminClientConfig.configNames().contains("enable.metrics.push")) {
-            // Else the command would show itself among the clients.
-            settings.put("enable.metrics.push", "false");
-        }
+        // Otherwise the command would appear among the clients.
+        settings.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, "false");
         if (bootstrapServer != null) {
             settings.put(BOOTSTRAP, bootstrapServer);
         }

@@ -4,29 +4,33 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.Finding;
-import dev.clienttelemetry.cli.doctor.Observations;
-import dev.clienttelemetry.cli.fleet.ClientHistory;
-import dev.clienttelemetry.cli.fleet.ClientLabels;
-import dev.clienttelemetry.cli.fleet.SkippedRecords;
-import dev.clienttelemetry.cli.fleet.TelemetryTopic;
-import dev.clienttelemetry.cli.terminal.MetricValues;
-import dev.clienttelemetry.cli.terminal.MetricValues.Metric;
-import dev.clienttelemetry.cli.terminal.NumberText;
+import dev.clienttelemetry.cli.fleet.Application;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.MetricValue;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.terminal.Tables;
 import dev.clienttelemetry.cli.terminal.TerminalText;
-import dev.clienttelemetry.cli.terminal.TextTable;
+import dev.clienttelemetry.cli.view.ApplicationRow;
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.GroupRow;
+import dev.clienttelemetry.cli.view.InstanceRow;
+import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.subscription.ClusterException;
-import dev.clienttelemetry.otlp.Label;
-import java.io.PrintWriter;
-import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,168 +45,163 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true,
         mixinStandardHelpOptions = true,
         description = {
-            "Show everything about one client, from the topic that the plugin writes: its labels, what is wrong with it, and"
-                    + " each metric's latest value and rate.",
-            "Needs READ on the topic, and no consumer group."
+            "Show an application or group with its findings, instances and lag by partition, or one instance with all its metrics.",
+            FleetOptions.PERMISSIONS
         })
 final class ShowCommand implements Callable<Integer> {
-    private static final Clock CLOCK = Clock.systemUTC();
-    private static final int INTERVALS = 3;
-    private static final int MAX_LISTED = 20;
-    /** No line is cut. */
-    private static final int ANY_WIDTH = 10_000;
-
     @Spec
     private CommandSpec spec;
 
     @Parameters(
-            paramLabel = "ID",
-            description = "A client instance id: 22 characters as Kafka writes it, standard Base64 (librdkafka), 32"
-                    + " hexadecimal digits (franz-go) or a UUID. Or a client id that only one instance has.")
-    private String id;
+            paramLabel = "NAME",
+            description =
+                    "An application, a group id, a client id, or a client instance id: its first six characters as top"
+                            + " shows them, or in full as Base64, hexadecimal digits or a UUID.")
+    private String name;
 
     @Mixin
-    private ClusterOptions cluster;
+    private FleetOptions fleet;
 
     @Mixin
-    private TopicOptions topicOptions;
+    private RulesOptions rules;
 
     @Mixin
     private OutputOptions output;
 
-    @Override
-    public Integer call() throws ClusterException {
-        SkippedRecords skipped = new SkippedRecords();
-        try (TopicAccess access = cluster.openTopic(topicOptions.topic())) {
-            return access.read(skipped, CLOCK, topic -> show(topic, skipped));
-        }
-    }
+    /** Everything that is shown about a name. */
+    private record Details(
+            List<ApplicationRow> applications,
+            List<Finding> findings,
+            List<InstanceRow> instances,
+            List<GroupRow> groups,
+            List<MetricValue> metrics) {}
 
-    private int show(TelemetryTopic topic, SkippedRecords skipped) {
-        // All clients, because some rules compare them.
-        Observations observations = new Observations(skipped, Duration.ZERO);
-        topic.seekBackIntervals(INTERVALS);
-        topic.readToEnd(observations::add);
-        observations.readUntil(CLOCK.millis());
-        List<ClientHistory> found = named(observations.clients());
-        if (found.size() != 1) {
-            printCandidates(found);
+    @Override
+    public Integer call() throws ClusterException, InterruptedException {
+        Doctor doctor = new Doctor(rules.settings());
+        String idPrefix = InstanceIdText.parse(name).map(Uuid::toString).orElse(name);
+        BiPredicate<String, String> isNamed = (instanceId, clientId) -> clientId.equals(name)
+                || (idPrefix.length() >= Tables.SHORT_ID_LENGTH && instanceId.startsWith(idPrefix));
+        Snapshot snapshot = fleet.read(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)
+                .keepingMetrics(record -> isNamed.test(record.key(), record.label(Label.CLIENT_ID))));
+        FleetView view = new FleetView(snapshot, doctor.examine(snapshot).findings());
+        Details details = applicationOrGroup(view).orElseGet(() -> instances(view, isNamed));
+        if (details.instances().isEmpty() && details.groups().isEmpty()) {
+            spec.commandLine()
+                    .getErr()
+                    .println("There is no application, group or client '" + TerminalText.of(name)
+                            + "'. client-metrics top lists them.");
+            fleet.printNotes(snapshot);
             return ExitCode.DIFFERENT_OR_INVALID;
         }
-        ClientHistory client = found.get(0);
-        String instanceId = client.labels().get(Label.CLIENT_INSTANCE_ID);
-        MetricValues metrics = new MetricValues();
-        topic.seekBackIntervals(INTERVALS);
-        topic.readToEnd(record -> {
-            if (record.key().equals(instanceId)) {
-                metrics.add(record);
-            }
-        });
-        List<Finding> findings = List.of();
-        PrintWriter out = spec.commandLine().getOut();
         if (output.inJson()) {
-            out.println(Json.line(json(client, findings, metrics.all())));
+            fleet.printJson(
+                    snapshot,
+                    Map.of(
+                            "applications",
+                            details.applications(),
+                            "findings",
+                            details.findings(),
+                            "instances",
+                            details.instances(),
+                            "groups",
+                            details.groups(),
+                            "metrics",
+                            details.metrics()));
         } else {
-            print(out, client, findings, metrics.all());
+            spec.commandLine().getOut().println(text(details, fleet.tables(snapshot)));
+            fleet.printNotes(snapshot);
         }
         return ExitCode.OK;
     }
 
-    /**
-     * Returns the instance with the id; else the instances with the client id, only the active ones if there are any.
-     */
-    private List<ClientHistory> named(Collection<ClientHistory> clients) {
-        String instanceId = InstanceIdText.parse(id).map(Uuid::toString).orElse("");
-        List<ClientHistory> byInstance = with(clients, Label.CLIENT_INSTANCE_ID, instanceId);
-        if (!byInstance.isEmpty()) {
-            return byInstance;
-        }
-        List<ClientHistory> byClientId = with(clients, Label.CLIENT_ID, ClientLabels.cut(id));
-        List<ClientHistory> active = byClientId.stream()
-                .filter(client -> client.isActive(CLOCK.millis()))
-                .toList();
-        return active.isEmpty() ? byClientId : active;
-    }
-
-    private static List<ClientHistory> with(Collection<ClientHistory> clients, Label label, String value) {
-        return clients.stream()
-                .filter(client -> client.labels().get(label).equals(value))
-                .toList();
-    }
-
-    private void printCandidates(List<ClientHistory> found) {
-        PrintWriter err = spec.commandLine().getErr();
-        String quoted = "'" + TerminalText.of(id) + "'";
-        if (found.isEmpty()) {
-            err.println("No client with the client instance id or client id " + quoted + " pushed within the last "
-                    + INTERVALS + " push intervals. client-metrics top lists the clients.");
-            return;
-        }
-        err.println(found.size() + " client instances have the client id " + quoted + ". Name one of them:");
-        for (ClientHistory one : found.subList(0, Math.min(MAX_LISTED, found.size()))) {
-            err.println("    " + one.labels().get(Label.CLIENT_INSTANCE_ID) + "  " + one.kind() + "  "
-                    + TerminalText.of(one.labels().get(Label.CLIENT_SOURCE_ADDRESS)));
-        }
-        if (found.size() > MAX_LISTED) {
-            err.println("    and " + (found.size() - MAX_LISTED) + " more");
-        }
-    }
-
-    private static void print(PrintWriter out, ClientHistory client, List<Finding> findings, List<Metric> metrics) {
-        facts(client)
-                .forEach((name, value) ->
-                        out.println(name + " ".repeat(Math.max(1, 26 - name.length())) + TerminalText.of(value)));
-        for (Finding finding : findings) {
-            Paragraph.lines("! ", finding.rule() + ": " + finding.title() + ": " + finding.evidence())
-                    .forEach(out::println);
-            Paragraph.lines("  To do: ", finding.remedy()).forEach(out::println);
-        }
-        out.println();
-        TextTable table = new TextTable().number("VALUE").number("PER SECOND").text("METRIC", ANY_WIDTH);
-        for (Metric metric : metrics) {
-            table.row(List.of(
-                    NumberText.exact(metric.value()),
-                    NumberText.of(metric.rate()),
-                    metric.name() + (metric.attributes().isEmpty() ? "" : " " + metric.attributes())));
-        }
-        table.lines(ANY_WIDTH).forEach(out::println);
-    }
-
-    private static Map<String, String> facts(ClientHistory client) {
-        Map<String, String> facts = new LinkedHashMap<>();
-        for (Label label : Label.values()) {
-            if (!client.labels().get(label).isEmpty()) {
-                facts.put(label.key(), client.labels().get(label));
+    /** Returns the applications and the group with the name together, because they are usually the same thing. */
+    private Optional<Details> applicationOrGroup(FleetView view) {
+        List<ApplicationRow> applications = new ArrayList<>();
+        Set<Finding> findings = new LinkedHashSet<>();
+        Set<InstanceRow> instances = new LinkedHashSet<>();
+        Set<GroupRow> groups = new LinkedHashSet<>();
+        for (Application application : view.snapshot().applications().values()) {
+            if (application.id().name().equals(name)) {
+                applications.add(view.application(application));
+                findings.addAll(view.findings(application));
+                instances.addAll(view.instances(application));
+                application.groups().forEach(group -> groups.add(view.group(group)));
             }
         }
-        facts.put("kind", client.kind().toString());
-        if (!client.groupId().isEmpty()) {
-            facts.put("group_id", client.groupId());
+        Group group = view.snapshot().groups().get(name);
+        if (group != null) {
+            findings.addAll(view.findings(group));
+            instances.addAll(view.instances(group));
+            groups.add(view.group(group));
         }
-        if (client.pushIntervalMs() > 0) {
-            facts.put("push_interval_ms", Integer.toString(client.pushIntervalMs()));
-        }
-        facts.put("first_seen", Instant.ofEpochMilli(client.firstMs()).toString());
-        facts.put("last_seen", Instant.ofEpochMilli(client.lastMs()).toString());
-        facts.put("ended", Boolean.toString(client.ended()));
-        return facts;
+        return applications.isEmpty() && group == null
+                ? Optional.empty()
+                : Optional.of(new Details(
+                        applications, List.copyOf(findings), List.copyOf(instances), List.copyOf(groups), List.of()));
     }
 
-    private static Map<String, Object> json(ClientHistory client, List<Finding> findings, List<Metric> metrics) {
-        Map<String, Object> json = new LinkedHashMap<>(facts(client));
-        json.put("ended", client.ended());
-        json.computeIfPresent("push_interval_ms", (key, value) -> client.pushIntervalMs());
-        json.put("findings", findings);
-        List<Map<String, Object>> values = new ArrayList<>();
-        for (Metric metric : metrics) {
-            Map<String, Object> one = new LinkedHashMap<>();
-            one.put("name", metric.name());
-            one.put("attributes", metric.attributes());
-            one.put("value", Double.isFinite(metric.value()) ? metric.value() : null);
-            one.put("rate", Double.isFinite(metric.rate()) ? metric.rate() : null);
-            values.add(one);
+    /** Returns the named instances; only the active ones if there are any. */
+    private Details instances(FleetView view, BiPredicate<String, String> isNamed) {
+        List<Instance> named = view.snapshot().instances().values().stream()
+                .filter(each -> isNamed.test(each.id(), each.clientId()))
+                .toList();
+        List<Instance> active = named.stream().filter(Instance::isActive).toList();
+        List<Instance> shown = active.isEmpty() ? named : active;
+        List<InstanceRow> rows = Stream.concat(
+                        shown.stream().map(view::instance),
+                        view.instances().stream()
+                                .filter(row -> row.clientInstanceId() == null
+                                        && row.clientId().equals(name)))
+                .toList();
+        return new Details(
+                List.of(),
+                shown.stream()
+                        .flatMap(instance -> view.findings(instance).stream())
+                        .distinct()
+                        .toList(),
+                rows,
+                List.of(),
+                shown.size() == 1 ? shown.get(0).metrics() : List.of());
+    }
+
+    private static String text(Details details, Tables tables) {
+        List<List<String>> sections = new ArrayList<>();
+        sections.add(tables.applications(details.applications()));
+        if (!details.metrics().isEmpty()) {
+            sections.add(labels(details.instances().get(0)));
         }
-        json.put("metrics", values);
-        return json;
+        details.findings().forEach(finding -> sections.add(finding(finding, tables.width())));
+        sections.add(tables.instances(details.instances()));
+        for (GroupRow group : details.groups()) {
+            String title = "Group " + TerminalText.of(group.groupId()) + ": " + group.type() + ", " + group.state()
+                    + ", " + Counted.of(group.members(), "member");
+            sections.add(Stream.concat(Stream.of(title), tables.partitions(group.partitions()).stream())
+                    .toList());
+        }
+        sections.add(tables.metrics(details.metrics()));
+        return sections.stream()
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> String.join(System.lineSeparator(), lines))
+                .collect(Collectors.joining(System.lineSeparator().repeat(2)));
+    }
+
+    /** Lists the texts of a row under their names in JSON. */
+    private static List<String> labels(InstanceRow row) {
+        return Json.mapper().valueToTree(row).properties().stream()
+                .filter(field -> field.getValue().isTextual()
+                        && !field.getValue().asText().isEmpty())
+                .map(field -> String.format(
+                        "%-24s %s",
+                        field.getKey(), TerminalText.of(field.getValue().asText())))
+                .toList();
+    }
+
+    private static List<String> finding(Finding finding, int width) {
+        List<String> lines = new ArrayList<>(
+                Paragraph.lines("", finding.severity() + " " + finding.rule() + ": " + finding.title(), width));
+        lines.addAll(Paragraph.lines("  ", finding.evidence(), width));
+        lines.addAll(Paragraph.lines("  Remedy: ", finding.remedy(), width));
+        return lines;
     }
 }

@@ -4,23 +4,30 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.cli.fleet.SeenClients;
-import dev.clienttelemetry.cli.fleet.SkippedRecords;
-import dev.clienttelemetry.cli.fleet.TelemetryTopic;
-import dev.clienttelemetry.cli.terminal.ClientRow;
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Severity;
+import dev.clienttelemetry.cli.fleet.FleetReader;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.terminal.Screen;
-import dev.clienttelemetry.cli.terminal.TopView;
-import dev.clienttelemetry.cli.terminal.Where;
+import dev.clienttelemetry.cli.terminal.Tables;
+import dev.clienttelemetry.cli.view.Field;
+import dev.clienttelemetry.cli.view.Fields;
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.Where;
 import dev.clienttelemetry.core.subscription.ClusterException;
-import java.io.PrintWriter;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,155 +42,146 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true,
         mixinStandardHelpOptions = true,
         description = {
-            "Show the clients of the cluster, live, from the topic that the plugin writes.",
-            "A row is a client instance. FINDINGS names what is wrong; doctor says which setting to change.",
-            "Needs READ on the topic, and no consumer group."
+            "Show the applications of the cluster live, worst first, with rates, lag and findings.",
+            FleetOptions.PERMISSIONS
         })
 final class TopCommand implements Callable<Integer> {
-    private static final Clock CLOCK = Clock.systemUTC();
-    private static final int INTERVALS = 3;
+    private static final int MIN_SAMPLE_SECONDS = 5;
 
     @Spec
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOptions cluster;
+    private FleetOptions fleet;
 
-    @Mixin
-    private TopicOptions topicOptions;
-
-    @Option(names = "--once", description = "Show one table and end.")
+    @Option(names = "--once", description = "Show one table and exit.")
     private boolean once;
 
     @Option(
             names = "--by",
-            paramLabel = "WHAT",
-            description = "application: a row for all instances with the same client id, principal and software. Rates,"
-                    + " lag and errors are added up; of latency, throttling and rebalances the highest, of the idle ratio"
-                    + " and the age the lowest is shown.")
+            paramLabel = "ROW",
+            defaultValue = "application",
+            description = "application (the default) or instance.")
     private Grouping by;
 
     @Option(
             names = "--sort",
             paramLabel = "FIELD",
-            defaultValue = "findings",
             description =
-                    "A field: a label, kind, group_id, instances, records, bytes, lag, latency, errors, retries, throttle,"
-                            + " rebalances, idle or age. By default clients with findings are first.")
-    private String sort;
+                    "A field such as application, lag, lag_seconds or produced_per_second. An unknown field lists all.")
+    private @Nullable String sort;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
             description = "Only rows that match, for example 'client_software_version<3.9 and lag>1000' or"
-                    + " 'client_id~billing-.*'. Fields as in --sort; operators =, !=, <, <=, >, >=, ~ and !~.")
-    private String where;
+                    + " 'application~billing-.*'. Fields as in --sort; operators =, !=, <, <=, >, >=, ~ and !~.")
+    private @Nullable String where;
 
-    @Option(
-            names = "--limit",
-            paramLabel = "N",
-            defaultValue = "50",
-            description = "The most rows, ${DEFAULT-VALUE} by default; a terminal's height limits them too.")
-    private int limit;
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of rows. By default all that fit.")
+    private int limit = Integer.MAX_VALUE;
 
     @Option(
             names = "--every",
             paramLabel = "SECONDS",
-            defaultValue = "1",
+            defaultValue = "2",
             description = "Time between two tables, ${DEFAULT-VALUE} s by default.")
     private int every;
 
-    @Option(
-            names = "--format",
-            paramLabel = "FORMAT",
-            defaultValue = "text",
-            description =
-                    "${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} by default. JSON has one object a line for each row.")
-    private OutputFormat format;
+    @Mixin
+    private RulesOptions rules;
 
-    /** The ways to group client instances. */
+    @Mixin
+    private OutputOptions output;
+
     enum Grouping {
-        APPLICATION
+        APPLICATION,
+        INSTANCE
     }
 
+    /** One kind of rows: their name, their fields, their source and their table. */
+    private record Rows<T>(
+            String noun,
+            List<Field<T>> fields,
+            Function<FleetView, List<T>> source,
+            BiFunction<Tables, List<T>, List<String>> table) {}
+
     @Override
-    public Integer call() throws ClusterException {
+    public Integer call() throws ClusterException, InterruptedException {
         if (limit < 1 || every < 1) {
             throw new ParameterException(spec.commandLine(), "--limit and --every must be >= 1");
         }
-        TopView view = view();
-        SkippedRecords skipped = new SkippedRecords();
-        try (TopicAccess access = cluster.openTopic(topicOptions.topic())) {
-            return access.read(skipped, CLOCK, topic -> show(topic, view, skipped));
+        if (by == Grouping.APPLICATION) {
+            run(new Rows<>("application", Fields.APPLICATION, FleetView::applications, Tables::applications));
+        } else {
+            run(new Rows<>("instance", Fields.INSTANCE, FleetView::instances, Tables::instances));
+        }
+        return ExitCode.OK;
+    }
+
+    private <T> void run(Rows<T> rows) throws ClusterException, InterruptedException {
+        UnaryOperator<List<T>> selection = selection(rows.fields());
+        Doctor doctor = new Doctor(rules.settings());
+        Duration samplePeriod = Duration.ofSeconds(Math.max(every, MIN_SAMPLE_SECONDS));
+        try (FleetReader reader = fleet.open(FleetSettings.of(FleetSettings.DEFAULT_WINDOW), samplePeriod)) {
+            Snapshot snapshot = fleet.load(reader);
+            try (Screen screen = Screen.open(spec.commandLine().getOut())) {
+                show(screen, snapshot, doctor, rows, selection);
+                // The command's writer does not notice that a pipe was closed, for example by head.
+                while (!once && !System.out.checkError()) {
+                    show(screen, reader.follow(Duration.ofSeconds(every)), doctor, rows, selection);
+                }
+            }
         }
     }
 
-    private TopView view() {
+    private <T> UnaryOperator<List<T>> selection(List<Field<T>> fields) {
         try {
-            return new TopView(where == null ? Where.everything() : Where.parse(where), sort, limit, by != null);
+            Where<T> condition = where == null ? Where.everything() : Where.parse(where, fields);
+            // The rows are already sorted by severity.
+            Comparator<T> order = sort == null || sort.equals("severity")
+                    ? (one, other) -> 0
+                    : Field.named(sort, fields).order();
+            return all ->
+                    all.stream().filter(condition).sorted(order).limit(limit).toList();
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage());
+            throw new ParameterException(
+                    spec.commandLine(),
+                    e.getMessage() + (by == Grouping.APPLICATION ? " (--by instance has more fields)" : ""),
+                    e);
         }
     }
 
-    private int show(TelemetryTopic topic, TopView view, SkippedRecords skipped) {
-        SeenClients clients = new SeenClients(skipped, Duration.ZERO);
-        PrintWriter out = spec.commandLine().getOut();
-        Screen screen = new Screen(out, Screen.isTerminal(), once);
-        topic.seekBackIntervals(INTERVALS);
-        topic.readToEnd(clients::add);
-        long everyNanos = Duration.ofSeconds(every).toNanos();
-        while (true) {
-            long next = System.nanoTime() + everyNanos;
-            long now = CLOCK.millis();
-            clients.removeEnded(now);
-            List<ClientRow> rows = view.rows(clients.all(), now, client -> List.of());
-            if (format == OutputFormat.JSON) {
-                printJson(out, rows, view);
-            } else {
-                screen.measure();
-                screen.show(text(clients.all().size(), rows, view, skipped, screen));
-            }
-            // The command's writer does not notice that a pipe was closed, for example by head.
-            if (once || System.out.checkError()) {
-                return ExitCode.OK;
-            }
-            for (long wait = everyNanos; wait > 0; wait = next - System.nanoTime()) {
-                topic.poll(Duration.ofNanos(wait), clients::add);
-            }
+    private <T> void show(
+            Screen screen, Snapshot snapshot, Doctor doctor, Rows<T> rows, UnaryOperator<List<T>> selection) {
+        List<Finding> findings = doctor.examine(snapshot).findings();
+        List<T> all = rows.source().apply(new FleetView(snapshot, findings));
+        List<T> selected = selection.apply(all);
+        if (output.inJson()) {
+            fleet.printJson(snapshot, Map.of(rows.noun() + "s", selected));
+            return;
+        }
+        screen.measure();
+        List<String> lines = new ArrayList<>(FleetOptions.notes(snapshot, screen.columns()));
+        // The summary and the titles take two lines.
+        int shown = once ? selected.size() : Math.min(selected.size(), Math.max(0, screen.lines() - lines.size() - 2));
+        lines.add(
+                0,
+                Instant.ofEpochSecond(snapshot.timeMs() / 1000) + "  " + (shown < all.size() ? shown + " of " : "")
+                        + Counted.of(all.size(), rows.noun()) + ", " + count(findings, Severity.CRITICAL)
+                        + " critical (!!), "
+                        + Counted.of(count(findings, Severity.WARNING), "warning") + " (!)");
+        lines.addAll(rows.table().apply(new Tables(screen.columns(), snapshot.timeMs()), selected.subList(0, shown)));
+        if (once) {
+            lines.forEach(spec.commandLine().getOut()::println);
+        } else {
+            screen.redraw(lines);
         }
     }
 
-    private static List<String> text(
-            int clients, List<ClientRow> rows, TopView view, SkippedRecords skipped, Screen screen) {
-        List<String> problems = new ArrayList<>();
-        if (!skipped.text().isEmpty()) {
-            problems.add(skipped.text());
-        }
-        if (clients == 0) {
-            problems.addAll(TopicAccess.NO_PUSHES);
-        }
-        // Beside the rows: this line, the titles, and the names of hidden columns.
-        int room = Math.max(0, screen.lines() - problems.size() - 3);
-        List<ClientRow> shown = rows.subList(0, Math.min(room, rows.size()));
-        List<String> lines = new ArrayList<>();
-        lines.add(CLOCK.instant().truncatedTo(ChronoUnit.SECONDS) + "  " + Counted.of(clients, "client instance")
-                + (shown.size() == clients ? "" : ", " + Counted.of(shown.size(), "row") + " shown"));
-        lines.addAll(problems);
-        if (!shown.isEmpty()) {
-            lines.addAll(view.lines(shown, screen.columns()));
-        }
-        return lines;
-    }
-
-    private static void printJson(PrintWriter out, List<ClientRow> rows, TopView view) {
-        String time = CLOCK.instant().toString();
-        for (ClientRow row : rows) {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("time", time);
-            json.putAll(view.json(row));
-            out.println(Json.line(json));
-        }
-        out.flush();
+    private static long count(List<Finding> findings, Severity severity) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == severity)
+                .count();
     }
 }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
 import dev.clienttelemetry.core.subscription.SourceError;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;

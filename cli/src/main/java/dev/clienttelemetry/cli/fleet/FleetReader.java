@@ -54,6 +54,11 @@ public final class FleetReader implements AutoCloseable {
     /** Reads until the next sample of the Admin API. From now on, only the given groups and their topics are sampled. */
     public Snapshot sampleAgain(Set<String> groupIds) throws InterruptedException {
         source.focus(groupIds);
+        return nextSample();
+    }
+
+    /** Reads until the next sample of the Admin API. */
+    public Snapshot nextSample() throws InterruptedException {
         List<Observation> observations;
         do {
             observations = source.poll(POLL);

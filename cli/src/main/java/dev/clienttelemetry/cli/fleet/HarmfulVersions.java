@@ -18,7 +18,7 @@ import java.util.List;
  * Immutable.
  */
 public final class HarmfulVersions {
-    private static final String LIBRDKAFKA_VERSION = "rdkafka-";
+
     private static final String ANY_KIND = "*";
 
     private static final HarmfulVersions BUNDLED = load();
@@ -75,15 +75,12 @@ public final class HarmfulVersions {
      * @param kind the kind of client
      */
     public List<Harm> of(String software, String version, ClientKind kind) {
-        // A binding of librdkafka sends its own name, and a version such as 2.5.0-rdkafka-2.5.0.
-        int binding = version.indexOf(LIBRDKAFKA_VERSION);
-        String name = binding < 0 ? software : "librdkafka";
-        String number = binding < 0 ? version : version.substring(binding + LIBRDKAFKA_VERSION.length());
+        Software library = new Software(software, version).library();
         return harms.stream()
-                .filter(harm -> harm.software().equals(name)
+                .filter(harm -> harm.software().equals(library.name())
                         && (harm.kind().equals(ANY_KIND) || harm.kind().equals(kind.toString()))
-                        && VersionOrder.compare(number, harm.first()) >= 0
-                        && VersionOrder.compare(number, harm.last()) <= 0)
+                        && VersionOrder.compare(library.version(), harm.first()) >= 0
+                        && VersionOrder.compare(library.version(), harm.last()) <= 0)
                 .toList();
     }
 }

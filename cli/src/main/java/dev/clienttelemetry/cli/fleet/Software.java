@@ -4,8 +4,27 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** The name and version of client software, as the client reports them. */
 public record Software(String name, String version) implements Comparable<Software> {
+    public static final String LIBRDKAFKA = "librdkafka";
+
+    private static final Pattern BINDING_VERSION = Pattern.compile("rdkafka-v?(\\d.*)");
+    /** These bindings have the same version as their librdkafka. */
+    private static final Set<String> BINDINGS = Set.of("confluent-kafka-go", "confluent-kafka-dotnet");
+
+    /** Returns the librdkafka in a binding, whose version is for example {@code 2.14.0-rdkafka-2.14.1}; otherwise this. */
+    public Software library() {
+        Matcher binding = BINDING_VERSION.matcher(version);
+        if (binding.find()) {
+            return new Software(LIBRDKAFKA, binding.group(1));
+        }
+        return BINDINGS.contains(name) ? new Software(LIBRDKAFKA, version) : this;
+    }
+
     @Override
     public int compareTo(Software other) {
         int order = name.compareTo(other.name);

@@ -4,110 +4,118 @@
  */
 package dev.clienttelemetry.cli.terminal;
 
-import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.AttributedString;
+import org.jline.utils.Display;
+import org.jline.utils.InfoCmp.Capability;
+import org.jspecify.annotations.Nullable;
 
-/** Writes one screen after the other: on a terminal in place, elsewhere appended. For one thread. */
-public final class Screen {
-    private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,3}) ([1-9][0-9]{0,3})\\s*");
-    private static final int DEFAULT_LINES = 24;
-    private static final int DEFAULT_COLUMNS = 80;
-    /** Lines are cut on a terminal only. */
+/** Redraws tables and progress in place on a terminal. Elsewhere it appends tables and shows no progress. For one thread. */
+public final class Screen implements AutoCloseable {
     private static final int UNLIMITED = 10_000;
 
     private final PrintWriter out;
-    private final boolean onTerminal;
-    private final boolean inPlace;
-    private boolean isFirst = true;
-    private int lines;
-    private int columns;
+    private final @Nullable Terminal terminal;
+    private @Nullable Display display;
+    private Size size = Size.of(UNLIMITED, UNLIMITED);
+    private boolean resized;
 
-    /**
-     * Creates a screen.
-     *
-     * @param onTerminal whether lines are cut at the width of a terminal
-     * @param once whether there is one screen only, which may be longer than the terminal
-     */
-    public Screen(PrintWriter out, boolean onTerminal, boolean once) {
+    Screen(PrintWriter out, @Nullable Terminal terminal) {
         this.out = out;
-        this.onTerminal = onTerminal;
-        this.inPlace = onTerminal && !once;
-        this.lines = DEFAULT_LINES;
-        this.columns = onTerminal ? DEFAULT_COLUMNS : UNLIMITED;
+        this.terminal = terminal;
         measure();
     }
 
-    /** Returns whether standard input and output are a terminal. */
-    public static boolean isTerminal() {
-        Console console = System.console();
-        if (console == null) {
-            return false;
+    /** Opens the process's terminal, if standard input and output are one. */
+    public static Screen open(PrintWriter out) {
+        if (System.console() == null) {
+            return new Screen(out, null);
         }
         try {
-            // Since Java 22 there is always a console.
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return true;
+            Terminal terminal = TerminalBuilder.builder()
+                    .system(true)
+                    .systemOutput(TerminalBuilder.SystemOutput.SysOut)
+                    .provider(TerminalBuilder.PROP_PROVIDER_EXEC)
+                    .nativeSignals(false)
+                    .graphemeCluster(false)
+                    .dumb(true)
+                    .build();
+            if (!terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+                return new Screen(out, terminal);
+            }
+            terminal.close();
+        } catch (IOException e) {
+            // The output is still correct without a terminal.
+        }
+        return new Screen(out, null);
+    }
+
+    /** Reads the terminal's size again, which the user may change at any time. */
+    public void measure() {
+        if (terminal != null) {
+            Size reported = terminal.getSize();
+            Size current = reported.getColumns() > 0 && reported.getRows() > 0 ? reported : Size.of(80, 24);
+            resized |= !current.equals(size);
+            size = current;
         }
     }
 
-    /** Asks for the terminal's size, which a user may change at any time. */
-    public void measure() {
-        if (!onTerminal) {
+    public int columns() {
+        return size.getColumns();
+    }
+
+    /** Returns how many lines {@link #redraw} shows. The cursor needs the last row. */
+    public int lines() {
+        return terminal == null ? Integer.MAX_VALUE : size.getRows() - 1;
+    }
+
+    /** Replaces the current line of a terminal. An empty text clears it. */
+    public void progress(String text) {
+        if (terminal != null) {
+            terminal.puts(Capability.carriage_return);
+            terminal.writer().print(text.substring(0, Math.min(text.length(), columns() - 1)));
+            terminal.puts(Capability.clr_eol);
+            terminal.flush();
+        }
+    }
+
+    /** Replaces the whole screen. The lines must be safe, see {@link TerminalText}. */
+    public void redraw(List<String> lines) {
+        if (terminal == null) {
+            lines.forEach(out::println);
+            out.println();
+            out.flush();
             return;
         }
+        if (display == null || resized) {
+            display = new Display(terminal, true);
+            display.resize(size);
+            display.clear();
+            resized = false;
+        }
+        List<AttributedString> visible = new ArrayList<>();
+        lines.stream()
+                .limit(lines())
+                .forEach(line -> visible.add(new AttributedString(line).columnSubSequence(0, columns())));
+        visible.add(AttributedString.EMPTY);
+        display.update(visible, size.cursorPos(visible.size() - 1, 0));
+    }
+
+    @Override
+    public void close() {
         try {
-            Process stty = new ProcessBuilder("stty", "size")
-                    .redirectInput(ProcessBuilder.Redirect.INHERIT)
-                    .start();
-            if (!stty.waitFor(1, TimeUnit.SECONDS)) {
-                stty.destroyForcibly();
-                return;
-            }
-            Matcher size = SIZE.matcher(new String(stty.getInputStream().readNBytes(32), StandardCharsets.US_ASCII));
-            if (size.matches()) {
-                lines = Integer.parseInt(size.group(1));
-                columns = Integer.parseInt(size.group(2));
+            if (terminal != null) {
+                terminal.close();
             }
         } catch (IOException e) {
-            // There is no stty: the size does not change.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            throw new UncheckedIOException(e);
         }
-    }
-
-    /** Returns how many columns a line may take. */
-    public int columns() {
-        return columns;
-    }
-
-    /** Returns how many lines a screen may have; the cursor needs the last one of a terminal. */
-    public int lines() {
-        return inPlace ? lines - 1 : UNLIMITED;
-    }
-
-    /** Writes a screen. The lines must be safe, see {@link TerminalText}. */
-    public void show(List<String> screen) {
-        StringBuilder text = new StringBuilder();
-        if (inPlace) {
-            // Without automatic wrap: terminals disagree on the width of some characters.
-            text.append("\033[?7l").append(isFirst ? "\033[2J\033[H" : "\033[H");
-        } else if (!isFirst) {
-            text.append('\n');
-        }
-        for (String line : screen.subList(0, Math.min(lines(), screen.size()))) {
-            // Erases the rest of the previous screen, to the right and below the last line.
-            text.append(line).append(inPlace ? "\033[K\n" : "\n");
-        }
-        text.append(inPlace ? "\033[J\033[?7h" : "");
-        isFirst = false;
-        out.print(text);
-        out.flush();
     }
 }

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.terminal;
 
 import dev.clienttelemetry.core.message.Quoted;
 import java.text.Normalizer;
+import org.jline.utils.WCWidth;
 
 /**
  * Escapes text from clients for a terminal: each character that moves the cursor, changes the direction of text or has
@@ -32,7 +33,7 @@ public final class TerminalText {
         return out.toString();
     }
 
-    /** Returns a safe text that takes exactly so many columns: cut, or filled with spaces. */
+    /** Returns a safe text of an exact width, truncated or padded. */
     public static String fit(String text, int columns) {
         String safe = of(text);
         int width = width(safe);
@@ -54,6 +55,21 @@ public final class TerminalText {
         return out + " ".repeat(Math.max(0, columns - width(out.toString())));
     }
 
+    /** Returns a safe text of an exact width. It omits the middle, because names often differ only at their end. */
+    static String abbreviate(String text, int columns) {
+        String safe = of(text);
+        if (width(safe) <= columns) {
+            return fit(text, columns);
+        }
+        int start = safe.length();
+        int tailWidth = 0;
+        while (tailWidth + width(safe.codePointBefore(start)) <= (columns - CUT.length()) * 2 / 5) {
+            tailWidth += width(safe.codePointBefore(start));
+            start = safe.offsetByCodePoints(start, -1);
+        }
+        return fit(text, columns - tailWidth) + safe.substring(start);
+    }
+
     /** Returns how many columns a text takes. */
     public static int width(String text) {
         return text.codePoints().map(TerminalText::width).sum();
@@ -61,25 +77,9 @@ public final class TerminalText {
 
     private static int width(int codePoint) {
         int type = Character.getType(codePoint);
-        if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
-            return 0;
-        }
-        // Unicode's East Asian Width: the blocks whose characters are wide or full-width. Hangul vowels and final
-        // consonants combine with the consonant before them.
-        if (codePoint >= 0x1160 && codePoint <= 0x11ff) {
-            return 0;
-        }
-        boolean wide = codePoint >= 0x1100 && codePoint <= 0x115f
-                || codePoint >= 0x2e80 && codePoint <= 0xa4cf
-                || codePoint >= 0xac00 && codePoint <= 0xd7a3
-                || codePoint >= 0xf900 && codePoint <= 0xfaff
-                || codePoint >= 0xfe30 && codePoint <= 0xfe6f
-                || codePoint >= 0xff00 && codePoint <= 0xff60
-                || codePoint >= 0xffe0 && codePoint <= 0xffe6
-                || codePoint >= 0x1f300 && codePoint <= 0x1f64f
-                || codePoint >= 0x1f680 && codePoint <= 0x1f6ff
-                || codePoint >= 0x1f900 && codePoint <= 0x1f9ff
-                || codePoint >= 0x20000 && codePoint <= 0x3fffd;
-        return wide ? 2 : 1;
+        // The JDK and JLine may know different versions of Unicode.
+        return type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK
+                ? 0
+                : Math.max(0, WCWidth.wcwidth(codePoint));
     }
 }

@@ -6,136 +6,137 @@ package dev.clienttelemetry.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** A table in columns of text. Escapes the cells, see {@link TerminalText}. */
-public final class TextTable {
+/**
+ * Lays out rows in columns, and escapes the cells. A column without any value is omitted. If the table is too wide,
+ * optional columns are hidden first and names are abbreviated next, because a truncated number would be wrong.
+ */
+final class TextTable<T> {
     private static final String GAP = "  ";
-    /** The narrowest that a column of text becomes on a narrow terminal. */
-    private static final int MIN_TEXT_WIDTH = 8;
+    private static final int MIN_NAME_WIDTH = 12;
+    private static final int MAX_NAME_WIDTH = 64;
+    /** Names are abbreviated to this width before a column is hidden. */
+    private static final int COMFORTABLE_NAME_WIDTH = 32;
 
-    private final List<String> titles = new ArrayList<>();
-    private final List<Boolean> right = new ArrayList<>();
-    private final List<Integer> maxWidths = new ArrayList<>();
-    private final List<List<String>> rows = new ArrayList<>();
-    private List<String> expendable = List.of();
+    private final List<Column<T>> columns = new ArrayList<>();
+    private List<String> optional = List.of();
 
-    /** Creates a table without columns. */
-    public TextTable() {}
-
-    /** Adds a column of text with its largest width. On a narrow terminal it becomes narrower. */
-    public TextTable text(String title, int maxWidth) {
-        return column(title, maxWidth, false);
+    private enum Style {
+        NAME,
+        WHOLE,
+        NUMBER
     }
 
-    /** Adds a column of numbers. */
-    public TextTable number(String title) {
-        return column(title, 12, true);
-    }
+    private record Column<T>(String title, Style style, Function<T, String> cell) {}
 
-    private TextTable column(String title, int maxWidth, boolean isRight) {
-        titles.add(title);
-        maxWidths.add(maxWidth);
-        right.add(isRight);
+    /** Adds a column whose texts may be abbreviated. */
+    TextTable<T> name(String title, Function<T, String> cell) {
+        columns.add(new Column<>(title, Style.NAME, cell));
         return this;
     }
 
-    /** Names the columns that a narrow terminal does not show, by their titles; the first is hidden first. */
-    public TextTable hideFirst(List<String> expendableTitles) {
-        expendable = List.copyOf(expendableTitles);
+    /** Adds a column whose texts are never abbreviated. */
+    TextTable<T> whole(String title, Function<T, String> cell) {
+        columns.add(new Column<>(title, Style.WHOLE, cell));
         return this;
     }
 
-    /** Adds a row with a text for each column. */
-    public void row(List<String> cells) {
-        if (cells.size() != titles.size()) {
-            throw new IllegalArgumentException(cells.size() + " cells for " + titles.size() + " columns");
-        }
-        rows.add(List.copyOf(cells));
+    /** Adds a right-aligned column. */
+    TextTable<T> right(String title, Function<T, String> cell) {
+        columns.add(new Column<>(title, Style.NUMBER, cell));
+        return this;
     }
 
-    /**
-     * Returns the lines, with the titles first, and a last one that names the columns which are not shown.
-     *
-     * @param columns the most columns of the terminal that a line may take
-     */
-    public List<String> lines(int columns) {
-        int[] widths = new int[titles.size()];
-        List<List<String>> all = new ArrayList<>();
-        all.add(titles);
-        all.addAll(rows);
-        for (List<String> cells : all) {
-            for (int i = 0; i < widths.length; i++) {
-                int width = TerminalText.width(TerminalText.of(cells.get(i)));
-                widths[i] = Math.max(widths[i], Math.min(width, maxWidths.get(i)));
+    TextTable<T> number(String title, ToDoubleFunction<T> value) {
+        return right(title, row -> NumberText.of(value.applyAsDouble(row)));
+    }
+
+    TextTable<T> seconds(String title, ToDoubleFunction<T> value) {
+        return right(title, row -> NumberText.age(value.applyAsDouble(row)));
+    }
+
+    /** Names the optional columns, in the order in which they are hidden. */
+    TextTable<T> hideFirst(String... titles) {
+        optional = List.of(titles);
+        return this;
+    }
+
+    /** Returns the titles and a line for each row; nothing if there are no rows. */
+    List<String> lines(List<T> rows, int width) {
+        if (rows.isEmpty()) {
+            return List.of();
+        }
+        List<String> titles = columns.stream().map(Column::title).toList();
+        List<List<String>> cells = rows.stream()
+                .map(row ->
+                        columns.stream().map(column -> column.cell().apply(row)).toList())
+                .toList();
+        int[] widths = IntStream.range(0, columns.size())
+                .map(column -> naturalWidth(column, cells))
+                .toArray();
+        for (String title : optional) {
+            if (titles.contains(title) && total(shrink(widths, width, COMFORTABLE_NAME_WIDTH)) > width) {
+                widths[titles.indexOf(title)] = 0;
             }
         }
-        List<String> hidden = hide(widths, columns);
-        shrink(widths, columns);
-        List<String> lines = new ArrayList<>();
-        for (List<String> cells : all) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < widths.length; i++) {
-                if (widths[i] > 0) {
-                    line.append(line.isEmpty() ? "" : GAP).append(cell(cells.get(i), widths[i], right.get(i)));
+        int[] fitted = shrink(widths, width, MIN_NAME_WIDTH);
+        return Stream.concat(Stream.of(titles), cells.stream())
+                .map(row -> line(row, fitted))
+                .toList();
+    }
+
+    private int naturalWidth(int index, List<List<String>> cells) {
+        Column<T> column = columns.get(index);
+        int widest = cells.stream()
+                .map(row -> row.get(index))
+                .filter(cell -> column.style() != Style.NUMBER || !cell.equals("-"))
+                .mapToInt(cell -> TerminalText.width(TerminalText.of(cell)))
+                .max()
+                .orElse(0);
+        return widest == 0
+                ? 0
+                : Math.max(
+                        column.title().length(),
+                        column.style() == Style.NAME ? Math.min(widest, MAX_NAME_WIDTH) : widest);
+    }
+
+    private static int total(int[] widths) {
+        return IntStream.of(widths)
+                        .filter(width -> width > 0)
+                        .map(width -> width + GAP.length())
+                        .sum()
+                - GAP.length();
+    }
+
+    /** Narrows the widest names until the table fits, or all have the minimum width. */
+    private int[] shrink(int[] natural, int width, int minimum) {
+        int[] widths = natural.clone();
+        for (int limit = MAX_NAME_WIDTH; limit >= minimum; limit--) {
+            for (int i = 0; i < widths.length && total(widths) > width; i++) {
+                if (columns.get(i).style() == Style.NAME) {
+                    widths[i] = Math.min(widths[i], limit);
                 }
             }
-            lines.add(within(line.toString().stripTrailing(), columns));
         }
-        if (!hidden.isEmpty()) {
-            lines.add(within("A wider terminal also shows " + String.join(", ", hidden), columns));
-        }
-        return lines;
+        return widths;
     }
 
-    private static String within(String line, int columns) {
-        return TerminalText.width(line) <= columns
-                ? line
-                : TerminalText.fit(line, columns).stripTrailing();
-    }
-
-    /** Sets the widths of columns to 0 until a line fits, and returns their titles. */
-    private List<String> hide(int[] widths, int columns) {
-        List<String> hidden = new ArrayList<>();
-        for (String title : expendable) {
-            int column = titles.indexOf(title);
-            if (column >= 0 && excess(widths, columns) > 0) {
-                widths[column] = 0;
-                hidden.add(title);
+    private String line(List<String> cells, int[] widths) {
+        StringJoiner line = new StringJoiner(GAP);
+        for (int i = 0; i < widths.length; i++) {
+            if (widths[i] > 0) {
+                String cell = cells.get(i);
+                line.add(
+                        columns.get(i).style() == Style.NUMBER
+                                ? " ".repeat(widths[i] - cell.length()) + cell
+                                : TerminalText.abbreviate(cell, widths[i]));
             }
         }
-        return hidden;
-    }
-
-    private static int excess(int[] widths, int columns) {
-        int shown = (int) IntStream.of(widths).filter(width -> width > 0).count();
-        return IntStream.of(widths).sum() + GAP.length() * (shown - 1) - columns;
-    }
-
-    /** Takes columns from the widest text until the line fits, because a cut number would be wrong. */
-    private void shrink(int[] widths, int columns) {
-        int excess = excess(widths, columns);
-        while (excess > 0) {
-            int widest = -1;
-            for (int i = 0; i < widths.length; i++) {
-                if (!right.get(i) && widths[i] > (widest < 0 ? MIN_TEXT_WIDTH : widths[widest])) {
-                    widest = i;
-                }
-            }
-            if (widest < 0) {
-                return;
-            }
-            widths[widest]--;
-            excess--;
-        }
-    }
-
-    private static String cell(String text, int width, boolean isRight) {
-        String fitted = TerminalText.fit(text, width);
-        if (!isRight) {
-            return fitted;
-        }
-        String content = fitted.stripTrailing();
-        return " ".repeat(width - TerminalText.width(content)) + content;
+        return line.toString().stripTrailing();
     }
 }

@@ -1,5 +1,6 @@
-/**
- * The data and the output of {@code client-metrics top}, {@code clients} and {@code show}. May use
- * {@code cli.topic}, {@code subscription}, {@code otlp} and {@code message}, and nothing else of {@code cli}.
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
  */
+/** Formats rows and findings for a terminal, and escapes all text from clients. It has no logic about the fleet. */
 package dev.clienttelemetry.cli.terminal;

@@ -4,7 +4,10 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
-import dev.clienttelemetry.otlp.Label;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.topic.MalformedRecordException;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -68,10 +71,12 @@ public final class Records {
 
     /** Returns the record as a command sees it. */
     public TopicRecord at(long receivedMs, byte[] value) {
-        return TopicRecord.of(
-                consumed(key.getBytes(StandardCharsets.UTF_8), receivedMs, value, headers()),
-                receivedMs,
-                new SkippedRecords());
+        try {
+            return new TopicRecord(TelemetryRecord.parse(
+                    consumed(key.getBytes(StandardCharsets.UTF_8), receivedMs, value, headers())));
+        } catch (MalformedRecordException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     /** Returns the record for a producer. */

@@ -7,16 +7,13 @@ package dev.clienttelemetry.cli.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.cli.fleet.SkippedRecords;
-import dev.clienttelemetry.cli.fleet.TelemetryTopic;
-import dev.clienttelemetry.cli.fleet.TopicRecord;
-import dev.clienttelemetry.otlp.Label;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,8 +27,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -91,12 +90,12 @@ class TopicIT {
             Set<Uuid> ids = pushFor(broker, 1, () -> {});
 
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
-                List<TopicRecord> records = records(broker);
+                List<TelemetryRecord> records = records(broker);
                 assertThat(records).anyMatch(record -> isOf(record, ids) && !record.isEnd());
                 assertThat(records)
                         .anyMatch(record -> record.isOfBroker() && record.key().equals("broker-1"));
             });
-            TopicRecord record = records(broker).stream()
+            TelemetryRecord record = records(broker).stream()
                     .filter(one -> isOf(one, ids) && !one.isEnd())
                     .findFirst()
                     .orElseThrow();
@@ -220,7 +219,7 @@ class TopicIT {
     private static void awaitEqual(BrokerWithPlugin brokers, Predicate<ReceivedPoint> which) {
         await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
             Set<ReceivedPoint> inTopic = new HashSet<>();
-            for (TopicRecord record : records(brokers)) {
+            for (TelemetryRecord record : records(brokers)) {
                 inTopic.addAll(ReceivedPoint.of(ExportMetricsServiceRequest.parseFrom(record.value())));
             }
             inTopic.removeIf(which.and(TopicIT::isOfClient).negate());
@@ -235,7 +234,7 @@ class TopicIT {
         return !point.resource().containsKey("kafka.node.id");
     }
 
-    private static boolean isOf(TopicRecord record, Set<Uuid> ids) {
+    private static boolean isOf(TelemetryRecord record, Set<Uuid> ids) {
         return texts(ids).contains(record.key());
     }
 
@@ -244,7 +243,7 @@ class TopicIT {
     }
 
     private static Set<String> clients(BrokerWithPlugin brokers) {
-        return records(brokers).stream().map(TopicRecord::key).collect(Collectors.toSet());
+        return records(brokers).stream().map(TelemetryRecord::key).collect(Collectors.toSet());
     }
 
     private static Set<String> keysAndTimes(BrokerWithPlugin brokers) {
@@ -254,9 +253,9 @@ class TopicIT {
     }
 
     /** Reads the whole topic; it is empty as long as it does not exist. */
-    private static List<TopicRecord> records(BrokerWithPlugin brokers) {
-        List<TopicRecord> records = new ArrayList<>();
-        SkippedRecords skipped = new SkippedRecords();
+    private static List<TelemetryRecord> records(BrokerWithPlugin brokers) {
+        List<TelemetryRecord> records = new ArrayList<>();
+
         String alive = brokers.cluster().nodes().stream()
                 .filter(KafkaNode::isAlive)
                 .map(node -> node.bootstrapServer(KafkaCluster.DEFAULT_LISTENER))
@@ -275,11 +274,23 @@ class TopicIT {
                     == 0) {
                 return List.of();
             }
-            TelemetryTopic topic = new TelemetryTopic(consumer, TOPIC, Clock.systemUTC(), skipped);
-            topic.seekBack(Duration.ofHours(1));
-            topic.readToEnd(records::add);
+            List<TopicPartition> partitions = consumer.partitionsFor(TOPIC).stream()
+                    .map(each -> new TopicPartition(TOPIC, each.partition()))
+                    .toList();
+            consumer.assign(partitions);
+            consumer.seekToBeginning(partitions);
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            await().pollInSameThread()
+                    .pollInterval(Duration.ofMillis(1))
+                    .atMost(BrokerWithPlugin.ARRIVAL)
+                    .until(() -> {
+                        for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(200))) {
+                            records.add(TelemetryRecord.parse(record));
+                        }
+                        return partitions.stream().allMatch(each -> consumer.position(each) >= ends.get(each));
+                    });
         }
-        assertThat(skipped.invalid()).as("records that the reader passes over").isZero();
+
         return records;
     }
 }

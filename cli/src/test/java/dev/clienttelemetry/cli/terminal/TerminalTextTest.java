@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class TerminalTextTest {
     @Test
-    void nothingIsLeftThatMovesTheCursor() {
+    void escapesControlCharacters() {
         assertThat(TerminalText.of("a\u001b[2J\r\n\t\u0007\u009b1A\u202ex\u200b\u0301"))
                 .isEqualTo("a\\u001b[2J\\r\\n\\t\\u0007\\u009b1A\\u202ex\\u200b\\u0301");
         assertThat(TerminalText.of("e\u0301")).as("composed").isEqualTo("\u00e9");
@@ -31,7 +31,7 @@ class TerminalTextTest {
     }
 
     @Property
-    void aCellHasItsWidthWhateverTheText(@ForAll String text, @ForAll @IntRange(min = 1, max = 40) int columns) {
+    void cellHasExactWidthForAnyText(@ForAll String text, @ForAll @IntRange(min = 1, max = 40) int columns) {
         String cell = TerminalText.fit(text, columns);
         assertThat(TerminalText.width(cell)).isEqualTo(columns);
         assertThat(cell.codePoints())
@@ -41,55 +41,28 @@ class TerminalTextTest {
     }
 
     @Property
-    void aTableIsAlignedWhateverTheTexts(@ForAll String a, @ForAll String b) {
-        TextTable table = new TextTable().text("A", 20).number("N").text("B", 10);
-        table.row(List.of(a, "1", "end"));
-        table.row(List.of(b, "22", "end"));
-        List<String> lines = table.lines(10_000);
-        assertThat(lines).hasSize(3);
-        assertThat(TerminalText.width(lines.get(1).replaceFirst("end$", "")))
-                .isEqualTo(TerminalText.width(lines.get(2).replaceFirst("end$", "")));
+    void tableIsAlignedForAnyText(@ForAll String a, @ForAll String b, @ForAll @IntRange(min = 17, max = 80) int width) {
+        List<String> lines = new TextTable<String>()
+                .name("A", text -> text)
+                .whole("END", text -> "end")
+                .lines(List.of(a, b), width);
+        assertThat(lines.stream().map(TerminalText::width).distinct())
+                .singleElement()
+                .satisfies(each -> assertThat(each).isLessThanOrEqualTo(width));
     }
 
     @Test
-    void textIsCutBeforeNumbersAre() {
-        TextTable table =
-                new TextTable().text("CLIENT", 50).text("KIND", 8).number("LAG").number("AGE");
-        table.row(List.of("billing-service-with-a-long-name", "consumer", "123k", "12s"));
-        assertThat(table.lines(40))
-                .containsExactly(
-                        "CLIENT               KIND       LAG  AGE", "billing-service-w..  consumer  123k  12s");
-        assertThat(table.lines(28))
-                .as("no text is narrower than eight")
-                .last()
-                .isEqualTo("billin..  consumer  123k  ..");
-    }
-
-    @Test
-    void columnsAreHiddenBeforeTextIsCut() {
-        TextTable table = new TextTable()
-                .text("CLIENT", 50)
-                .text("INSTANCE", 22)
-                .text("KIND", 8)
-                .number("LAG")
-                .hideFirst(List.of("INSTANCE", "KIND"));
-        table.row(List.of("billing-service", "FKUpK83eQw-WjvCgbg4csQ", "consumer", "123k"));
-        assertThat(table.lines(80)).hasSize(2);
-        assertThat(table.lines(40))
-                .containsExactly(
-                        "CLIENT           KIND       LAG",
-                        "billing-service  consumer  123k",
-                        "A wider terminal also shows INSTANCE");
-        assertThat(table.lines(22))
-                .containsExactly("CLIENT            LAG", "billing-service  123k", "A wider terminal als..");
-    }
-
-    @Test
-    void aLineIsCutAtTheTerminalsWidth() {
-        TextTable table = new TextTable().text("CLIENT", 50);
-        table.row(List.of("\u6ce8".repeat(40)));
-        assertThat(table.lines(21))
-                .allSatisfy(line -> assertThat(TerminalText.width(line)).isLessThanOrEqualTo(21));
+    void narrowTableHidesOptionalColumnsAndThenAbbreviatesNames() {
+        TextTable<String> table = new TextTable<String>()
+                .name("CLIENT", text -> text)
+                .whole("KIND", text -> "consumer")
+                .number("UNKNOWN", text -> Double.NaN)
+                .number("LAG", text -> 123_000)
+                .hideFirst("KIND");
+        List<String> rows = List.of("billing-service-1");
+        assertThat(table.lines(rows, 80)).last().isEqualTo("billing-service-1  consumer  123k");
+        assertThat(table.lines(rows, 30)).last().isEqualTo("billing-service-1  123k");
+        assertThat(table.lines(rows, 18)).last().isEqualTo("billin..ce-1  123k");
     }
 
     @Test

@@ -1,0 +1,42 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import dev.clienttelemetry.cli.doctor.Severity;
+import dev.clienttelemetry.cli.fleet.Load;
+import dev.clienttelemetry.cli.fleet.Software;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application. {@link Load} describes the numbers.
+ *
+ * @param instances the number of active instances that push
+ * @param membersNotPushing the number of group members that push nothing
+ * @param severity the severity of the worst finding
+ * @param findings the rules of the findings, worst first
+ */
+public record ApplicationRow(
+        String application,
+        String principal,
+        int instances,
+        int membersNotPushing,
+        List<String> kinds,
+        List<String> groupIds,
+        List<Software> software,
+        double producedPerSecond,
+        double consumedPerSecond,
+        double bytesPerSecond,
+        double errorsPerSecond,
+        double retriesPerSecond,
+        double latencyMs,
+        double throttleMs,
+        double lag,
+        double lagSeconds,
+        @Nullable Instant lastPush,
+        @Nullable Severity severity,
+        List<String> findings)
+        implements ClientRow {}

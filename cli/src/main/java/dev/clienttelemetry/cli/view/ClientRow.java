@@ -1,0 +1,54 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import dev.clienttelemetry.cli.doctor.Severity;
+import dev.clienttelemetry.cli.fleet.Load;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The part that rows of applications and instances share. {@link Load} describes the numbers. */
+public interface ClientRow {
+    /** Sorts by the worst finding, then by errors, lag and throughput. Advice does not count, because it implies no harm. */
+    Comparator<ClientRow> WORST_FIRST = Comparator.comparing(
+                    (ClientRow row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE))
+            .thenComparingDouble(row -> -Load.sum(0, row.errorsPerSecond()))
+            .thenComparingDouble(row -> -Load.sum(0, row.lag()))
+            .thenComparingDouble(row -> -Load.sum(row.producedPerSecond(), row.consumedPerSecond()))
+            .thenComparing(ClientRow::application);
+
+    String application();
+
+    String principal();
+
+    double producedPerSecond();
+
+    double consumedPerSecond();
+
+    double bytesPerSecond();
+
+    double errorsPerSecond();
+
+    double retriesPerSecond();
+
+    double latencyMs();
+
+    double throttleMs();
+
+    double lag();
+
+    double lagSeconds();
+
+    @Nullable
+    Instant lastPush();
+
+    @Nullable
+    Severity severity();
+
+    List<String> findings();
+}

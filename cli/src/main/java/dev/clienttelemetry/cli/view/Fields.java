@@ -1,0 +1,55 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import dev.clienttelemetry.cli.fleet.Software;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The fields of {@code top --where} and {@code --sort}. */
+public final class Fields {
+    public static final List<Field<ApplicationRow>> APPLICATION = withCommon(List.of(
+            Field.number("instances", ApplicationRow::instances),
+            Field.number("members_not_pushing", ApplicationRow::membersNotPushing),
+            Field.texts("kind", ApplicationRow::kinds),
+            Field.texts("group_id", ApplicationRow::groupIds),
+            Field.texts(
+                    "client_software_name",
+                    row -> row.software().stream().map(Software::name).toList()),
+            Field.texts(
+                    "client_software_version",
+                    row -> row.software().stream().map(Software::version).toList())));
+
+    public static final List<Field<InstanceRow>> INSTANCE = withCommon(List.of(
+            Field.text("client_id", InstanceRow::clientId),
+            Field.text("client_instance_id", InstanceRow::clientInstanceId),
+            Field.text("client_source_address", InstanceRow::clientSourceAddress),
+            Field.text("transactional_id", InstanceRow::transactionalId),
+            Field.text("state", InstanceRow::state),
+            Field.text("kind", InstanceRow::kind),
+            Field.text("group_id", InstanceRow::groupId),
+            Field.text("client_software_name", InstanceRow::clientSoftwareName),
+            Field.text("client_software_version", InstanceRow::clientSoftwareVersion)));
+
+    private Fields() {}
+
+    private static <T extends ClientRow> List<Field<T>> withCommon(List<Field<T>> own) {
+        List<Field<T>> common = List.of(
+                Field.text("application", ClientRow::application),
+                Field.text("principal", ClientRow::principal),
+                Field.text("severity", ClientRow::severity),
+                Field.texts("findings", ClientRow::findings),
+                Field.number("produced_per_second", ClientRow::producedPerSecond),
+                Field.number("consumed_per_second", ClientRow::consumedPerSecond),
+                Field.number("bytes_per_second", ClientRow::bytesPerSecond),
+                Field.number("errors_per_second", ClientRow::errorsPerSecond),
+                Field.number("retries_per_second", ClientRow::retriesPerSecond),
+                Field.number("latency_ms", ClientRow::latencyMs),
+                Field.number("throttle_ms", ClientRow::throttleMs),
+                Field.number("lag", ClientRow::lag),
+                Field.number("lag_seconds", ClientRow::lagSeconds));
+        return Stream.concat(common.stream(), own.stream()).toList();
+    }
+}

@@ -1,0 +1,31 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A group with its lag by partition. */
+public record GroupRow(
+        String groupId,
+        String type,
+        String state,
+        String application,
+        int members,
+        double lag,
+        double lagSeconds,
+        List<PartitionRow> partitions) {
+    /** The progress of the group in a partition. The last three components describe the member that owns it. */
+    public record PartitionRow(
+            String topic,
+            int partition,
+            double committedOffset,
+            double endOffset,
+            double lag,
+            double lagSeconds,
+            String clientId,
+            String host,
+            @Nullable String clientInstanceId) {}
+}

@@ -1,0 +1,105 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import dev.clienttelemetry.cli.fleet.ClientKind;
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.fleet.Software;
+import dev.clienttelemetry.cli.fleet.VersionOrder;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the software that pushes, and the software that the brokers see connected although it does not push. */
+final class Inventory {
+    private static final String JAVA = "apache-kafka-java";
+    private static final Set<String> OTHERS_WITH_SUPPORT = Set.of("kgo", "dekaf");
+    /** The plugin's name for the connections beyond its limit of names. */
+    private static final String OVERFLOW = "_OTHER";
+
+    private Inventory() {}
+
+    static List<SoftwareRow> of(Snapshot snapshot) {
+        Map<Software, List<Instance>> instances =
+                snapshot.instances().values().stream().collect(Collectors.groupingBy(Instance::software));
+        Map<Software, Double> connections = new HashMap<>();
+        snapshot.brokers().values().forEach(broker -> broker.connections()
+                .forEach((software, count) -> connections.merge(software, count.doubleValue(), Double::sum)));
+        double noConnections = connections.isEmpty() ? Double.NaN : 0;
+        return Stream.concat(instances.keySet().stream(), connections.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(software -> row(
+                        software,
+                        instances.getOrDefault(software, List.of()),
+                        connections.getOrDefault(software, noConnections)))
+                .toList();
+    }
+
+    private static SoftwareRow row(Software software, List<Instance> instances, double connections) {
+        int active = (int) instances.stream().filter(Instance::isActive).count();
+        Stream<ClientKind> kinds = instances.isEmpty()
+                ? Stream.of(ClientKind.values())
+                : instances.stream().map(Instance::kind).distinct();
+        String reason = instances.isEmpty()
+                ? reason(software)
+                : "stopped pushing: the clients ended, a push was refused, or no subscription matches";
+        return new SoftwareRow(
+                software.name(),
+                software.version(),
+                instances.size(),
+                active,
+                connections,
+                instances.stream()
+                        .map(Instance::application)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                instances.stream()
+                        .map(Instance::firstMs)
+                        .min(Long::compare)
+                        .map(Instant::ofEpochMilli)
+                        .orElse(null),
+                instances.stream()
+                        .map(Instance::lastMs)
+                        .max(Long::compare)
+                        .map(Instant::ofEpochMilli)
+                        .orElse(null),
+                active == 0 && connections > 0 ? reason : null,
+                kinds.flatMap(kind -> HarmfulVersions.bundled().of(software.name(), software.version(), kind).stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private static String reason(Software software) {
+        Software library = software.library();
+        if (library.name().equals(JAVA)) {
+            return isBefore(library, "3.7.0")
+                    ? "too old: Java clients push from 3.7"
+                    : "no subscription matches, or enable.metrics.push is false, as it is for brokers and admin tools";
+        }
+        if (library.name().equals(Software.LIBRDKAFKA)) {
+            return isBefore(library, "2.10.1")
+                    ? "too old: librdkafka pushes from 2.5, and safely from 2.10.1"
+                    : "no subscription matches, or enable.metrics.push is false";
+        }
+        if (library.name().equals(OVERFLOW)) {
+            return "unknown: the brokers see more names and versions than they report";
+        }
+        return OTHERS_WITH_SUPPORT.contains(library.name())
+                ? "no subscription matches, or the version is too old"
+                : "no support for KIP-714 is known";
+    }
+
+    private static boolean isBefore(Software software, String version) {
+        return VersionOrder.compare(software.version(), version) < 0;
+    }
+}

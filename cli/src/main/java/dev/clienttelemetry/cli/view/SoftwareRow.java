@@ -1,0 +1,32 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.label.ApplicationId;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A version of client software that pushed or is connected.
+ *
+ * @param instances the number of instances that pushed within the window
+ * @param active the number of those that still push
+ * @param connections the open connections to all brokers
+ * @param notPushingReason the likely reason, if the software is connected and no instance pushes
+ * @param harms the known harms; for software that does not push, those of all kinds of client
+ */
+public record SoftwareRow(
+        String softwareName,
+        String softwareVersion,
+        int instances,
+        int active,
+        double connections,
+        List<ApplicationId> applications,
+        @Nullable Instant firstSeen,
+        @Nullable Instant lastSeen,
+        @Nullable String notPushingReason,
+        List<Harm> harms) {}
