@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  * types, so their number is bounded: each of the first 32 is counted separately, further ones together as
  * {@code _OTHER}. Thread-safe.
  *
- * @param <T> what counts the failures of one error type
+ * @param <T> the counter of one error type
  */
 public final class ByErrorType<T> {
     private static final String OTHER = "_OTHER";
@@ -28,10 +28,10 @@ public final class ByErrorType<T> {
     private final BiConsumer<String, T> onNewErrorType;
 
     /**
-     * Creates counters without an error type.
+     * Creates an empty set of counters.
      *
-     * @param newCounter creates what counts one error type
-     * @param total reads it
+     * @param newCounter creates the counter of one error type
+     * @param total reads a counter
      * @param onNewErrorType called for each error type when it first occurs
      */
     ByErrorType(Supplier<T> newCounter, ToLongFunction<T> total, BiConsumer<String, T> onNewErrorType) {
@@ -40,7 +40,7 @@ public final class ByErrorType<T> {
         this.onNewErrorType = onNewErrorType;
     }
 
-    /** Returns what counts the failures of an error type. */
+    /** Returns the counter of an error type. */
     public T of(String errorType) {
         T known = counters.get(errorType);
         return known == null ? firstOf(errorType) : known;

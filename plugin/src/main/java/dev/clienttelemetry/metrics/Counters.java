@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** The counters of all instruments that are {@linkplain Instrument#source counted} in the same place. Thread-safe. */
 final class Counters {
@@ -54,7 +55,7 @@ final class Counters {
         if (instrument.reasons() != reasons) {
             throw new IllegalArgumentException(instrument + " is not split by " + reasons.getSimpleName());
         }
-        return (ReasonCounter<R>) byReason.get(instrument);
+        return (ReasonCounter<R>) Objects.requireNonNull(byReason.get(instrument));
     }
 
     /** Returns the series of all counters, those of one instrument together. */

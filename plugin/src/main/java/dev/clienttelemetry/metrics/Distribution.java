@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How long something took, since start: total, count and a histogram with fixed buckets. Thread-safe; recording never
+ * Records durations since start: total, count and a histogram with fixed buckets. Thread-safe; recording never
  * blocks, and does not allocate in the steady state.
  */
 public final class Distribution {
@@ -20,7 +20,7 @@ public final class Distribution {
     /**
      * Creates an empty distribution.
      *
-     * @param boundsNanos the buckets' inclusive upper bounds in nanoseconds, ascending; above the last comes one more
+     * @param boundsNanos the buckets' inclusive upper bounds in nanoseconds, ascending; an overflow bucket follows
      */
     Distribution(long... boundsNanos) {
         this.boundsNanos = boundsNanos.clone();
@@ -73,7 +73,7 @@ public final class Distribution {
         return boundsNanos.clone();
     }
 
-    /** Returns the number of durations in each bucket; the last is that above all bounds. */
+    /** Returns the number of durations in each bucket; the last is the overflow bucket. */
     long[] counts() {
         return Arrays.stream(buckets).mapToLong(LongAdder::sum).toArray();
     }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.common.Clock;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
@@ -21,6 +22,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Gives our distributions to OpenTelemetry's SDK as histograms. The SDK has no histogram that is read when it is
@@ -30,11 +32,14 @@ final class DistributionProducer implements MetricProducer {
     private final InstrumentationScopeInfo scope;
     private final AggregationTemporality temporality;
     private final Clock clock = Clock.getDefault();
+
+    @GuardedBy("this")
     private final List<Source> sources = new ArrayList<>();
 
     /** A distribution and, for delta temporality, the part that was already exported. */
     private static final class Source {
         private final Series series;
+        private final Distribution distribution;
         private final Attributes attributes;
         private final List<Double> boundsSeconds;
         private long startEpochNanos;
@@ -43,17 +48,18 @@ final class DistributionProducer implements MetricProducer {
 
         Source(Series series, Attributes attributes, long startEpochNanos) {
             this.series = series;
+            this.distribution = Objects.requireNonNull(series.distribution());
             this.attributes = attributes;
             this.startEpochNanos = startEpochNanos;
-            long[] boundsNanos = series.distribution().boundsNanos();
+            long[] boundsNanos = distribution.boundsNanos();
             this.boundsSeconds =
                     Arrays.stream(boundsNanos).mapToObj(bound -> bound / 1e9).toList();
             this.exportedCounts = new long[boundsNanos.length + 1];
         }
 
         HistogramPointData read(AggregationTemporality temporality, long nowEpochNanos) {
-            long[] counts = series.distribution().counts();
-            long nanos = series.distribution().totalNanos();
+            long[] counts = distribution.counts();
+            long nanos = distribution.totalNanos();
             List<Long> newCounts = new ArrayList<>(counts.length);
             for (int i = 0; i < counts.length; i++) {
                 newCounts.add(counts[i] - exportedCounts[i]);
@@ -116,7 +122,7 @@ final class DistributionProducer implements MetricProducer {
 
         @Override
         public String getName() {
-            return instrument.otelName();
+            return Objects.requireNonNull(instrument.otelName());
         }
 
         @Override

@@ -5,11 +5,12 @@
 package dev.clienttelemetry.metrics;
 
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The destination of an exporter's pushes.
  *
  * @param name the exporter's name
- * @param backend the host and port of its backend, unresolved; null if it has none
+ * @param backend the host and port of its backend, unresolved
  */
-public record ExporterAddress(String name, InetSocketAddress backend) {}
+public record ExporterAddress(String name, @Nullable InetSocketAddress backend) {}

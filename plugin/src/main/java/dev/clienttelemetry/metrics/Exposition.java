@@ -5,13 +5,13 @@
 package dev.clienttelemetry.metrics;
 
 /**
- * A place that shows the metrics, such as JMX. Receives each series once, first those that exist already. Calls come
+ * Publishes the metrics, for example in JMX. Receives each series once, starting with the existing ones. Calls come
  * one at a time, on any thread.
  */
 public interface Exposition {
-    /** A series can be read from now on. */
+    /** Starts publishing a series. */
     void register(Series series);
 
-    /** A series must not be read any more. It is the same object that {@linkplain #appeared appeared}. */
+    /** Stops publishing a registered series. It must not be read afterwards. */
     void unregister(Series series);
 }

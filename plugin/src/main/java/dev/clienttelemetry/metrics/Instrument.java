@@ -5,6 +5,7 @@
 package dev.clienttelemetry.metrics;
 
 import dev.clienttelemetry.core.otlp.RefusalReason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All metrics of the plugin, with their names: in JMX those of KIP-714 and others in its style, in OpenTelemetry names
@@ -434,31 +435,38 @@ public enum Instrument {
     static final String REASON = "client_telemetry.reason";
 
     private final String jmxName;
-    private final String otelName;
+    private final @Nullable String otelName;
     private final Kind kind;
     private final Source source;
     private final String unit;
     private final String description;
-    private final String tag;
-    private final Class<? extends Enum<?>> reasons;
+    private final @Nullable String tag;
+    private final @Nullable Class<? extends Enum<?>> reasons;
 
-    Instrument(String jmxName, String otelName, Kind kind, Source source, String unit, String description) {
+    Instrument(String jmxName, @Nullable String otelName, Kind kind, Source source, String unit, String description) {
         this(jmxName, otelName, kind, source, unit, description, null);
     }
 
-    Instrument(String jmxName, String otelName, Kind kind, Source source, String unit, String description, String tag) {
+    Instrument(
+            String jmxName,
+            @Nullable String otelName,
+            Kind kind,
+            Source source,
+            String unit,
+            String description,
+            @Nullable String tag) {
         this(jmxName, otelName, kind, source, unit, description, tag, null);
     }
 
     Instrument(
             String jmxName,
-            String otelName,
+            @Nullable String otelName,
             Kind kind,
             Source source,
             String unit,
             String description,
-            String tag,
-            Class<? extends Enum<?>> reasons) {
+            @Nullable String tag,
+            @Nullable Class<? extends Enum<?>> reasons) {
         this.jmxName = jmxName;
         this.otelName = otelName;
         this.kind = kind;
@@ -475,7 +483,7 @@ public enum Instrument {
     }
 
     /** Returns the name in OpenTelemetry; null if another instrument has the same value there. */
-    public String otelName() {
+    public @Nullable String otelName() {
         return otelName;
     }
 
@@ -495,6 +503,7 @@ public enum Instrument {
     }
 
     /** Returns the enum whose constants are the values of the tag, null if they are not a closed set. */
+    @Nullable
     Class<? extends Enum<?>> reasons() {
         return reasons;
     }
@@ -509,13 +518,13 @@ public enum Instrument {
         return unit.equals("s");
     }
 
-    /** Returns one line for people. */
+    /** Returns the description that backends display. */
     public String description() {
         return description;
     }
 
     /** Returns the attribute that splits the values, called {@code reason} in JMX; null if there is none. */
-    public String tag() {
+    public @Nullable String tag() {
         return tag;
     }
 }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.yammer.metrics.core.Gauge;
 import com.yammer.metrics.core.MetricName;
 import com.yammer.metrics.core.MetricsRegistry;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,8 @@ public final class JmxExposition implements Exposition, AutoCloseable {
 
     private final TelemetryMetrics metrics;
     private final MetricsRegistry registry;
+
+    @GuardedBy("this")
     private final Map<Series, List<MetricName>> shown = new HashMap<>();
 
     /**
@@ -56,14 +60,14 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         gaugesOf(series).forEach((name, value) -> {
             Gauge<Object> gauge = new Gauge<>() {
                 @Override
-                public Object value() {
+                public @Nullable Object value() {
                     return value.get();
                 }
             };
             if (registry.newGauge(name, gauge) == gauge) {
                 names.add(name);
             } else {
-                LOG.warn("{} is not shown: something else has that name in the broker's metrics", name.getMBeanName());
+                LOG.warn("{} is not shown, because the broker already has a metric of that name", name.getMBeanName());
             }
         });
         shown.put(series, names);
@@ -77,7 +81,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         }
     }
 
-    /** Removes everything that this object shows, and nothing else. Repeatable. */
+    /** Removes the MBeans that this object registered. Idempotent. */
     @Override
     public void close() {
         metrics.hide(this);
@@ -86,8 +90,8 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         }
     }
 
-    private static Map<MetricName, Supplier<Object>> gaugesOf(Series series) {
-        Map<MetricName, Supplier<Object>> gauges = new LinkedHashMap<>();
+    private static Map<MetricName, Supplier<@Nullable Object>> gaugesOf(Series series) {
+        Map<MetricName, Supplier<@Nullable Object>> gauges = new LinkedHashMap<>();
         Instrument instrument = series.instrument();
         MetricName name = name(instrument.jmxName(), series.exporter(), "reason", series.tag());
         Distribution distribution = series.distribution();
@@ -111,7 +115,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         return gauges;
     }
 
-    private static MetricName name(String name, String exporter, String tag, String tagValue) {
+    private static MetricName name(String name, @Nullable String exporter, String tag, @Nullable String tagValue) {
         LinkedHashMap<String, String> tags = new LinkedHashMap<>();
         if (exporter != null) {
             tags.put("exporter", exporter);
@@ -122,7 +126,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         return KafkaYammerMetrics.getMetricName(GROUP, TYPE, name, tags);
     }
 
-    private static Supplier<Object> valueOf(Instrument instrument, LongSupplier reading) {
+    private static Supplier<@Nullable Object> valueOf(Instrument instrument, LongSupplier reading) {
         boolean isDuration = instrument.isDuration();
         return () -> {
             long value = reading.getAsLong();
@@ -141,7 +145,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         return nanos % 1_000_000 == 0 ? nanos / 1_000_000 : nanos / 1e6;
     }
 
-    /** Buckets as Prometheus has them: each counts the smaller ones too. */
+    /** Returns a cumulative bucket count, as in Prometheus. */
     private static long countUpTo(int bucket, Distribution distribution) {
         long[] counts = distribution.counts();
         long total = 0;

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.metrics.Meter;
@@ -17,7 +18,9 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows the metrics as OpenTelemetry metrics, to a reader of OpenTelemetry's SDK.
@@ -36,7 +39,11 @@ public final class OpenTelemetryExposition implements Exposition {
     private final SdkMeterProvider provider;
     private final Meter meter;
     private final DistributionProducer distributions;
+
+    @GuardedBy("this")
     private final Map<String, List<Series>> observed = new HashMap<>();
+
+    @GuardedBy("this")
     private final Map<String, AutoCloseable> instruments = new HashMap<>();
 
     /**
@@ -92,7 +99,7 @@ public final class OpenTelemetryExposition implements Exposition {
         List<Series> readings = observed.get(name);
         if (readings != null && readings.remove(series) && readings.isEmpty()) {
             observed.remove(name);
-            close(instruments.remove(name));
+            close(Objects.requireNonNull(instruments.remove(name)));
         }
     }
 
@@ -164,13 +171,13 @@ public final class OpenTelemetryExposition implements Exposition {
         if (instrument == Instrument.POINTS_REJECTED) {
             attributes.put(Instrument.ERROR_TYPE, Instrument.REJECTED);
         }
-        if (instrument.otelName().startsWith("otel.sdk.")) {
+        if (instrument.otelName() != null && instrument.otelName().startsWith("otel.sdk.")) {
             addComponent(attributes, series.exporter());
         }
         return attributes.build();
     }
 
-    private void addComponent(AttributesBuilder attributes, String exporter) {
+    private void addComponent(AttributesBuilder attributes, @Nullable String exporter) {
         for (int i = 0; i < exporters.size(); i++) {
             if (exporters.get(i).name().equals(exporter)) {
                 attributes

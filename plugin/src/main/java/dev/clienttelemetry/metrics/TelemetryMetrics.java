@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.otlp.RefusalReason;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.ArrayList;
@@ -39,8 +40,14 @@ public final class TelemetryMetrics {
 
     private final List<ExporterMetrics> exporters = new CopyOnWriteArrayList<>();
     private final List<Consumer<Meter>> hostInstruments = new CopyOnWriteArrayList<>();
+
+    @GuardedBy("this")
     private final List<Series> series = new ArrayList<>();
+
+    @GuardedBy("this")
     private final Map<Instrument, Series> provided = new EnumMap<>(Instrument.class);
+
+    @GuardedBy("this")
     private final List<Exposition> expositions = new ArrayList<>();
 
     /** Creates the instruments, counters at zero. */
@@ -135,7 +142,7 @@ public final class TelemetryMetrics {
      */
     public synchronized void provide(Instrument instrument, LongSupplier reading) {
         if (instrument.isOfExporter()) {
-            throw new IllegalArgumentException(instrument + " is of exporters: ExporterMetrics.provide");
+            throw new IllegalArgumentException(instrument + " belongs to exporters; use ExporterMetrics.provide");
         }
         withdraw(instrument);
         if (series.stream().anyMatch(counted -> counted.instrument() == instrument)) {
