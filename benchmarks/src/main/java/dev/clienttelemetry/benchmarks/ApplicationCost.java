@@ -8,164 +8,136 @@ import com.sun.management.ThreadMXBean;
 import dev.clienttelemetry.application.ApplicationInput;
 import dev.clienttelemetry.application.ApplicationMetrics;
 import dev.clienttelemetry.application.ApplicationSettings;
-import dev.clienttelemetry.application.InstanceExport;
+import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What application metrics cost: CPU for a push that only counts into its application, beside the conversion of the same push;
- * heap for an application, and for an instance.
+ * Measures the CPU time of adding a push to its application, and the counted and the retained bytes of state.
  *
- * <p>{@code java -Xmx1g -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.ApplicationCost}
+ * <p>{@code java -Xmx1g -XX:+UseSerialGC -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.ApplicationCost}
  */
 public final class ApplicationCost {
     private static final int APPLICATIONS = 50;
     private static final int CLIENTS = 1000;
     private static final int ROUNDS = 21;
-    private static final int WARM_UP_ROUNDS = 10;
-    private static final int MILLION = 1_000_000;
+    private static final int WARM_UP_ROUNDS = 60;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private ApplicationCost() {}
+    private final TelemetryMetrics metrics = new TelemetryMetrics();
+    private final ClientInstances instances = new ClientInstances(System::nanoTime);
+    private final ClientPushReader reader = new ClientPushReader(Host.SETTINGS, metrics);
+    private final PushConverter converter = new PushConverter(Host.SETTINGS, metrics);
+    private final ApplicationMetrics applications;
+    private final ApplicationInput input;
+    private final RecordedPush source;
 
-    /** Runs for about a minute; with the argument {@code heap} it measures heap alone. */
-    public static void main(String[] args) {
-        if (args.length == 0) {
-            cpu(ConversionBenchmark.CONSUMER);
-            cpu(ConversionBenchmark.PRODUCER);
-        }
-        heapOfApplications();
-        heapOfInstances();
-    }
-
-    private static void cpu(String payload) {
-        RecordedPush source = new RecordedPush(payload);
-        PushConverter converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
-        ApplicationInput input = input(applications());
-        ClientInstances registry = new ClientInstances(System::nanoTime);
-        ClientInstance[] instances = new ClientInstance[CLIENTS];
-        for (int i = 0; i < CLIENTS; i++) {
-            instances[i] = registry.pushed(1, i, client("app-" + i % APPLICATIONS, i), 2000, false);
-        }
-        double[][] micros = new double[2][ROUNDS];
-        byte[][] pushes = new byte[CLIENTS][];
-        long allocated = 0;
-        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
-            long number = round + WARM_UP_ROUNDS;
-            for (int i = 0; i < CLIENTS; i++) {
-                pushes[i] = source.push(number);
-            }
-            long start = THREADS.getCurrentThreadCpuTime();
-            long before = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
-            for (int i = 0; i < CLIENTS; i++) {
-                input.add(instances[i], instances[i].client(), pushes[i]);
-            }
-            allocated = THREADS.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
-            long middle = THREADS.getCurrentThreadCpuTime();
-            for (int i = 0; i < CLIENTS; i++) {
-                converter.convert(instances[i], instances[i].client(), pushes[i], number * RecordedPush.INTERVAL_NANOS);
-            }
-            long end = THREADS.getCurrentThreadCpuTime();
-            if (round >= 0) {
-                micros[0][round] = (middle - start) / 1e3 / CLIENTS;
-                micros[1][round] = (end - middle) / 1e3 / CLIENTS;
-            }
-        }
-        double added = median(micros[0]);
-        double converted = median(micros[1]);
-        System.out.printf(
-                "%s: added to its application %.1f us and %d bytes allocated; converted for itself %.1f us; ratio"
-                        + " %.2f%n",
-                payload, added, allocated / CLIENTS, converted, added / converted);
-    }
-
-    private static void heapOfApplications() {
-        byte[] push = new RecordedPush(ConversionBenchmark.CONSUMER).push(0);
-        ApplicationMetrics applications = applications();
-        ApplicationInput input = input(applications);
-        ClientInstances registry = new ClientInstances(System::nanoTime);
-        input.add(registry.pushed(1, 0, client("first", 0), 2000, false), client("first", 0), push);
-        long before = usedHeap();
-        int seriesBefore = applications.series();
-        for (int i = 1; i <= CLIENTS; i++) {
-            Client client = client("app-" + i, i);
-            input.add(registry.pushed(1, i, client, 2000, false), client, push);
-        }
-        long bytes = usedHeap() - before;
-        System.out.printf(
-                "heap for an application with %d series and one instance: %,d bytes%n",
-                (applications.series() - seriesBefore) / CLIENTS, bytes / CLIENTS);
-        keep(applications, input, registry);
-    }
-
-    private static void heapOfInstances() {
-        byte[] push = new RecordedPush(ConversionBenchmark.LIBRDKAFKA).push(0);
-        ApplicationMetrics applications = applications();
-        ApplicationInput input = input(applications);
-        ClientInstances registry = new ClientInstances(System::nanoTime);
-        for (int i = 0; i < APPLICATIONS; i++) {
-            Client client = client("app-" + i, i);
-            input.add(registry.pushed(2, i, client, 2000, true), client, push);
-        }
-        long before = usedHeap();
-        for (int i = 0; i < MILLION; i++) {
-            Client client = client("app-" + i % APPLICATIONS, i);
-            input.add(registry.pushed(i, ~i, client, 2000, false), client, push);
-        }
-        System.out.printf(
-                "heap for an instance that is not exported by itself, of a million: %,d bytes%n",
-                (usedHeap() - before) / MILLION);
-        keep(applications, input, registry);
-    }
-
-    private static ApplicationMetrics applications() {
-        return new ApplicationMetrics(
+    private ApplicationCost(String payload, String selected) {
+        source = new RecordedPush(payload);
+        applications = new ApplicationMetrics(
                 new ApplicationSettings(
-                        new LinkedHashSet<>(List.of(
-                                Label.CLIENT_ID,
-                                Label.PRINCIPAL,
-                                Label.CLIENT_SOFTWARE_NAME,
-                                Label.CLIENT_SOFTWARE_VERSION)),
-                        "client_id",
+                        Set.of(Label.CLIENT_APPLICATION),
+                        List.of(selected),
                         List.of("group_id", "topic"),
                         List.of(),
-                        List.of(),
-                        2 * CLIENTS,
-                        5000,
                         60_000),
                 Host.SETTINGS,
-                "1",
-                false,
-                new TelemetryMetrics(),
+                new ServiceIdentity("cluster", "1", "1", Map.of()),
+                instances,
+                metrics,
                 System::nanoTime,
                 () -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+        input = new ApplicationInput(applications);
     }
 
-    private static ApplicationInput input(ApplicationMetrics applications) {
-        return new ApplicationInput(applications, InstanceExport.NONE);
+    /** Runs for less than a minute. */
+    public static void main(String[] args) {
+        for (String selected : List.of(ApplicationSettings.DEFAULT_METRICS, ApplicationSettings.ALL_METRICS)) {
+            for (String payload : List.of(ConversionBenchmark.CONSUMER, ConversionBenchmark.PRODUCER)) {
+                System.out.printf("%s, applications.metrics=%s%n", payload, selected);
+                new ApplicationCost(payload, selected).cpu();
+                new ApplicationCost(payload, selected).heap();
+            }
+        }
     }
 
-    /** Every string is an object of its own, as a broker makes them for each request. */
+    private void cpu() {
+        double[][] micros = new double[3][ROUNDS];
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+            for (int stages = 0; stages < micros.length; stages++) {
+                byte[] payload = source.push(round + WARM_UP_ROUNDS);
+                long start = THREADS.getCurrentThreadCpuTime();
+                pushAll(payload, APPLICATIONS, stages == 1, stages == 2);
+                micros[stages][Math.max(0, round)] = (THREADS.getCurrentThreadCpuTime() - start) / 1e3 / CLIENTS;
+            }
+        }
+        System.out.printf(
+                "  read %.1f us; read and added %.1f us; read and converted %.1f us; added/converted %.2f%n",
+                median(micros[0]), median(micros[1]), median(micros[2]), median(micros[1]) / median(micros[2]));
+    }
+
+    private void heap() {
+        heap("an instance", false, false);
+        heap("its cumulative state", false, true);
+        heap("an application", true, false);
+    }
+
+    private void heap(String state, boolean add, boolean convert) {
+        long retained = usedHeap();
+        long counted = instances.budget().bytes();
+        for (int interval = 0; interval < 2; interval++) {
+            pushAll(source.push(interval), CLIENTS, add, convert);
+            applications.advance();
+        }
+        System.out.printf(
+                "  %s: %,d bytes retained, %,d counted%n",
+                state, (usedHeap() - retained) / CLIENTS, (instances.budget().bytes() - counted) / CLIENTS);
+        Reference.reachabilityFence(this);
+    }
+
+    private void pushAll(byte[] payload, int names, boolean add, boolean convert) {
+        for (int i = 0; i < CLIENTS; i++) {
+            ClientInstance instance = instances.live(1, i);
+            if (instance == null) {
+                instance = instances.pushed(1, i, client("app" + i % names, i), 60_000, false);
+            }
+            try (Push push = reader.read(instance, instance.client(), payload)) {
+                if (add) {
+                    input.add(instance, instance.client(), push);
+                }
+                if (convert) {
+                    converter.convert(instance, instance.client(), push, System.nanoTime());
+                }
+            }
+        }
+    }
+
+    /** Creates new strings, as a broker does for each connection. */
     private static Client client(String clientId, int number) {
+        String[] facts = "apache-kafka-java 4.4.0 192.0.2.7 User:alice EXTERNAL SASL_SSL".split(" ", -1);
         return new Client(
-                new String(clientId),
-                new String("apache-kafka-java"),
-                new String("4.4.0"),
-                "10." + (number >> 16 & 255) + "." + (number >> 8 & 255) + "." + (number & 255),
-                Integer.toString(1024 + number % 60_000),
-                new String("User:alice"),
-                new String("EXTERNAL"),
-                new String("SASL_SSL"));
+                clientId,
+                facts[0],
+                facts[1],
+                facts[2],
+                Integer.toString(40_000 + number),
+                facts[3],
+                facts[4],
+                facts[5]);
     }
 
     private static double median(double[] values) {
@@ -174,15 +146,14 @@ public final class ApplicationCost {
     }
 
     private static long usedHeap() {
-        for (int i = 0; i < 3; i++) {
+        long least = Long.MAX_VALUE;
+        // The serial collector leaves some garbage in place in three of four full collections.
+        for (int i = 0; i < 4; i++) {
             System.gc();
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         }
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-    }
-
-    private static void keep(Object... objects) {
-        if (Arrays.hashCode(objects) == 0) {
-            System.out.println();
-        }
+        return least;
     }
 }

@@ -4,75 +4,130 @@
  */
 package dev.clienttelemetry.application;
 
-import io.opentelemetry.api.common.Attributes;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.memory.HeapSize;
+import dev.clienttelemetry.memory.Owner;
+import dev.clienttelemetry.memory.StateBudget;
 import io.opentelemetry.sdk.resources.Resource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
-/**
- * One application: its resource, its series, the number of its active instances. Its monitor guards the series, to which the
- * workers add; what else changes is guarded by {@link ApplicationMetrics}.
- */
+/** The series of one application. Thread-safe; a worker holds its monitor while it adds a push. */
 final class Application {
-    /** The values of the labels, in the order of the labels; null if unknown. */
-    final List<String> key;
+    /** This object, its empty map, its resource without the values, and its entry in the registry. */
+    private static final int BYTES = 512;
 
-    private final boolean isOther;
-    final Resource resource;
-    /** When its first series began. */
-    final long startEpochNanos;
+    private final Resource resource;
+    private final StateBudget budget;
 
-    final SeriesRows rows = new SeriesRows();
-    /** Few combinations of attributes belong to many names. */
-    private final Map<Attributes, Attributes> knownAttributes = new HashMap<>();
+    @GuardedBy("this")
+    private StateBudget.@Nullable Lease lease;
 
-    /** The end of the last interval. */
-    private volatile long shownEpochNanos;
+    @GuardedBy("this")
+    private Map<SeriesKey, ApplicationSeries> series = new HashMap<>();
 
-    /** The number of instances that pushed and did not end. Guarded by {@link ApplicationMetrics}. */
-    int members;
-    /** How often an instance became a member. Guarded by {@link ApplicationMetrics}. */
-    long joins;
-    /** The same at the end of the last interval. */
-    volatile int shownMembers;
-    /** Whether the values of the last interval are to be sent. Guarded by {@link ApplicationMetrics}. */
-    boolean sending;
-    /** Whether there are no members and all was sent. Guarded by {@link ApplicationMetrics}. */
-    boolean ended;
-    /** When it ended, by the monotonic clock. */
-    long endedNanos;
+    @GuardedBy("this")
+    private int peakSize;
 
-    Application(List<String> key, boolean isOther, Resource resource, long startEpochNanos) {
-        this.key = key;
-        this.isOther = isOther;
+    Application(Resource resource, StateBudget budget) {
         this.resource = resource;
-        this.startEpochNanos = startEpochNanos;
+        this.budget = budget;
     }
 
-    /** Returns whether instances count in it for which there was no room. */
-    boolean isOther() {
-        return isOther;
+    /** Reserves the memory of the application without series; returns false if the budget refuses it. */
+    synchronized boolean open(Owner owner, Runnable evict) {
+        long bytes = BYTES;
+        for (Object value : resource.getAttributes().asMap().values()) {
+            bytes += HeapSize.of(value.toString());
+        }
+        lease = budget.lease(owner, bytes, evict);
+        return lease != null;
     }
 
-    /** Returns the one object for equal attributes. */
-    Attributes shared(Attributes attributes) {
-        Attributes known = knownAttributes.putIfAbsent(attributes, attributes);
-        return known == null ? attributes : known;
+    synchronized boolean isOpen() {
+        return lease != null;
     }
 
-    /** Ends an interval; returns whether everything that was added is shown. */
-    synchronized boolean advance(long nowEpochNanos, boolean keepPrevious) {
-        shownEpochNanos = nowEpochNanos;
-        return rows.advance(nowEpochNanos, keepPrevious);
+    @GuardedBy("this")
+    @Nullable
+    ApplicationSeries find(SeriesKey key) {
+        return series.get(key);
     }
 
-    /** Returns the end of the last interval in Unix nanoseconds. */
-    long shownEpochNanos() {
-        return shownEpochNanos;
+    /** Adds a series, unless the budget refuses it. */
+    @GuardedBy("this")
+    @Nullable
+    ApplicationSeries create(SeriesKey key, Owner owner, long epochNanos) {
+        StateBudget.Lease granted = budget.lease(owner, ApplicationSeries.bytes(key), () -> remove(key));
+        if (granted == null) {
+            return null;
+        }
+        ApplicationSeries created = new ApplicationSeries(key, granted, epochNanos);
+        series.put(key, created);
+        peakSize = Math.max(peakSize, series.size());
+        return created;
     }
 
-    synchronized int series() {
-        return rows.size();
+    private synchronized void remove(SeriesKey key) {
+        ApplicationSeries removed = series.remove(key);
+        if (removed != null) {
+            removed.close();
+        }
+        if (series.size() < peakSize / 2) {
+            // A HashMap never shrinks its table.
+            series = new HashMap<>(series);
+            peakSize = series.size();
+        }
+    }
+
+    /**
+     * Ends an interval: drops expired series and publishes the others. Closes the application if none is left.
+     *
+     * @param published called for each published series
+     * @return whether all points are published
+     */
+    synchronized boolean publish(Interval interval, BiConsumer<ApplicationMetric, ApplicationSeries.Cell> published) {
+        boolean complete = true;
+        List<SeriesKey> expired = new ArrayList<>();
+        for (Map.Entry<SeriesKey, ApplicationSeries> entry : series.entrySet()) {
+            if (entry.getValue().isExpired(interval.endNanos())) {
+                expired.add(entry.getKey());
+            } else {
+                complete &= entry.getValue().publish(resource, interval);
+                published.accept(entry.getKey().metric, entry.getValue().cell);
+            }
+        }
+        expired.forEach(this::remove);
+        if (series.isEmpty()) {
+            close();
+        }
+        return complete;
+    }
+
+    /** Returns the published values. */
+    synchronized List<SeriesValues> values() {
+        return series.values().stream()
+                .map(one -> one.cell.values)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    synchronized int size() {
+        return series.size();
+    }
+
+    /** Releases all memory. Idempotent. */
+    synchronized void close() {
+        series.values().forEach(ApplicationSeries::close);
+        series.clear();
+        if (lease != null) {
+            lease.close();
+            lease = null;
+        }
     }
 }

@@ -4,214 +4,236 @@
  */
 package dev.clienttelemetry.application;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.AttributeReader;
+import dev.clienttelemetry.core.otlp.MetricKind;
+import dev.clienttelemetry.core.otlp.Push;
+import dev.clienttelemetry.core.otlp.PushedMetric;
+import dev.clienttelemetry.core.otlp.PushedPoint;
+import dev.clienttelemetry.core.otlp.Utf8;
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.metrics.ApplicationDropReason;
 import dev.clienttelemetry.metrics.ReasonCounter;
-import dev.clienttelemetry.otlp.AttributeReader;
-import dev.clienttelemetry.otlp.PointReader;
-import io.opentelemetry.api.common.Attributes;
-import io.opentelemetry.api.common.AttributesBuilder;
+import io.opentelemetry.api.common.AttributeKey;
+import java.util.Collections;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Adds pushes to the metrics of their applications. Each worker has its own, for the instances that it converts. For one thread.
+ * Adds pushes to the metrics of their applications. For one thread: each worker has its own.
  *
- * <p>A push is added unless it repeats the instance's previous one: the same times and values of the same series. Times have no other
- * meaning, so that a gap or a clock that was set back changes nothing.
+ * <p>A push is added unless it repeats the instance's previous one. Its times have no other meaning, so a gap or a clock
+ * that was set back changes nothing.
  */
 public final class ApplicationInput {
-    private static final Logger LOG = LoggerFactory.getLogger(ApplicationInput.class);
+    private static final List<AttributeKey<String>> SOFTWARE = List.of(
+            AttributeKey.stringKey(Label.CLIENT_SOFTWARE_NAME.key()),
+            AttributeKey.stringKey(Label.CLIENT_SOFTWARE_VERSION.key()));
+
+    /** The maximum length of a name and the values of its kept attributes together. */
+    private static final int MAX_IDENTITY_LENGTH = 1024;
+    /** Clients count in 64-bit integers. Sums of values in that range stay finite. */
+    private static final double MAX_VALUE = 0x1p63;
+
+    private static final long HASH_MULTIPLIER = 0x9e3779b97f4a7c15L;
 
     private final ApplicationMetrics applications;
-    private final boolean enabled;
-    private final int seriesMax;
-    private final List<String> attributes;
-    private final InstanceExport export;
-    private final PushPoints points;
+    private final MetricSelection selection;
+    private final List<AttributeKey<String>> keys;
+    private final byte[][] pushedKeys;
+    /** librdkafka pushes {@code node.id} for {@code node_id}. */
+    private final byte[][] dottedKeys;
+
+    private final String[] noValues;
     private final ReasonCounter<ApplicationDropReason> dropped;
-    private final RateLimitedLog limitedLog;
-    private final SharedStrings strings = new SharedStrings();
-    private boolean anyUnknown;
 
-    /**
-     * Creates an input.
-     *
-     * @param applications what pushes are added to
-     * @param export which instances are exported by themselves
-     */
-    public ApplicationInput(ApplicationMetrics applications, InstanceExport export) {
+    /** Creates an input for the applications. */
+    public ApplicationInput(ApplicationMetrics applications) {
+        List<String> attributes = applications.settings().attributes();
         this.applications = applications;
-        this.enabled = applications.settings().isEnabled();
-        this.seriesMax = applications.settings().seriesMax();
-        this.attributes = applications.settings().attributes();
-        this.export = export;
-        this.points = new PushPoints(applications.settings(), applications.seed());
+        this.selection = new MetricSelection(applications.settings());
+        this.keys = attributes.stream().map(AttributeKey::stringKey).toList();
+        this.pushedKeys = Utf8.encode(attributes);
+        this.dottedKeys = Utf8.encode(
+                attributes.stream().map(key -> key.replace('_', '.')).toList());
+        this.noValues = Collections.nCopies(attributes.size(), "").toArray(String[]::new);
         this.dropped = applications.metrics().applicationPointsDropped();
-        this.limitedLog = new RateLimitedLog(LOG, System::nanoTime);
     }
 
     /**
-     * Adds a push to its application.
+     * Adds a push to its application. Does nothing if application metrics are off.
      *
-     * @param instance whose push it is
+     * @param instance the instance that pushed
      * @param client the client as the host knew it when it pushed
-     * @param payload a payload that {@link dev.clienttelemetry.core.otlp.PushCheck} accepted; it is not changed
-     * @return whether the instance is also exported by itself
+     * @param push the push before its deltas are converted; it is not changed
      */
-    public boolean add(ClientInstance instance, Client client, byte[] payload) {
-        Member member = memberOf(instance, client);
-        if (!enabled) {
-            return member.exported;
-        }
-        points.read(payload);
-        if (points.hash == member.pushHash) {
-            dropped.add(ApplicationDropReason.REPEAT, points.count);
-            return member.exported;
-        }
-        member.pushHash = points.hash;
-        boolean leaves = member.left || instance.ended() && !instance.terminated();
-        if (member.application != null && member.application.isOther() && applications.hasRoom()) {
-            leave(member);
-        }
-        if (member.application == null) {
-            member.application = applications.join(instance, member.client);
-        }
-        try {
-            add(member, payload);
-        } finally {
-            if (leaves) {
-                left(instance);
-            }
-        }
-        return member.exported;
-    }
-
-    /** Ends the membership of an instance in its application. */
-    public void left(ClientInstance instance) {
-        Member member = (Member) instance.attachment();
-        if (member == null) {
-            // Its pushes may still come, and must not make it a member for ever.
-            member = new Member();
-            instance.attach(member);
-        }
-        member.left = true;
-        leave(member);
-    }
-
-    private void leave(Member member) {
-        if (member.application != null) {
-            applications.leave(member.application);
-            member.application = null;
-        }
-    }
-
-    private Member memberOf(ClientInstance instance, Client client) {
-        Member member = (Member) instance.attachment();
-        if (member == null) {
-            member = new Member();
-            instance.attach(member);
-        }
-        if (member.client != client && !client.equals(member.client)) {
-            leave(member);
-            member.client = strings.share(client);
-            instance.replace(client, member.client);
-            member.exported = export.exports(instance, client);
-        }
-        return member;
-    }
-
-    private void add(Member member, byte[] payload) {
-        Application application = member.application;
-        synchronized (application) {
-            anyUnknown = false;
-            for (int point = 0; point < points.count; point++) {
-                SeriesRows.Kind kind = points.kinds[point];
-                if (kind != null) {
-                    add(application.rows, point);
-                } else if (points.reasons[point] != null) {
-                    dropped.increment(points.reasons[point]);
-                }
-            }
-            if (anyUnknown) {
-                points.readAgain(payload, (point, reader) -> addNew(member, point, reader));
-            }
-        }
-    }
-
-    private void add(SeriesRows rows, int point) {
-        int row = rows.find(points.series[point]);
-        if (row < 0) {
-            anyUnknown = true;
+    public void add(ClientInstance instance, Client client, Push push) {
+        if (!applications.settings().isEnabled() || push.metrics().isEmpty()) {
             return;
         }
-        rows.add(row, points.values[point]);
-        points.kinds[point] = null;
-    }
-
-    /** Adds a point whose series was unknown when the push was read. */
-    private void addNew(Member member, int point, PointReader reader) {
-        SeriesRows.Kind kind = points.kinds[point];
-        if (kind == null) {
+        Membership membership = instance.state(Membership.class);
+        if (membership == null) {
+            // If it is refused, the points still count, but the instance does not.
+            membership = new Membership();
+            instance.keep(membership, Membership.BYTES);
+        }
+        long hash = hash(push);
+        if (hash == membership.pushHash) {
+            dropAll(push, ApplicationDropReason.REPEAT);
             return;
         }
-        Application application = member.application;
-        SeriesRows rows = application.rows;
-        int row = rows.find(points.series[point]);
-        if (row < 0) {
-            if (!applications.reserveSeries(application)) {
-                dropped.increment(ApplicationDropReason.SERIES_BOUND);
-                logSeriesBound(member.client);
+        membership.pushHash = hash;
+        while (true) {
+            Application application = applications.applicationOf(instance, client);
+            if (application == null) {
+                dropAll(push, ApplicationDropReason.STATE_FULL);
                 return;
             }
-            row = rows.add(
-                    points.series[point],
-                    kind,
-                    applications.names(reader.name().toString()),
-                    application.shared(kept(reader)),
-                    applications.nowEpochNanos());
+            if (new Addition(application, instance, client).run(push, membership)) {
+                return;
+            }
         }
-        rows.add(row, points.values[point]);
     }
 
-    private Attributes kept(PointReader reader) {
-        if (attributes.isEmpty()) {
-            return Attributes.empty();
+    private static long hash(Push push) {
+        long hash = push.size();
+        for (PushedMetric metric : push.metrics()) {
+            for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                hash = Long.rotateLeft(hash ^ Double.doubleToRawLongBits(point.doubleValue()), 29) * HASH_MULTIPLIER;
+                hash += metric.nameHash() + point.time();
+            }
         }
-        AttributesBuilder kept = Attributes.builder();
-        keep(reader.resourceAttributes(), kept);
-        keep(reader.pointAttributes(), kept);
-        return kept.build();
+        return hash;
     }
 
-    private void keep(AttributeReader from, AttributesBuilder kept) {
-        while (from.next()) {
-            String key = from.key().toString();
-            if (attributes.contains(key)) {
-                switch (from.valueType()) {
-                    case STRING, BYTES -> kept.put(key, from.text().toString());
-                    case LONG -> kept.put(key, from.longValue());
-                    case DOUBLE -> kept.put(key, from.doubleValue());
-                    case BOOLEAN -> kept.put(key, from.booleanValue());
-                    case OTHER -> {
-                        // No label of a series.
+    private void dropAll(Push push, ApplicationDropReason reason) {
+        for (PushedMetric metric : push.metrics()) {
+            if (!selection.select(metric).aggregates().isEmpty()) {
+                for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                    dropped.add(reason, point.isCoarse() ? 0 : 1);
+                }
+            }
+        }
+    }
+
+    /** Returns the values of the kept attributes: the inherited array itself if the reader has none of them. */
+    private String[] keptValues(AttributeReader attributes, String[] inherited) {
+        String[] values = inherited;
+        while (attributes.next()) {
+            for (int i = 0; i < pushedKeys.length; i++) {
+                if (attributes.key().is(pushedKeys[i]) || attributes.key().is(dottedKeys[i])) {
+                    values = values.clone();
+                    String value = attributes.valueText();
+                    // The constant, because the budget does not count empty values.
+                    values[i] = value.isEmpty() ? "" : value;
+                }
+            }
+        }
+        return values;
+    }
+
+    private static @Nullable ApplicationDropReason reasonToDrop(
+            PushedMetric metric, PushedPoint point, String[] values) {
+        boolean gauge = metric.kind() == MetricKind.GAUGE;
+        if (!gauge && (metric.kind() != MetricKind.SUM || !metric.isMonotonic())) {
+            return ApplicationDropReason.OTHER_KIND;
+        }
+        if (!gauge && !metric.isDelta()) {
+            return ApplicationDropReason.NOT_DELTA;
+        }
+        if (!point.isFinite()) {
+            return gauge ? ApplicationDropReason.NAN_GAUGE : ApplicationDropReason.NON_FINITE;
+        }
+        if (!gauge && point.doubleValue() < 0) {
+            return ApplicationDropReason.NEGATIVE_DELTA;
+        }
+        if (Math.abs(point.doubleValue()) > MAX_VALUE) {
+            return ApplicationDropReason.OUT_OF_RANGE;
+        }
+        int length = metric.name().length();
+        for (String value : values) {
+            length += value.length();
+        }
+        return length > MAX_IDENTITY_LENGTH ? ApplicationDropReason.TOO_LONG : null;
+    }
+
+    /** Adds one push to one application. */
+    private final class Addition {
+        private final Application application;
+        private final ClientInstance instance;
+        private final Client client;
+        private final long nowNanos = applications.nowNanos();
+        /** After one refusal, the push does not contend for the budget's lock again. */
+        private boolean refused;
+
+        Addition(Application application, ClientInstance instance, Client client) {
+            this.application = application;
+            this.instance = instance;
+            this.client = client;
+        }
+
+        /** Returns false, without adding anything, if the application was closed meanwhile. */
+        boolean run(Push push, Membership membership) {
+            SeriesKey software = new SeriesKey(
+                    ApplicationMetric.INSTANCES,
+                    SOFTWARE,
+                    Objects.requireNonNullElse(client.softwareName(), ""),
+                    Objects.requireNonNullElse(client.softwareVersion(), ""));
+            synchronized (application) {
+                if (!application.isOpen()) {
+                    return false;
+                }
+                membership.cell = add(software, 0);
+                addMetrics(push);
+                return true;
+            }
+        }
+
+        @GuardedBy("application")
+        private void addMetrics(Push push) {
+            int resource = -1;
+            String[] resourceValues = noValues;
+            for (PushedMetric pushed : push.metrics()) {
+                ApplicationMetric metric = selection.select(pushed);
+                if (metric.aggregates().isEmpty()) {
+                    continue;
+                }
+                if (pushed.resourceIndex() != resource) {
+                    resource = pushed.resourceIndex();
+                    resourceValues = keptValues(pushed.resource().attributes(), noValues);
+                }
+                for (PushedPoint point = pushed.firstPoint(); point != null; point = point.next()) {
+                    if (point.isCoarse()) {
+                        continue;
+                    }
+                    String[] values = keptValues(point.attributes(), resourceValues);
+                    ApplicationDropReason reason = reasonToDrop(pushed, point, values);
+                    if (reason != null) {
+                        dropped.increment(reason);
+                    } else if (add(new SeriesKey(metric, keys, values), point.doubleValue()) == null) {
+                        dropped.increment(ApplicationDropReason.STATE_FULL);
                     }
                 }
             }
         }
-    }
 
-    private void logSeriesBound(Client client) {
-        limitedLog.warn(
-                "series",
-                () -> "New series are left out of application metrics, because"
-                        + " client.telemetry.applications.series.max=" + seriesMax
-                        + " is reached by an application, or client.telemetry.series.max by all; for example of client id "
-                        + (client.clientId() == null ? "unknown" : Quoted.text(client.clientId()))
-                        + ". Raise it, or keep fewer attributes (client.telemetry.applications.attributes)");
+        /** Adds a value and returns the cell of its series, unless the budget refuses a new series. */
+        @GuardedBy("application")
+        private ApplicationSeries.@Nullable Cell add(SeriesKey key, double value) {
+            ApplicationSeries series = application.find(key);
+            if (series == null && !refused) {
+                series = application.create(key, Owner.of(client), applications.nowEpochNanos());
+            }
+            if (series == null) {
+                refused = true;
+                return null;
+            }
+            series.add(value, instance, nowNanos);
+            return series.cell;
+        }
     }
 }

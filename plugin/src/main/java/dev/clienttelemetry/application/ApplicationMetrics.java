@@ -5,105 +5,229 @@
 package dev.clienttelemetry.application;
 
 import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.export.ApplicationSnapshot;
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.instance.Labels;
+import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
+import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.sdk.common.InstrumentationScopeInfo;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The applications and their metrics, with one OpenTelemetry resource for each application. Thread-safe.
- *
- * <p>Workers {@linkplain ApplicationInput add} pushes. What is sent and served are the values at the end of the last interval,
- * which {@link #advance} ends. An application whose last instance ended is sent until all of its values were sent once, and
- * served for five more minutes.
+ * Holds the applications, each of which is one OpenTelemetry resource. Workers {@linkplain ApplicationInput add} pushes,
+ * and one thread {@linkplain #advance ends intervals}. Exports and scrapes read the values of the last interval.
+ * Thread-safe.
  */
 public final class ApplicationMetrics {
-    /** The value of all labels of the application in which instances count for which there is no room. */
-    static final String OTHER = "other";
-
-    private static final Logger LOG = LoggerFactory.getLogger(ApplicationMetrics.class);
     private static final String SCOPE = "dev.clienttelemetry.application";
-    private static final long SERVED_AFTER_END_NANOS = TimeUnit.MINUTES.toNanos(5);
-    /** A gauge is served so long after its last sample: a client's longest push interval. */
-    private static final long SERVED_GAUGE_NANOS = TimeUnit.MINUTES.toNanos(5);
-
-    private static final long MS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final int SHARED_NAMES_MAX = 4096;
-    /** At most four points each. */
-    private static final int ROWS_AT_ONCE = 250;
+    private static final AttributeKey<String> SERVICE_NAME = AttributeKey.stringKey("service.name");
+    private static final AttributeKey<String> SERVICE_INSTANCE_ID = AttributeKey.stringKey("service.instance.id");
+    private static final long NANOS_PER_MS = 1_000_000;
+    /** Keeps an item below the 4 MiB that a gRPC server accepts by default, also with the longest names. */
+    private static final int MAX_SERIES_PER_ITEM = 250;
 
     private final ApplicationSettings settings;
     private final ConversionSettings host;
+    private final String writerId;
+    private final InstrumentationScopeInfo scope;
+    private final ClientInstances instances;
     private final TelemetryMetrics metrics;
     private final LongSupplier nanoClock;
+    private final long origin;
     private final LongSupplier epochNanos;
-    private final boolean delta;
-    private final InstrumentationScopeInfo scope;
-    private final List<Label> labels;
-    /** Who writes the series, so that no other does: the broker, or a host without an id, such as a gateway, until it ends. */
-    private final String writer;
+    private final Set<Label> identifyingLabels = EnumSet.of(Label.PRINCIPAL);
+    private final Map<Label, AttributeKey<String>> resourceLabels = new EnumMap<>(Label.class);
+    /** By {@code service.instance.id}. */
+    private final ConcurrentMap<String, Application> applications = new ConcurrentHashMap<>();
 
-    private final List<String> otherKey;
-    private final Map<List<String>, Application> applications = new HashMap<>();
-    private final Map<String, MetricNames> names = new ConcurrentHashMap<>();
-    private final AtomicInteger series = new AtomicInteger();
-    private final long seed = new SecureRandom().nextLong();
-    private volatile boolean hasRoom = true;
-    private boolean otherLogged;
-    private long lastEpochNanos;
+    private volatile Snapshot snapshot = new Snapshot(new Interval(0, 0, 0), List.of());
+
+    private record ItemKey(String id) {
+        @Override
+        public String toString() {
+            return "application " + Quoted.text(id);
+        }
+    }
 
     /**
      * Creates a registry without applications.
      *
-     * @param settings what the configuration says
-     * @param host labels that belong to the broker, and the bound on all series together
-     * @param version the plugin's version
-     * @param delta whether {@link #collect} gives sums and histograms of delta temporality
-     * @param metrics counts what is left out
+     * @param settings selects applications, metrics and attributes
+     * @param host the labels of the host, the rule for {@code service.name}, and the temporality
+     * @param writer makes series unique for each cluster and broker
+     * @param instances the instances to count, and the state budget
+     * @param metrics shows the number of applications and counts dropped points
      * @param nanoClock a monotonic clock in nanoseconds
      * @param epochNanos the time in Unix nanoseconds
      */
     public ApplicationMetrics(
             ApplicationSettings settings,
             ConversionSettings host,
-            String version,
-            boolean delta,
+            ServiceIdentity writer,
+            ClientInstances instances,
             TelemetryMetrics metrics,
             LongSupplier nanoClock,
             LongSupplier epochNanos) {
         this.settings = settings;
         this.host = host;
+        this.writerId = writer.instanceId();
+        this.scope = InstrumentationScopeInfo.builder(SCOPE)
+                .setVersion(writer.version())
+                .build();
+        this.instances = instances;
         this.metrics = metrics;
         this.nanoClock = nanoClock;
+        this.origin = nanoClock.getAsLong();
         this.epochNanos = epochNanos;
-        this.delta = delta;
-        this.scope = InstrumentationScopeInfo.builder(SCOPE).setVersion(version).build();
-        this.labels = List.copyOf(settings.labels());
-        this.writer = host.brokerId() == null ? UUID.randomUUID().toString() : host.brokerId();
-        this.otherKey = Collections.nCopies(labels.size(), OTHER);
+        identifyingLabels.addAll(settings.labels());
+        Stream.concat(identifyingLabels.stream(), Stream.of(Label.BROKER_ID, Label.CLUSTER_ID))
+                .forEach(label -> resourceLabels.put(label, AttributeKey.stringKey(label.key())));
+        metrics.provide(Instrument.APPLICATIONS, this::size);
+        metrics.provide(Instrument.APPLICATION_SERIES, this::series);
+    }
+
+    /** Returns the number of applications. */
+    public int size() {
+        return applications.size();
+    }
+
+    /** Returns the number of series of all applications. The aggregates of a gauge count as one. */
+    public int series() {
+        return applications.values().stream().mapToInt(Application::size).sum();
+    }
+
+    /**
+     * Ends an interval: publishes the points that were added, and drops expired series. For one thread.
+     *
+     * @return false if a new series was published at zero, so that its points need another interval
+     */
+    public boolean advance() {
+        // Two intervals never end at the same time, also if the clock stands still.
+        long start = snapshot.interval().endEpochNanos();
+        Interval interval = new Interval(start, Math.max(nowEpochNanos(), start + NANOS_PER_MS), nowNanos());
+        instances.forEach(ApplicationMetrics::count);
+        Map<ApplicationMetric, List<ApplicationSeries.Cell>> byMetric = new TreeMap<>();
+        BiConsumer<ApplicationMetric, ApplicationSeries.Cell> published = (metric, cell) ->
+                byMetric.computeIfAbsent(metric, absent -> new ArrayList<>(1)).add(cell);
+        boolean complete = true;
+        for (Application application : applications.values()) {
+            complete &= application.publish(interval, published);
+        }
+        applications.values().removeIf(application -> !application.isOpen());
+        snapshot = new Snapshot(
+                interval, byMetric.values().stream().map(List::copyOf).toList());
+        return complete;
+    }
+
+    private static void count(ClientInstance instance) {
+        Membership membership = instance.state(Membership.class);
+        ApplicationSeries.Cell cell = membership == null ? null : membership.cell;
+        if (cell != null) {
+            cell.instances++;
+        }
+    }
+
+    /**
+     * Produces the metrics of the last interval in the configured temporality. For the thread that calls {@link #advance}.
+     *
+     * @param items called once for each application, and several times for a large one. The first argument identifies
+     *     the application across intervals and describes it for logs
+     */
+    public void collect(BiConsumer<Object, Collection<MetricData>> items) {
+        IntervalData data = new IntervalData(scope, snapshot.interval(), host.temporality() != Temporality.CUMULATIVE);
+        applications.forEach((id, application) -> {
+            List<SeriesValues> values = application.values();
+            for (int from = 0; from < values.size(); from += MAX_SERIES_PER_ITEM) {
+                List<MetricData> item =
+                        data.of(values.subList(from, Math.min(from + MAX_SERIES_PER_ITEM, values.size())));
+                if (!item.isEmpty()) {
+                    items.accept(new ItemKey(id), item);
+                }
+            }
+        });
+    }
+
+    /** Returns the cumulative metrics of the last interval. */
+    public Collection<MetricData> scrape() {
+        IntervalData data = new IntervalData(scope, snapshot.interval(), false);
+        return applications.values().stream()
+                .flatMap(one -> data.of(one.values()).stream())
+                .toList();
+    }
+
+    /** Returns the snapshot of the last interval, which all scrapes share. */
+    public ApplicationSnapshot snapshot() {
+        return snapshot;
+    }
+
+    /** Returns the application of an instance, unless the budget refuses a new one. Another thread may close it. */
+    @Nullable
+    Application applicationOf(ClientInstance instance, Client client) {
+        StringBuilder text = new StringBuilder(128);
+        for (Label label : identifyingLabels) {
+            text.append(value(label, instance, client).replace("%", "%25").replace("/", "%2F"))
+                    .append('/');
+        }
+        return applications.compute(text.append(writerId).toString(), (id, known) -> {
+            if (known != null && known.isOpen()) {
+                return known;
+            }
+            Application created = new Application(resource(id, instance, client), instances.budget());
+            Runnable evict = () -> {
+                created.close();
+                applications.remove(id, created);
+            };
+            return created.open(Owner.of(client), evict) ? created : null;
+        });
+    }
+
+    private Resource resource(String id, ClientInstance instance, Client client) {
+        String rule = host.serviceName();
+        // The rule may name a label that differs between the instances of an application.
+        boolean usable =
+                resourceLabels.keySet().stream().anyMatch(label -> label.key().equals(rule));
+        String nameKey = usable ? rule : Label.CLIENT_APPLICATION.key();
+        String serviceName = ConversionSettings.UNKNOWN_SERVICE;
+        AttributesBuilder attributes = Attributes.builder().put(SERVICE_INSTANCE_ID, id);
+        for (Map.Entry<Label, AttributeKey<String>> label : resourceLabels.entrySet()) {
+            String value = value(label.getKey(), instance, client);
+            if (!value.isEmpty()) {
+                attributes.put(label.getValue(), value);
+                serviceName = label.getKey().key().equals(nameKey) ? value : serviceName;
+            }
+        }
+        attributes.put(SERVICE_NAME, rule.startsWith("=") ? rule.substring(1) : serviceName);
+        return Resource.create(attributes.build());
+    }
+
+    private String value(Label label, ClientInstance instance, Client client) {
+        return Objects.requireNonNullElse(Labels.value(label, host.brokerId(), host.clusterId(), instance, client), "");
     }
 
     ApplicationSettings settings() {
@@ -114,243 +238,12 @@ public final class ApplicationMetrics {
         return metrics;
     }
 
-    /** Returns the secret of all hashes. */
-    long seed() {
-        return seed;
+    /** Returns the nanoseconds since this registry was created. */
+    long nowNanos() {
+        return nanoClock.getAsLong() - origin;
     }
 
     long nowEpochNanos() {
         return epochNanos.getAsLong();
-    }
-
-    /** Returns the number of applications, also of those that ended and are still served. */
-    public synchronized int size() {
-        return applications.size();
-    }
-
-    /** Returns the number of series of all applications. */
-    public int series() {
-        return series.get();
-    }
-
-    /** Reserves a series of an application; returns false if there is no room. */
-    boolean reserveSeries(Application application) {
-        if (application.rows.size() >= settings.seriesMax()) {
-            return false;
-        }
-        series.incrementAndGet();
-        return true;
-    }
-
-    /** Returns the names for a client's name; the same object for the same name, while there are not too many. */
-    MetricNames names(String name) {
-        MetricNames known = names.get(name);
-        if (known == null) {
-            known = MetricNames.of(name);
-            if (names.size() < SHARED_NAMES_MAX) {
-                names.put(name, known);
-            }
-        }
-        return known;
-    }
-
-    /** Returns the application of an instance, which becomes a member of it. */
-    Application join(ClientInstance instance, Client client) {
-        List<String> key = new ArrayList<>(labels.size());
-        for (Label label : labels) {
-            String value = Labels.value(label, host.brokerId(), host.clusterId(), instance, client);
-            key.add(value == null || value.isEmpty() ? null : value);
-        }
-        synchronized (this) {
-            Application application = applications.get(key);
-            if (application == null && isFull() && !forgetAnEndedOne()) {
-                metrics.counter(Instrument.APPLICATION_OTHER_INSTANCES).increment();
-                logOther(client);
-                key = otherKey;
-                application = applications.get(key);
-            }
-            if (application == null) {
-                application = new Application(key, key.equals(otherKey), resource(key), nowEpochNanos());
-                applications.put(key, application);
-                hasRoom = !isFull();
-            }
-            application.members++;
-            application.joins++;
-            application.ended = false;
-            return application;
-        }
-    }
-
-    /** Returns whether there may be another application, so that instances can leave the one of the rest. */
-    boolean hasRoom() {
-        return hasRoom;
-    }
-
-    /** Ends the membership of an instance. */
-    synchronized void leave(Application application) {
-        application.members--;
-    }
-
-    private boolean isFull() {
-        return applications.size() - (applications.containsKey(otherKey) ? 1 : 0) >= settings.max();
-    }
-
-    /** Makes room before the time is up, but not before the last values were sent. */
-    private boolean forgetAnEndedOne() {
-        Application longest = null;
-        for (Application application : applications.values()) {
-            boolean isOver = application.ended && !application.sending && !application.isOther();
-            if (isOver && (longest == null || application.endedNanos - longest.endedNanos < 0)) {
-                longest = application;
-            }
-        }
-        if (longest == null) {
-            return false;
-        }
-        forget(longest);
-        return true;
-    }
-
-    private void forget(Application application) {
-        applications.remove(application.key);
-        series.addAndGet(-application.series());
-        hasRoom = !isFull();
-    }
-
-    private void logOther(Client client) {
-        if (!otherLogged) {
-            otherLogged = true;
-            LOG.warn(
-                    "Client instances count into one application whose labels are '{}', because"
-                            + " client.telemetry.applications.max={} is reached; for example of client id {}. Raise it, or"
-                            + " choose client.telemetry.applications.labels with fewer values. This is logged once",
-                    OTHER,
-                    settings.max(),
-                    client.clientId() == null ? "unknown" : Quoted.text(client.clientId()));
-        }
-    }
-
-    /**
-     * Ends an interval: what was added until now is what {@link #collect} and {@link #scrape} return until the next call. For one
-     * thread.
-     *
-     * @return whether all that was added is shown. It is not if a series is new and shown at zero
-     */
-    public boolean advance() {
-        List<Application> all;
-        synchronized (this) {
-            all = new ArrayList<>(applications.values());
-        }
-        // Two intervals never end at the same time, also if the clock stands still.
-        long epoch = Math.max(epochNanos.getAsLong(), lastEpochNanos + MS_NANOS);
-        lastEpochNanos = epoch;
-        long now = nanoClock.getAsLong();
-        boolean complete = true;
-        for (Application application : all) {
-            if (isOver(application, now)) {
-                continue;
-            }
-            long joins;
-            synchronized (this) {
-                // Before the values are read: an instance leaves after its last push was added.
-                application.shownMembers = application.members;
-                joins = application.members == 0 ? application.joins : -1;
-            }
-            boolean shown = application.advance(epoch, delta);
-            complete &= shown;
-            synchronized (this) {
-                application.sending = true;
-                if (shown && application.joins == joins) {
-                    application.ended = true;
-                    application.endedNanos = now;
-                }
-            }
-        }
-        return complete;
-    }
-
-    /** Returns whether all of an application was sent after its last instance ended; forgets it if it was served long enough. */
-    private synchronized boolean isOver(Application application, long now) {
-        if (!application.ended || application.members > 0) {
-            return false;
-        }
-        application.sending = false;
-        if (now - application.endedNanos >= SERVED_AFTER_END_NANOS
-                && applications.get(application.key) == application) {
-            forget(application);
-        }
-        return true;
-    }
-
-    /** Passes the metrics of the last interval to a consumer, by application. For the thread that calls {@link #advance}. */
-    public void collect(BiConsumer<Object, List<MetricData>> consumer) {
-        for (Application application : applications(true)) {
-            int series = application.series();
-            for (int row = 0; row == 0 || row < series; row += ROWS_AT_ONCE) {
-                List<MetricData> part = new ArrayList<>();
-                synchronized (application) {
-                    shown(application, delta, 0).addTo(part, row, Math.min(row + ROWS_AT_ONCE, series));
-                }
-                consumer.accept(application.key, part);
-            }
-        }
-    }
-
-    /**
-     * Returns the metrics to serve to scrapes: cumulative sums, gauges, and exponential histograms of one fixed scale, as they
-     * were at the end of the last interval. An application whose last instance ended is among them for five more minutes. Never
-     * blocks for long and changes nothing, so that any number of scrapers may call it.
-     */
-    public Collection<MetricData> scrape() {
-        List<MetricData> all = new ArrayList<>();
-        for (Application application : applications(false)) {
-            synchronized (application) {
-                shown(application, false, SERVED_GAUGE_NANOS).addTo(all, 0, application.rows.size());
-            }
-        }
-        return all;
-    }
-
-    private synchronized List<Application> applications(boolean onlyToSend) {
-        List<Application> chosen = new ArrayList<>();
-        for (Application application : applications.values()) {
-            // One that joined after the interval's end is not shown yet.
-            if (onlyToSend ? application.sending : application.shownEpochNanos() != 0) {
-                chosen.add(application);
-            }
-        }
-        return chosen;
-    }
-
-    private ShownMetrics shown(Application application, boolean asDelta, long gaugeAgeNanos) {
-        return new ShownMetrics(
-                scope, asDelta, TimeUnit.MILLISECONDS.toNanos(settings.intervalMs()), gaugeAgeNanos, application);
-    }
-
-    private Resource resource(List<String> key) {
-        AttributesBuilder attributes = Attributes.builder();
-        StringBuilder id = new StringBuilder();
-        String rule = settings.serviceName();
-        String serviceName = rule.startsWith("=") ? rule.substring(1) : null;
-        for (int i = 0; i < key.size(); i++) {
-            String value = key.get(i);
-            if (value != null) {
-                attributes.put(labels.get(i).key(), value);
-                // Distinct for distinct values.
-                id.append(value.replace("%", "%25").replace("/", "%2F"));
-                if (labels.get(i).key().equals(rule)) {
-                    serviceName = value;
-                }
-            }
-            id.append('/');
-        }
-        if (host.brokerId() != null) {
-            attributes.put(Label.BROKER_ID.key(), host.brokerId());
-        }
-        id.append(writer);
-        return Resource.create(attributes
-                .put("service.name", serviceName == null ? ConversionSettings.UNKNOWN_SERVICE : serviceName)
-                .put("service.instance.id", id.toString())
-                .build());
     }
 }

@@ -9,26 +9,22 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What the configuration says of application metrics, every value checked.
+ * The validated settings of application metrics.
  *
- * @param labels the labels whose values make an application; empty if there are no application metrics
- * @param serviceName a label's key, or {@code =} and a literal: what becomes {@code service.name}
- * @param attributes the attributes of resources and points that application series keep
- * @param histograms names, or prefixes of names, of gauges that become histograms
- * @param excluded prefixes of names that are left out
- * @param max the most applications at once
- * @param seriesMax the most series of one application
- * @param intervalMs how often application metrics are sent, in milliseconds
+ * @param labels the labels that identify an application, together with the principal; empty to turn application metrics off
+ * @param metrics prefixes of the metrics to aggregate, {@link #DEFAULT_METRICS} or {@link #ALL_METRICS}
+ * @param attributes the attributes of resources and points that series keep
+ * @param histograms prefixes of the gauges that get a histogram
+ * @param intervalMs the export interval in milliseconds
  */
 public record ApplicationSettings(
-        Set<Label> labels,
-        String serviceName,
-        List<String> attributes,
-        List<String> histograms,
-        List<String> excluded,
-        int max,
-        int seriesMax,
-        long intervalMs) {
+        Set<Label> labels, List<String> metrics, List<String> attributes, List<String> histograms, long intervalMs) {
+    /** Selects the metrics that the shipped dashboards and alerts need. */
+    public static final String DEFAULT_METRICS = "default";
+
+    /** Selects all metrics. */
+    public static final String ALL_METRICS = "*";
+
     /** Returns whether there are application metrics. */
     public boolean isEnabled() {
         return !labels.isEmpty();

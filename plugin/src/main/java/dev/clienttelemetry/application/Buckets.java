@@ -4,8 +4,10 @@
  */
 package dev.clienttelemetry.application;
 
+import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;
-import java.util.AbstractList;
+import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -30,6 +32,12 @@ final class Buckets {
 
     static final int COUNT = (MAX_EXPONENT - MIN_EXPONENT) * PER_OCTAVE;
 
+    /** The most heap of one distribution. */
+    static final int MAX_BYTES = 64 + Long.BYTES * COUNT;
+
+    /** Never modified. */
+    static final Buckets EMPTY = new Buckets();
+
     /** The upper bounds of an octave's buckets, from 2^(1/8) to 2. */
     private static final double[] BOUNDS = new double[PER_OCTAVE];
 
@@ -39,20 +47,32 @@ final class Buckets {
         }
     }
 
-    private final long[] counts = new long[COUNT];
+    /** The buckets from the first to the last that has a value. */
+    private long[] counts = {};
+
+    private int first;
     private long zeros;
-    private long total;
     private double sum;
 
     /** Adds a finite value. */
     void add(double value) {
-        total++;
         if (value <= 0) {
             zeros++;
             return;
         }
         sum += value;
-        counts[bucketOf(value)]++;
+        int bucket = bucketOf(value);
+        if (counts.length == 0) {
+            first = bucket;
+        }
+        if (bucket < first || bucket >= first + counts.length) {
+            int newFirst = Math.min(first, bucket);
+            long[] wider = new long[Math.max(first + counts.length, bucket + 1) - newFirst];
+            System.arraycopy(counts, 0, wider, first - newFirst, counts.length);
+            counts = wider;
+            first = newFirst;
+        }
+        counts[bucket - first]++;
     }
 
     /** Returns the bucket of a positive value, from 0. */
@@ -77,66 +97,36 @@ final class Buckets {
         return first + bucket;
     }
 
-    /** Makes this distribution equal to another one. */
-    void set(Buckets other) {
-        System.arraycopy(other.counts, 0, counts, 0, COUNT);
-        zeros = other.zeros;
-        total = other.total;
-        sum = other.sum;
-    }
-
-    /** Returns this distribution without the values of an earlier one. */
+    /** Returns a copy without the values of an earlier state of this distribution. */
     Buckets since(Buckets earlier) {
         Buckets difference = new Buckets();
-        for (int i = 0; i < COUNT; i++) {
-            difference.counts[i] = counts[i] - earlier.counts[i];
+        difference.counts = counts.clone();
+        difference.first = first;
+        for (int i = 0; i < earlier.counts.length; i++) {
+            difference.counts[earlier.first - first + i] -= earlier.counts[i];
         }
         difference.zeros = zeros - earlier.zeros;
-        difference.total = total - earlier.total;
         difference.sum = sum - earlier.sum;
         return difference;
     }
 
-    long zeros() {
-        return zeros;
-    }
-
-    long total() {
-        return total;
-    }
-
-    /** Returns the sum of the positive values. */
-    double sum() {
-        return sum;
-    }
-
-    /** Returns the positive buckets from the first to the last that is not empty. */
-    ExponentialHistogramBuckets positive() {
-        int first = 0;
-        int last = COUNT;
-        while (first < last && counts[first] == 0) {
-            first++;
-        }
-        while (last > first && counts[last - 1] == 0) {
-            last--;
-        }
-        long[] copy = java.util.Arrays.copyOfRange(counts, first, last);
-        List<Long> list = new AbstractList<>() {
-            @Override
-            public Long get(int index) {
-                return copy[index];
-            }
-
-            @Override
-            public int size() {
-                return copy.length;
-            }
-        };
-        return ExponentialHistogramBuckets.create(SCALE, copy.length == 0 ? 0 : FIRST_INDEX + first, list);
-    }
-
-    /** Returns the negative buckets: none. */
-    static ExponentialHistogramBuckets negative() {
-        return ExponentialHistogramBuckets.create(SCALE, 0, List.of());
+    /** Returns the distribution as a point without minimum and maximum. */
+    ExponentialHistogramPointData point(long startEpochNanos, long epochNanos, Attributes attributes) {
+        int offset = counts.length == 0 ? 0 : FIRST_INDEX + first;
+        return ExponentialHistogramPointData.create(
+                SCALE,
+                sum,
+                zeros,
+                false,
+                0,
+                false,
+                0,
+                ExponentialHistogramBuckets.create(
+                        SCALE, offset, Arrays.stream(counts).boxed().toList()),
+                ExponentialHistogramBuckets.create(SCALE, 0, List.of()),
+                startEpochNanos,
+                epochNanos,
+                attributes,
+                List.of());
     }
 }

@@ -1,6 +1,5 @@
 /**
- * Application metrics: adds up the pushes of the client instances that share some labels, so that an application has the same
- * number of series for any number of instances. Reads pushes with {@code otlp.PointReader}; gives OpenTelemetry's metric data to
- * whoever exports or serves them. May use {@code otlp}, {@code instance}, {@code metrics} and {@code message}.
+ * Application metrics: aggregates the pushes of the client instances of an application, so that the number of series
+ * does not depend on the number of instances. All state is leased from {@code memory}; the results go to {@code export}.
  */
 package dev.clienttelemetry.application;

@@ -58,8 +58,6 @@ public final class ClientInstance {
     // Milliseconds are ints, because there may be a million instances.
     private volatile int latestIntervalMs;
     private volatile int previousIntervalMs;
-    /** See {@link #attach}. */
-    private Object attachment;
     /** Only for the thread that converts its pushes. */
     private long lastEpochMillis;
 
@@ -97,29 +95,6 @@ public final class ClientInstance {
     /** Returns the client as the latest push's request described it. */
     public Client client() {
         return client;
-    }
-
-    /**
-     * Replaces the client by an equal one, whose strings are shared with other instances; no effect if another client
-     * pushed meanwhile.
-     */
-    public void replace(Client known, Client equal) {
-        if (client == known) {
-            client = equal;
-        }
-    }
-
-    /**
-     * Keeps an object with the instance, which takes 40 bytes less than an entry in a separate table. Only the worker
-     * that converts the instance's pushes may call this and {@link #attachment}.
-     */
-    public void attach(Object attached) {
-        attachment = attached;
-    }
-
-    /** Returns what {@link #attach} was called with last, null at first. */
-    public Object attachment() {
-        return attachment;
     }
 
     /** Returns the value of {@code client_application}. It is known after the first push with points was read. */

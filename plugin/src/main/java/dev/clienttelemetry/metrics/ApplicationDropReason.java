@@ -6,9 +6,7 @@ package dev.clienttelemetry.metrics;
 
 /** Why a data point of a push was left out of its application's metrics. */
 public enum ApplicationDropReason {
-    /** A metric without a name. */
-    NO_NAME,
-    /** A name that is longer, with the attributes that are kept, than 1,024 bytes. */
+    /** The name and the kept attributes are longer than 1,024 characters together. */
     TOO_LONG,
     /** A gauge that is NaN, infinite or without a value: no measurement. */
     NAN_GAUGE,
@@ -16,17 +14,14 @@ public enum ApplicationDropReason {
     NON_FINITE,
     /** A negative delta of a monotonic sum. */
     NEGATIVE_DELTA,
-    /** A name that is pushed as a total but falls. */
-    FALLING_TOTAL,
+    /** A value beyond the range of a 64-bit integer. */
+    OUT_OF_RANGE,
     /** A sum that is not of delta temporality. */
     NOT_DELTA,
     /** A histogram, a summary, or a sum that is not monotonic. */
     OTHER_KIND,
     /** A push that was received before. */
     REPEAT,
-    /**
-     * A new series beyond {@code client.telemetry.applications.series.max}, or beyond
-     * {@code client.telemetry.series.max} in all.
-     */
-    SERIES_BOUND
+    /** A new series or application that the state budget refused. */
+    STATE_FULL
 }

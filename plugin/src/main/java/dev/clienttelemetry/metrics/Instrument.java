@@ -207,7 +207,7 @@ public enum Instrument {
             Kind.UP_DOWN_COUNTER,
             Source.PROVIDED,
             "{application}",
-            "Applications with metrics, those that ended within the last five minutes included"),
+            "Applications that have series"),
     APPLICATION_SERIES(
             "ClientMetricsApplicationSeriesCount",
             "client_telemetry.application.series",
@@ -215,13 +215,6 @@ public enum Instrument {
             Source.PROVIDED,
             "{series}",
             "Series of all applications"),
-    APPLICATION_OTHER_INSTANCES(
-            "ClientMetricsApplicationOtherInstanceCount",
-            "client_telemetry.application.other.instances",
-            Kind.COUNTER,
-            Source.PLUGIN,
-            "{client}",
-            "Client instances that count into the application 'other', because there was no room for their own"),
     APPLICATION_POINTS_DROPPED(
             "ClientMetricsApplicationPointDroppedCount",
             "client_telemetry.application.data_point.dropped",

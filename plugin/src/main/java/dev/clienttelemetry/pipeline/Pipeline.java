@@ -8,7 +8,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.application.ApplicationInput;
 import dev.clienttelemetry.application.ApplicationMetrics;
 import dev.clienttelemetry.application.ApplicationSettings;
-import dev.clienttelemetry.application.InstanceExport;
 import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.PushConverter;
@@ -147,7 +146,7 @@ public final class Pipeline implements AutoCloseable {
                 config.applications().exclusion(),
                 config.applicationRules());
         exporters.start(identity);
-        ApplicationMetrics started = startApplications(conversion);
+        ApplicationMetrics started = startApplications(conversion, identity);
         startWorkers(conversion, started);
         if (synchronizer != null) {
             synchronizer.start(nodeId, metrics, instances::size);
@@ -212,18 +211,16 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    private ApplicationMetrics startApplications(ConversionSettings conversion) {
+    private ApplicationMetrics startApplications(ConversionSettings conversion, ServiceIdentity identity) {
         ApplicationSettings settings = config.applications().applications();
         ApplicationMetrics created = new ApplicationMetrics(
                 settings,
                 conversion,
-                version(),
-                conversion.temporality() != Temporality.CUMULATIVE,
+                identity,
+                instances,
                 metrics,
                 System::nanoTime,
                 () -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
-        metrics.provide(Instrument.APPLICATIONS, created::size);
-        metrics.provide(Instrument.APPLICATION_SERIES, created::series);
         applications = created;
         timer.every(Duration.ofMillis(settings.intervalMs()), () -> endInterval(created));
         return created;
@@ -259,7 +256,7 @@ public final class Pipeline implements AutoCloseable {
         for (int number = 0; number < WORKERS; number++) {
             PushProcessor processor = new PushProcessor(
                     instances,
-                    new ApplicationInput(applications, InstanceExport.ALL),
+                    new ApplicationInput(applications),
                     new ClientPushReader(conversion, metrics),
                     new PushConverter(conversion, metrics),
                     config.applications().export()::exports,

@@ -65,7 +65,7 @@ final class PushProcessor {
         ExportItem.Kind kind =
                 selected.test(instance, push.client()) ? ExportItem.Kind.PUSH : ExportItem.Kind.UNSELECTED_PUSH;
         try {
-            applications.add(instance, push.client(), push.payload());
+            applications.add(instance, push.client(), content);
         } catch (RuntimeException unexpected) {
             limitedLog.error("A push could not be added to its application's metrics", unexpected);
         }
@@ -85,7 +85,5 @@ final class PushProcessor {
     /** Drops the state of an instance that has ended. */
     void forget(ClientInstance instance) {
         instances.release(instance);
-        applications.left(instance);
-        converter.forget(instance);
     }
 }

@@ -11,9 +11,11 @@ import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.subscription.InvalidSubscriptionException;
 import dev.clienttelemetry.core.subscription.Subscription;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
@@ -31,8 +33,7 @@ public record ApplicationConfig(ApplicationSettings applications, InstanceExport
     static final String LABELS = PREFIX + "applications.labels";
     static final String ATTRIBUTES = PREFIX + "applications.attributes";
     static final String HISTOGRAMS = PREFIX + "applications.histograms";
-    static final String MAX = PREFIX + "applications.max";
-    static final String SERIES_MAX = PREFIX + "applications.series.max";
+    static final String METRICS = PREFIX + "applications.metrics";
     static final String INTERVAL_MS = PREFIX + "applications.interval.ms";
     static final String INSTANCES_EXPORT = PREFIX + "instances.export";
     static final String INSTANCES_MATCH = PREFIX + "instances.match";
@@ -49,15 +50,11 @@ public record ApplicationConfig(ApplicationSettings applications, InstanceExport
                 .define(
                         LABELS,
                         Type.LIST,
-                        List.of(
-                                Label.CLIENT_ID.key(),
-                                Label.PRINCIPAL.key(),
-                                Label.CLIENT_SOFTWARE_NAME.key(),
-                                Label.CLIENT_SOFTWARE_VERSION.key()),
+                        List.of(Label.CLIENT_APPLICATION.key(), Label.PRINCIPAL.key()),
                         AllowedValues.labels(),
                         Importance.HIGH,
-                        "The labels that define an application: client instances with the same values are one"
-                                + " application. If the list is empty, there are no application metrics.")
+                        "The labels that identify an application. The principal always does."
+                                + " If the list is empty, there are no application metrics.")
                 .define(
                         ATTRIBUTES,
                         Type.LIST,
@@ -72,23 +69,15 @@ public record ApplicationConfig(ApplicationSettings applications, InstanceExport
                         List.of(),
                         names("a list of names or prefixes of metrics"),
                         Importance.MEDIUM,
-                        "Gauges, by name or prefix, that application metrics show as a histogram instead of"
-                                + " minimum, maximum and average.")
+                        "Gauges, by name or prefix, that application metrics also export as a histogram.")
                 .define(
-                        MAX,
-                        Type.INT,
-                        1000,
-                        AllowedValues.wholeNumber(1, Integer.MAX_VALUE, "applications"),
+                        METRICS,
+                        Type.LIST,
+                        List.of(ApplicationSettings.DEFAULT_METRICS),
+                        names("a list of prefixes of names of metrics"),
                         Importance.MEDIUM,
-                        "The maximum number of applications. Beyond it, new instances are added to one"
-                                + " application whose labels are all other.")
-                .define(
-                        SERIES_MAX,
-                        Type.INT,
-                        5000,
-                        AllowedValues.wholeNumber(1, Integer.MAX_VALUE, "series"),
-                        Importance.LOW,
-                        "The maximum number of series of one application. Further series are dropped and counted.")
+                        "Prefixes of the metrics that application metrics aggregate. The entry default selects"
+                                + " those that dashboards and alerts need, and * selects all.")
                 .define(
                         INTERVAL_MS,
                         Type.LONG,
@@ -155,16 +144,28 @@ public record ApplicationConfig(ApplicationSettings applications, InstanceExport
         Exclusion exclusion = new Exclusion(list(values, METRICS_EXCLUDE), list(values, ATTRIBUTES_EXCLUDE));
         List<String> attributes = new ArrayList<>(new LinkedHashSet<>(list(values, ATTRIBUTES)));
         attributes.removeAll(exclusion.attributes());
+        requireDistinctInPrometheus(attributes);
         ApplicationSettings applications = new ApplicationSettings(
                 ClientTelemetryConfig.labels(values, LABELS),
-                (String) values.get(ClientTelemetryConfig.SERVICE_NAME),
+                list(values, METRICS),
                 List.copyOf(attributes),
                 list(values, HISTOGRAMS),
-                exclusion.metrics(),
-                (Integer) values.get(MAX),
-                (Integer) values.get(SERIES_MAX),
                 (Long) values.get(INTERVAL_MS));
         return new ApplicationConfig(applications, export(values, applications.isEnabled()), exclusion);
+    }
+
+    /** A client's attribute must not become the same label as another one, or as a label of the plugin. */
+    private static void requireDistinctInPrometheus(List<String> attributes) {
+        Set<String> taken = new HashSet<>(List.of("job", "instance", "le", "service_name", "service_instance_id"));
+        for (String attribute : attributes) {
+            String label = attribute.replaceAll("[^A-Za-z0-9]+", "_");
+            if (!Character.isLetter(label.charAt(0)) || isLabel(label) || !taken.add(label)) {
+                throw new ConfigException(
+                        ATTRIBUTES,
+                        attribute,
+                        "becomes the label " + label + " in Prometheus, which is invalid or already in use");
+            }
+        }
     }
 
     private static InstanceExport export(Map<String, Object> values, boolean hasApplications) {

@@ -25,7 +25,7 @@ class ApplicationExactnessTest {
         final String application;
         final ClientInstance instance;
         long time;
-        Push last;
+        TestPush last;
 
         Process(String application, ClientInstance instance, long time) {
             this.application = application;
@@ -47,8 +47,9 @@ class ApplicationExactnessTest {
         for (int step = 0; step < STEPS; step++) {
             int kind = random.nextInt(20);
             if (processes.isEmpty() || kind < 3) {
-                String application = "app-" + random.nextInt(4);
-                processes.add(new Process(application, fixture.instance(application), random.nextInt(1000)));
+                String application = "app" + random.nextInt(4);
+                processes.add(
+                        new Process(application, fixture.instance(application), 1_000_000 + random.nextInt(1000)));
                 continue;
             }
             Process process = processes.get(random.nextInt(processes.size()));
@@ -63,14 +64,14 @@ class ApplicationExactnessTest {
                 processes.remove(process);
             } else if (kind == 16) {
                 // Expired; then a push of it that was on its way.
-                fixture.input().left(process.instance);
+                fixture.end(process.instance);
                 fixture.push(process.instance, next(process, random));
                 processes.remove(process);
             } else {
                 check(fixture);
             }
         }
-        processes.forEach(process -> fixture.input().left(process.instance));
+        processes.forEach(process -> fixture.end(process.instance));
         for (int i = 0; i < 8; i++) {
             check(fixture);
         }
@@ -86,9 +87,9 @@ class ApplicationExactnessTest {
         assertThat(fixture.applications().size()).isZero();
     }
 
-    private Push next(Process process, Random random) {
+    private TestPush next(Process process, Random random) {
         process.time += 1 + random.nextInt(1000);
-        Push push = new Push(process.time).resource("group_member_id", process.instance.idText());
+        TestPush push = new TestPush(process.time).resource("group_member_id", process.instance.idText());
         int topics = random.nextInt(3);
         double coarse = 0;
         for (int topic = 0; topic < topics; topic++) {
@@ -139,10 +140,11 @@ class ApplicationExactnessTest {
     private static String key(ApplicationFixture.Series series) {
         Attributes attributes = series.attributes();
         Object topic = attributes.asMap().values().stream().findFirst().orElse(null);
-        return application(series) + " " + series.name().replace("kafka.application.", "") + " " + topic;
+        return application(series) + " "
+                + series.name().replace("kafka.application.", "").replace(".total", "") + " " + topic;
     }
 
     private static String application(ApplicationFixture.Series series) {
-        return series.application().replaceAll(".*client_id=([^,}]*).*", "$1");
+        return series.application().replaceAll(".*client_application=([^,}]*).*", "$1");
     }
 }

@@ -4,81 +4,96 @@
  */
 package dev.clienttelemetry.application;
 
+import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.Exclusion;
+import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.Push;
+import dev.clienttelemetry.export.ApplicationSnapshot;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.memory.StateBudget;
+import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.metrics.data.DoublePointData;
-import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.data.PointData;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Application metrics with a clock that is set, and what was sent of them. */
+/** Instances, conversion and application metrics in one state budget, with a manual clock. Set fields before the first call. */
 final class ApplicationFixture {
-    static final int BOUND = 1_000_000;
+    static final String PREFIX = "kafka.application.";
 
     final TelemetryMetrics metrics = new TelemetryMetrics();
     final Map<Series, List<Double>> sent = new LinkedHashMap<>();
-    Set<Label> labels = new LinkedHashSet<>(List.of(Label.CLIENT_ID, Label.PRINCIPAL));
+    Set<Label> labels = Set.of(Label.CLIENT_APPLICATION);
+    List<String> selected = List.of("*");
     List<String> attributes = List.of("group_id", "topic");
     List<String> histograms = List.of();
     List<String> excluded = List.of();
-    String serviceName = "client_id";
-    int max = 1000;
-    int seriesMax = 5000;
+    long maxBytes = 128 << 20;
     boolean delta;
-    InstanceExport export = InstanceExport.ALL;
     long nanos = TimeUnit.HOURS.toNanos(1);
-    final ClientInstances instances = new ClientInstances(() -> this.nanos);
     private long ids;
+    private ClientInstances instances;
     private ApplicationMetrics applications;
     private ApplicationInput input;
+    private ClientPushReader reader;
+    private PushConverter converter;
 
-    /** A series that was sent: of one application, with its name and attributes. */
+    /** An exported series; the application is the text of its resource. */
     record Series(String application, String name, Attributes attributes) {}
 
     ApplicationMetrics applications() {
         if (applications == null) {
+            instances = new ClientInstances(new StateBudget(maxBytes, metrics, () -> nanos), () -> nanos, metrics);
             applications = new ApplicationMetrics(
-                    new ApplicationSettings(
-                            labels, serviceName, attributes, histograms, excluded, max, seriesMax, 60_000),
-                    new ConversionSettings(
-                            Set.of(),
-                            "client_id",
-                            "3",
-                            "cluster-1",
-                            Temporality.CUMULATIVE,
-                            true,
-                            Exclusion.NONE,
-                            ApplicationRules.BUILT_IN),
-                    "1",
-                    delta,
+                    new ApplicationSettings(labels, selected, attributes, histograms, 60_000),
+                    conversion(),
+                    new ServiceIdentity("cluster-1", "3", "1", Map.of()),
+                    instances,
                     metrics,
                     () -> nanos,
                     () -> nanos);
+            replaceWorker();
         }
         return applications;
     }
 
-    ApplicationInput input() {
-        if (input == null) {
-            input = new ApplicationInput(applications(), export);
-        }
-        return input;
+    /** Drops the working memory of the stages, but not their state. */
+    void replaceWorker() {
+        input = new ApplicationInput(applications);
+        reader = new ClientPushReader(conversion(), metrics);
+        converter = new PushConverter(conversion(), metrics);
+    }
+
+    private ConversionSettings conversion() {
+        return new ConversionSettings(
+                EnumSet.allOf(Label.class),
+                "client_application",
+                "3",
+                "cluster-1",
+                delta ? Temporality.DELTA : Temporality.CUMULATIVE,
+                true,
+                new Exclusion(excluded, List.of()),
+                ApplicationRules.BUILT_IN);
+    }
+
+    ClientInstances instances() {
+        applications();
+        return instances;
     }
 
     static Client client(String clientId) {
@@ -87,68 +102,100 @@ final class ApplicationFixture {
     }
 
     ClientInstance instance(String clientId) {
-        return instances.pushed(7, ++ids, client(clientId), 60_000, false);
+        return instance(client(clientId));
+    }
+
+    ClientInstance instance(Client client) {
+        return instances().pushed(7, ++ids, client, 60_000, false);
     }
 
     void push(ClientInstance instance, byte[] payload) {
-        input().add(instance, instance.client(), payload);
+        instances.budget().reclaim();
+        try (Push push = reader.read(instance, instance.client(), payload)) {
+            input.add(instance, instance.client(), push);
+            converter.convert(instance, instance.client(), push, nanos);
+        }
     }
 
-    void push(ClientInstance instance, Push push) {
+    void push(ClientInstance instance, TestPush push) {
         push(instance, push.bytes());
     }
 
-    /** Pushes for the last time and ends the instance. */
-    void terminate(ClientInstance instance, Push push) {
-        instances.pushed(
-                instance.idMostSignificantBits(), instance.idLeastSignificantBits(), instance.client(), 60_000, true);
-        push(instance, push);
-        input().left(instance);
+    /** Does what a worker does after a failed conversion. */
+    void failConversion(ClientInstance instance) {
+        converter.forget(instance);
     }
 
-    /** Lets a minute pass, and sends. Returns the metrics sent. */
+    void terminate(ClientInstance instance, TestPush push) {
+        push(instance, push);
+        end(instance);
+    }
+
+    void end(ClientInstance instance) {
+        instances.release(instances.pushed(7, instance.idLeastSignificantBits(), instance.client(), 60_000, true));
+    }
+
+    /** Lets minutes pass without recording the exports. Silent instances expire. */
+    void skipMinutes(int minutes) {
+        for (int minute = 0; minute < minutes; minute++) {
+            nanos += TimeUnit.MINUTES.toNanos(1);
+            instances().expire(expired -> {});
+            applications.advance();
+        }
+    }
+
+    /** Lets a minute pass, and records and returns the export. No instance expires. */
     List<MetricData> endInterval() {
         nanos += TimeUnit.MINUTES.toNanos(1);
         applications().advance();
         List<MetricData> all = new ArrayList<>();
-        applications().collect((key, part) -> all.addAll(part));
+        applications.collect((key, item) -> all.addAll(item));
         values(all).forEach((series, value) -> sent.computeIfAbsent(series, absent -> new ArrayList<>())
                 .add(value));
         return all;
+    }
+
+    Map<Series, Double> scrape() {
+        Map<Series, Double> values = new LinkedHashMap<>();
+        for (ApplicationSnapshot.Family family : applications.snapshot().families()) {
+            for (ApplicationSnapshot.Point point : family.points()) {
+                put(values, point.resource().getAttributes(), family.name(), point.attributes(), point.value());
+            }
+        }
+        return values;
     }
 
     static Map<Series, Double> values(Collection<MetricData> metrics) {
         Map<Series, Double> values = new LinkedHashMap<>();
         for (MetricData metric : metrics) {
             for (PointData point : metric.getData().getPoints()) {
-                Series series = new Series(
-                        metric.getResource().getAttributes().asMap().toString(),
-                        metric.getName(),
-                        point.getAttributes());
-                Double value = point instanceof DoublePointData number
-                        ? Double.valueOf(number.getValue())
-                        : point instanceof LongPointData number ? Double.valueOf(number.getValue()) : Double.NaN;
-                if (values.put(series, value) != null) {
-                    throw new AssertionError("twice in one collection: " + series);
-                }
+                double value = point instanceof DoublePointData number ? number.getValue() : Double.NaN;
+                put(values, metric.getResource().getAttributes(), metric.getName(), point.getAttributes(), value);
             }
         }
         return values;
     }
 
-    /** Returns what was sent under a name, of all applications, by attributes; each attribute's values added up. */
+    private static void put(
+            Map<Series, Double> values, Attributes resource, String name, Attributes attributes, double value) {
+        Series series = new Series(resource.asMap().toString(), name, attributes);
+        if (values.put(series, value) != null) {
+            throw new AssertionError("twice in one collection: " + series);
+        }
+    }
+
+    /** Returns the exported values of a name and attributes, of one application after the other. */
     List<Double> sent(String name, Attributes attributes) {
         List<Double> found = new ArrayList<>();
         sent.forEach((series, values) -> {
-            if (series.name().equals(MetricNames.PREFIX + name)
-                    && series.attributes().equals(attributes)) {
+            if (series.name().equals(PREFIX + name) && series.attributes().equals(attributes)) {
                 found.addAll(values);
             }
         });
         return found;
     }
 
-    /** Returns the increase of each series as backends derive it: a fall is a restart at zero. */
+    /** Returns the increase of a series as backends derive it: a fall is a restart at zero. */
     static double increase(List<Double> values) {
         double increase = 0;
         double previous = values.get(0);

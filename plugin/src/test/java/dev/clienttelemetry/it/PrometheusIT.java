@@ -73,12 +73,13 @@ class PrometheusIT {
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
                 assertThat(prometheus
                                 .query("increase(kafka_application_org_apache_kafka_producer_record_send_total"
-                                        + "{client_id=\"shop\"}[1h]) > 0")
+                                        + "{client_application=\"shop\"}[1h]) > 0")
                                 .values())
                         .hasSize(1);
                 assertThat(prometheus
-                                .query("histogram_count(kafka_application_org_apache_kafka_producer_request_latency_avg"
-                                        + "{client_id=\"shop\"}) > 0")
+                                .query(
+                                        "histogram_count(kafka_application_org_apache_kafka_producer_request_latency_avg_histogram"
+                                                + "{client_application=\"shop\"}) > 0")
                                 .values())
                         .hasSize(1);
             });

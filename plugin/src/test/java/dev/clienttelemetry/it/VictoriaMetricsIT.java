@@ -127,7 +127,7 @@ class VictoriaMetricsIT {
     /** Checks the increase of an application's counter, over all instances and both lives of the broker. */
     private static void assertApplicationHas(VictoriaMetrics backend, String clientId, String counter, double sum) {
         for (String function : new String[] {"increase", "increase_prometheus"}) {
-            String query = "sum(" + function + "({__name__=\"kafka.application." + counter + "\",client_id=\""
+            String query = "sum(" + function + "({__name__=\"kafka.application." + counter + "\",client_application=\""
                     + clientId + "\"}[1h]))";
             await().untilAsserted(() -> assertThat(
                             PromqlAnswer.of(backend.query(query)).values().values())

@@ -38,7 +38,7 @@ class ApplicationConfigTest {
                 "client.telemetry.metrics.exclude", "org.apache.kafka.producer."));
 
         assertThat(config.applications().attributes()).containsExactly("topic");
-        assertThat(config.applications().excluded()).containsExactly("org.apache.kafka.producer.");
+        assertThat(config.exclusion().metrics()).containsExactly("org.apache.kafka.producer.");
     }
 
     @Test
@@ -62,7 +62,7 @@ class ApplicationConfigTest {
                         + "|nothing would be exported",
                 "client.telemetry.applications.labels=client|is not a label, the nearest is client_id",
                 "client.telemetry.applications.attributes=client_id|must be a list of attributes that are not labels",
-                "client.telemetry.applications.max=0|must be a whole number of at least 1",
+                "client.telemetry.applications.attributes=node_id,node.id|already in use",
                 "client.telemetry.applications.interval.ms=99|must be a whole number from 100",
             })
     void aWrongValueIsRefusedWithWhatWouldBeRight(String settings, String message) {

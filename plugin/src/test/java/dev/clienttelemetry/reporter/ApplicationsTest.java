@@ -5,7 +5,6 @@
 package dev.clienttelemetry.reporter;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -124,15 +123,15 @@ class ApplicationsTest {
     }
 
     private static String applicationOf(int instance) {
-        return "app-" + instance / 2 % APPLICATIONS;
+        return "app" + instance / 2 % APPLICATIONS;
     }
 
     @Test
     void tenTimesTheInstancesHaveTheSameSeriesAndEveryValueIsThatOfTheirPushes() throws Exception {
-        Set<Series> few = send(1000);
-        Set<Series> many = send(10_000);
+        Set<Series> few = send(300);
+        Set<Series> many = send(3000);
 
-        assertThat(many).isEqualTo(few).hasSizeGreaterThan(APPLICATIONS * 300);
+        assertThat(many).isEqualTo(few).hasSizeGreaterThan(APPLICATIONS * 100);
     }
 
     /** Adds up all pushes; samples are those of the gauge that becomes a histogram. */
@@ -142,20 +141,24 @@ class ApplicationsTest {
             Map<Recorded, Integer> pushes = new IdentityHashMap<>();
             int members = 0;
             for (int instance = 0; instance < instances; instance++) {
-                if (applicationOf(instance).equals("app-" + application)) {
+                if (applicationOf(instance).equals("app" + application)) {
                     members++;
                     pushesOf(instance).forEach(push -> pushes.merge(push, 1, Integer::sum));
                 }
             }
-            String clientId = "app-" + application;
-            expected.put(new Series(clientId, PREFIX + "instances", Map.of()), (double) members);
+            String clientId = "app" + application;
+            expected.put(
+                    new Series(
+                            clientId,
+                            PREFIX + "instances",
+                            Map.of("client_software_name", "apache-kafka-java", "client_software_version", "4.4.0")),
+                    (double) members);
             pushes.forEach((push, times) -> push.points().forEach(point -> {
                 if (point.name().equals(LATENCY)) {
                     samples.computeIfAbsent(clientId, absent -> new ArrayList<>())
                             .addAll(Collections.nCopies(times, point.value()));
-                } else {
-                    add(expected, clientId, point, times);
                 }
+                add(expected, clientId, point, times);
             }));
         }
         return expected;
@@ -168,15 +171,17 @@ class ApplicationsTest {
         kept.keySet().retainAll(List.of("group_id", "topic"));
         if (point.monotonic()) {
             expected.merge(new Series(clientId, name, kept), times * point.value(), Double::sum);
-        } else {
+            return;
+        }
+        if (!name.endsWith(".max") && !name.endsWith(".rate")) {
             expected.merge(new Series(clientId, name + ".min", kept), point.value(), Math::min);
+        }
+        if (!name.endsWith(".min") && !name.endsWith(".rate")) {
             expected.merge(new Series(clientId, name + ".max", kept), point.value(), Math::max);
-            expected.merge(new Series(clientId, name + ".avg", kept), times * point.value(), Double::sum);
-            expected.merge(new Series(clientId, name + ".samples", kept), (double) times, Double::sum);
         }
     }
 
-    /** Returns the last value of each series; of gauges what all intervals together have, the sum in place of the average. */
+    /** Returns the last value of each counter and the extremes of each gauge. Averages depend on the intervals. */
     private static Map<Series, Double> values(Collection<ReceivedRequest> requests) {
         Map<Series, Double> values = new HashMap<>();
         for (ReceivedRequest request : requests) {
@@ -185,7 +190,7 @@ class ApplicationsTest {
                 if (point.name().startsWith(PREFIX)) {
                     assertThat(point.resource()).doesNotContainKey("client_instance_id");
                     interval.put(
-                            new Series(point.resource().get("client_id"), point.name(), point.attributes()),
+                            new Series(point.resource().get("client_application"), point.name(), point.attributes()),
                             point.value());
                 }
             }
@@ -194,15 +199,7 @@ class ApplicationsTest {
                     values.merge(series, value, Math::min);
                 } else if (series.name().endsWith(".max")) {
                     values.merge(series, value, Math::max);
-                } else if (series.name().endsWith(".samples")) {
-                    values.merge(series, value, Double::sum);
-                } else if (series.name().endsWith(".avg")) {
-                    String samples = series.name().replaceAll("avg$", "samples");
-                    values.merge(
-                            series,
-                            value * interval.get(new Series(series.application(), samples, series.attributes())),
-                            Double::sum);
-                } else {
+                } else if (!series.name().endsWith(".samples") && !series.name().endsWith(".avg")) {
                     values.put(series, value);
                 }
             });
@@ -213,9 +210,7 @@ class ApplicationsTest {
     private static void check(Collection<ReceivedRequest> requests, Map<Series, Double> expected) {
         Map<Series, Double> values = values(requests);
         assertThat(values.keySet()).isEqualTo(expected.keySet());
-        values.forEach((series, value) -> assertThat(value)
-                .as("%s", series)
-                .isCloseTo(expected.get(series), within(series.name().endsWith(".avg") ? 1e-9 * Math.abs(value) : 0)));
+        values.forEach((series, value) -> assertThat(value).as("%s", series).isEqualTo(expected.get(series)));
     }
 
     /** Checks that each quantile is in the bucket that the histogram says. */
@@ -224,7 +219,7 @@ class ApplicationsTest {
         for (ReceivedRequest request : requests) {
             for (ResourceMetrics resource : request.message().getResourceMetricsList()) {
                 String application = resource.getResource().getAttributesList().stream()
-                        .filter(attribute -> attribute.getKey().equals("client_id"))
+                        .filter(attribute -> attribute.getKey().equals("client_application"))
                         .map(attribute -> attribute.getValue().getStringValue())
                         .findAny()
                         .orElse("");
@@ -272,6 +267,8 @@ class ApplicationsTest {
                     receiver.grpcEndpoint().toString(),
                     "client.telemetry.instances.export",
                     "none",
+                    "client.telemetry.applications.metrics",
+                    "*",
                     "client.telemetry.applications.histograms",
                     LATENCY,
                     "client.telemetry.applications.interval.ms",

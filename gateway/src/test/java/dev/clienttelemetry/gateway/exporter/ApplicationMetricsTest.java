@@ -36,7 +36,7 @@ class ApplicationMetricsTest {
                             "otel.exporter.otlp.endpoint",
                                     receiver.grpcEndpoint().toString(),
                             "client.telemetry.applications.interval.ms", "100",
-                            "client.telemetry.applications.labels", "client_id",
+                            "client.telemetry.applications.metrics", "c",
                             "client.telemetry.instances.export", "none"),
                     "7",
                     "cluster")) {
@@ -45,7 +45,7 @@ class ApplicationMetricsTest {
                             Uuid.randomUuid(), Client.of("orders", "librdkafka", "2.15.0"), false, push()));
                 }
                 await().atMost(Duration.ofMinutes(1)).until(() -> points.stream()
-                        .anyMatch(point -> point.name().equals("kafka.application.c") && point.value() == 15));
+                        .anyMatch(point -> point.name().equals("kafka.application.c.total") && point.value() == 15));
             }
         }
 
@@ -53,10 +53,11 @@ class ApplicationMetricsTest {
                 .filteredOn(point -> point.name().startsWith("kafka.application."))
                 .allSatisfy(point -> assertThat(point.resource())
                         .containsOnly(
-                                Map.entry("client_id", "orders"),
+                                Map.entry("client_application", "orders"),
+                                Map.entry("cluster_id", "cluster"),
                                 Map.entry("broker_id", "7"),
                                 Map.entry("service.name", "orders"),
-                                Map.entry("service.instance.id", "orders/7")));
+                                Map.entry("service.instance.id", "orders//cluster/7")));
         assertThat(points).noneMatch(point -> point.name().equals("c"));
     }
 

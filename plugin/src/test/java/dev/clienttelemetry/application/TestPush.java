@@ -22,31 +22,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A push, made with the official classes. */
-final class Push {
+final class TestPush {
     private final long time;
     private final Resource.Builder resource = Resource.newBuilder();
     private final List<Metric> metrics = new ArrayList<>();
 
-    Push(long time) {
+    TestPush(long time) {
         this.time = time;
     }
 
     /** Returns a push that was recorded from a real client. */
     static byte[] recorded(String name) {
-        try (InputStream in = Push.class.getResourceAsStream("/payloads/" + name + ".otlp")) {
+        try (InputStream in = TestPush.class.getResourceAsStream("/payloads/" + name + ".otlp")) {
             return in.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    Push resource(String key, String value) {
+    TestPush resource(String key, String value) {
         resource.addAttributes(attribute(key, value));
         return this;
     }
 
     /** Adds a delta; attributes are keys and values in turn. */
-    Push delta(String name, double value, String... attributes) {
+    TestPush delta(String name, double value, String... attributes) {
         metrics.add(metric(name)
                 .setSum(Sum.newBuilder()
                         .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA)
@@ -56,14 +56,14 @@ final class Push {
         return this;
     }
 
-    Push gauge(String name, double value, String... attributes) {
+    TestPush gauge(String name, double value, String... attributes) {
         metrics.add(metric(name)
                 .setGauge(Gauge.newBuilder().addDataPoints(point(value, attributes)))
                 .build());
         return this;
     }
 
-    Push metric(Metric metric) {
+    TestPush metric(Metric metric) {
         metrics.add(metric);
         return this;
     }

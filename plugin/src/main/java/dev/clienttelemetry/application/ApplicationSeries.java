@@ -1,0 +1,112 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.application;
+
+import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.memory.StateBudget;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.sdk.resources.Resource;
+import java.util.DoubleSummaryStatistics;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Accumulates the points of one series and publishes its values once per interval. Guarded by its application. */
+final class ApplicationSeries {
+    /** This object, its key, metric and attributes without their text, its values, and its entries in map and snapshot. */
+    private static final int BYTES = 640;
+    /** The current, the published and the previous histogram, each at its full range. */
+    private static final int HISTOGRAM_BYTES = 3 * Buckets.MAX_BYTES;
+    /** From here on a double loses increments of 1. */
+    private static final double MAX_EXACT_TOTAL = 0x1p53;
+
+    private static final long MIN_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /** Never modified. */
+    private static final DoubleSummaryStatistics NO_SAMPLES = new DoubleSummaryStatistics();
+
+    /** Snapshots and instances refer to the series only through this cell, so that they retain nothing after its end. */
+    final Cell cell = new Cell();
+
+    private final ApplicationMetric metric;
+    private final Attributes attributes;
+    private final StateBudget.Lease lease;
+    private final @Nullable Buckets histogram;
+    private DoubleSummaryStatistics pending = new DoubleSummaryStatistics();
+    private long startEpochNanos;
+    private double total;
+    private long overdueAtNanos;
+    private long expiresAtNanos;
+
+    static final class Cell {
+        volatile @Nullable SeriesValues values;
+        /** Live instances that count in this series. Only the thread that ends intervals uses it. */
+        int instances;
+    }
+
+    ApplicationSeries(SeriesKey key, StateBudget.Lease lease, long startEpochNanos) {
+        this.metric = key.metric;
+        this.attributes = key.attributes();
+        this.lease = lease;
+        this.histogram = metric.has(Aggregate.HISTOGRAM) ? new Buckets() : null;
+        this.startEpochNanos = startEpochNanos;
+    }
+
+    /** Returns the most heap that a series retains. */
+    static long bytes(SeriesKey key) {
+        return BYTES + key.textBytes() + (key.metric.has(Aggregate.HISTOGRAM) ? HISTOGRAM_BYTES : 0);
+    }
+
+    /** Adds a delta or a sample. The series then lives as long as the instance would without another push. */
+    void add(double value, ClientInstance instance, long nowNanos) {
+        pending.accept(value);
+        if (histogram != null) {
+            histogram.add(value);
+        }
+        overdueAtNanos = Math.max(overdueAtNanos, nowNanos + instance.overdueNanos());
+        expiresAtNanos = Math.max(expiresAtNanos, nowNanos + Math.max(MIN_RETENTION_NANOS, instance.retentionNanos()));
+    }
+
+    /** Returns whether the series can be dropped: all its points are published, and nobody updates it. */
+    boolean isExpired(long nowNanos) {
+        return pending.getCount() == 0
+                && cell.instances == 0
+                && (nowNanos > expiresAtNanos || (nowNanos > overdueAtNanos && lease.isUnderPressure()));
+    }
+
+    /**
+     * Publishes the values of an interval. A new counter or histogram is published at zero first, because Prometheus
+     * does not count a series' first value as an increase.
+     *
+     * @return whether all points are published
+     */
+    boolean publish(Resource resource, Interval interval) {
+        SeriesValues previous = cell.values;
+        boolean counter = metric.has(Aggregate.TOTAL);
+        boolean zeroFirst = previous == null && (counter || histogram != null);
+        Buckets before = previous == null ? Buckets.EMPTY : previous.histogram();
+        Buckets after = before;
+        DoubleSummaryStatistics samples = NO_SAMPLES;
+        if (!zeroFirst && pending.getCount() > 0) {
+            samples = pending;
+            pending = new DoubleSummaryStatistics();
+            after = histogram == null ? before : histogram.since(Buckets.EMPTY);
+        } else if (!counter && previous != null && interval.endNanos() <= overdueAtNanos) {
+            samples = previous.samples();
+        }
+        if (total >= MAX_EXACT_TOTAL) {
+            total = 0;
+            startEpochNanos = interval.startEpochNanos();
+        }
+        total = counter ? total + samples.getSum() : cell.instances;
+        cell.instances = 0;
+        startEpochNanos = Math.min(startEpochNanos, interval.endEpochNanos());
+        cell.values = new SeriesValues(metric, resource, attributes, startEpochNanos, total, samples, after, before);
+        return !zeroFirst;
+    }
+
+    void close() {
+        cell.values = null;
+        lease.close();
+    }
+}

@@ -1,0 +1,49 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.application;
+
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.sdk.resources.Resource;
+import java.util.DoubleSummaryStatistics;
+
+/**
+ * The values of a series at the end of an interval. Immutable.
+ *
+ * @param startEpochNanos when the total and the histogram were zero
+ * @param total the sum of all deltas, or the number of instances
+ * @param samples the points of the latest interval that had any; empty if they are outdated
+ * @param histogram all samples since the start
+ * @param previousHistogram the histogram one interval earlier
+ */
+record SeriesValues(
+        ApplicationMetric metric,
+        Resource resource,
+        Attributes attributes,
+        long startEpochNanos,
+        double total,
+        DoubleSummaryStatistics samples,
+        Buckets histogram,
+        Buckets previousHistogram) {
+
+    /** Returns whether an aggregate has a value. A gauge without recent samples has none. */
+    boolean has(Aggregate aggregate) {
+        return switch (aggregate) {
+            case MIN, MAX, AVG, SAMPLES -> samples.getCount() > 0;
+            case TOTAL, HISTOGRAM, INSTANCES -> true;
+        };
+    }
+
+    /** Returns the value of a counter or a gauge; with {@code delta}, a counter's increase in the interval. */
+    double value(Aggregate aggregate, boolean delta) {
+        return switch (aggregate) {
+            case TOTAL -> delta ? samples.getSum() : total;
+            case MIN -> samples.getMin();
+            case MAX -> samples.getMax();
+            case AVG -> samples.getAverage();
+            case SAMPLES -> (double) samples.getCount();
+            case HISTOGRAM, INSTANCES -> total;
+        };
+    }
+}
