@@ -162,7 +162,7 @@ public final class OtlpExporter implements Exporter {
             HttpTransport http = new HttpTransport(
                     SenderSettings.of(config, settings.query()), extraHeaders(), reachability, Clock.systemUTC());
             transport = http;
-            return null;
+            return unused(HttpSender.class);
         }
 
         @Override
@@ -170,7 +170,7 @@ public final class OtlpExporter implements Exporter {
             GrpcTransport grpc =
                     new GrpcTransport(SenderSettings.of(config), extraHeaders(), reachability, Clock.systemUTC());
             transport = grpc;
-            return null;
+            return unused(GrpcSender.class);
         }
 
         @Override
@@ -221,5 +221,12 @@ public final class OtlpExporter implements Exporter {
         public Map<String, String> getMap(String name) {
             return values.getMap(name);
         }
+    }
+
+    private static <T> T unused(Class<T> sender) {
+        return sender.cast(java.lang.reflect.Proxy.newProxyInstance(
+                sender.getClassLoader(), new Class<?>[] {sender}, (proxy, method, arguments) -> {
+                    throw new UnsupportedOperationException();
+                }));
     }
 }
