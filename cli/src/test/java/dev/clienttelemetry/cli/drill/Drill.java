@@ -41,7 +41,7 @@ final class Drill implements AutoCloseable {
     private static final Duration DELAY = Duration.ofMillis(400);
 
     private final KafkaCluster cluster;
-    private final Admin admin;
+    private Admin admin;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
@@ -54,7 +54,7 @@ final class Drill implements AutoCloseable {
     /** Prepares one broker, or three, of which the third answers its clients late. */
     Drill(int brokers) throws IOException {
         cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
-                .combined(brokers)
+                .separate(brokers, 1)
                 .listener(INTERNAL, "PLAINTEXT")
                 .listener(CLIENTS, "PLAINTEXT")
                 .jars(Path.of(System.getProperty("plugin.jar")))
@@ -76,13 +76,13 @@ final class Drill implements AutoCloseable {
             slow.properties()
                     .compute("advertised.listeners", (key, all) -> all.replace(address, "localhost:" + relay.port()));
         }
-        admin = Admin.create(Map.of("bootstrap.servers", operatorAddress(), "default.api.timeout.ms", 300_000));
-        closeAtEnd(() -> admin.close(Duration.ZERO));
     }
 
     /** Starts the cluster and applies the recommended subscriptions with another push interval. */
     void start(Duration interval) throws Exception {
         cluster.start();
+        admin = Admin.create(Map.of("bootstrap.servers", operatorAddress(), "default.api.timeout.ms", 300_000));
+        closeAtEnd(() -> admin.close(Duration.ZERO));
         if (cluster.brokers().size() > 1) {
             // The restart moves some coordinators. None is on the slow broker.
             Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, 2), 1, List.of(2, 1), 2, List.of(1, 2));

@@ -130,7 +130,7 @@ final class HealthyCases {
     }
 
     private static void restartBroker(Clients c) throws Exception {
-        c.topic(c.name(), List.of(List.of(Drill.RESTARTED_BROKER, 1), List.of(1)));
+        c.topic(c.name(), List.of(List.of(Drill.RESTARTED_BROKER, 1), List.of(1, Drill.RESTARTED_BROKER)));
         c.fork(() -> c.produce(2, VALUE)).fork(() -> c.consume(IGNORE)).idleUntil(130);
         c.drill().cluster().node(Drill.RESTARTED_BROKER).restart();
         c.idleUntil(c.seconds() + 15);

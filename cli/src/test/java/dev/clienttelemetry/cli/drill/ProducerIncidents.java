@@ -96,7 +96,7 @@ final class ProducerIncidents {
     }
 
     private static void useAllBrokers(Clients c) throws Exception {
-        c.topic(c.name(), List.of(List.of(1), List.of(Drill.RESTARTED_BROKER, 1), List.of(Drill.SLOW_BROKER)));
+        c.topic(c.name(), List.of(List.of(1, 2), List.of(2, 1), List.of(Drill.SLOW_BROKER, 1)));
         c.fork(() -> c.produce(3, VALUE)).produce(3, VALUE);
     }
 }
