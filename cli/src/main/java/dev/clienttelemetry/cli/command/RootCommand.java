@@ -42,6 +42,7 @@ import picocli.CommandLine.Spec;
             TopCommand.class,
             ClientsCommand.class,
             ShowCommand.class,
+            DoctorCommand.class,
             TopicsCommand.class,
             GenerateCompletion.class,
             HelpCommand.class

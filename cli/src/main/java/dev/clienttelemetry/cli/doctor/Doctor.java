@@ -25,7 +25,9 @@ public final class Doctor {
 
     /** Returns whether a snapshot has a group, or an instance with the two pushes that a rate needs. */
     public static boolean canExamine(Snapshot snapshot) {
-        return !snapshot.groups().isEmpty()
+        return snapshot.groups().values().stream()
+                        .anyMatch(group -> !group.members().isEmpty()
+                                || !group.partitions().isEmpty())
                 || snapshot.instances().values().stream()
                         .anyMatch(instance -> instance.pushes().size() > 1);
     }

@@ -5,51 +5,152 @@
 package dev.clienttelemetry.cli.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.RuleSettings;
+import dev.clienttelemetry.cli.fleet.FleetReader;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSource;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.Recording;
 import dev.clienttelemetry.cli.source.Source;
+import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.testing.broker.JavaProcess;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Runs incidents and healthy cases with real clients on real brokers. */
+/** Runs incidents and healthy cases with real clients on real brokers, and scores {@code client-metrics doctor} on them. */
 @Tag("extended")
 class DrillIT {
-    private static final Duration LENGTH = Duration.ofSeconds(330);
+    private static final Duration HISTORY = Duration.ofSeconds(270);
+    private static final Set<String> SHORT_FORM = Set.of(
+            "poison-pill",
+            "paused",
+            "wrong-subscription",
+            "slow-no-push",
+            "too-large",
+            "denied",
+            "produce-quota",
+            "standby",
+            "sink",
+            "exactly-once",
+            "transaction-marker",
+            "connect-configs",
+            "commit-each-record");
 
+    @Test
+    void shortDrill() throws Exception {
+        List<Scenario> scenarios = Scenario.all().stream()
+                .filter(scenario -> SHORT_FORM.contains(scenario.name()))
+                .toList();
+        try (Drill drill = new Drill(1)) {
+            drill.start(Duration.ofSeconds(5));
+            drill.play(scenarios);
+            Doctor doctor = new Doctor(RuleSettings.defaults());
+            try (FleetReader reader =
+                    new FleetReader(open(drill), FleetSettings.of(FleetSettings.DEFAULT_WINDOW), Clock.systemUTC())) {
+                await().atMost(Duration.ofMinutes(8))
+                        .pollInSameThread()
+                        .failFast(() -> assertThat(drill.failures()).isEmpty())
+                        .untilAsserted(() -> assertThat(new Score(
+                                                scenarios,
+                                                doctor.examine(reader.follow(Duration.ofSeconds(2)))
+                                                        .findings())
+                                        .mistakes())
+                                .isEmpty());
+            }
+
+            List<Finding> findings = runDoctor(drill, "0");
+
+            assertThat(findings)
+                    .extracting(Finding::key)
+                    .contains("send-errors client denied.writer", "no-assignment group wrong-subscription");
+            assertThat(new Score(scenarios, findings).falseAlarms()).isEmpty();
+        }
+    }
+
+    /** Also writes {@code target/drill-60s.zst} and so on, which can replace the recordings of {@link DrillReplayTest}. */
     @Test
     @EnabledIfSystemProperty(named = "drill", matches = ".+", disabledReason = "the full drill runs with -Ddrill=60,10")
     void fullDrill() throws Exception {
+        assertThat(System.getenv(Clients.PYTHON))
+                .as(Clients.PYTHON + " must name a Python with confluent-kafka")
+                .isNotNull();
+        // The build redirects System.out to a file, and passes the process's standard error on.
+        PrintStream terminal = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        List<String> mistakes = new ArrayList<>();
         for (String seconds : System.getProperty("drill").split(",")) {
             try (Drill drill = new Drill(3)) {
                 drill.start(Duration.ofSeconds(Long.parseLong(seconds)));
                 drill.play(Scenario.all());
-                record(drill, Path.of("target", "drill-" + seconds + "s.zst"));
+                Score score = new Score(
+                        Scenario.all(), recordAndExamine(drill, Path.of("target", "drill-" + seconds + "s.zst")));
+                terminal.println("Push interval " + seconds + " s\n" + score);
+                assertThat(drill.failures()).isEmpty();
+                mistakes.addAll(score.mistakes());
             }
         }
+        assertThat(mistakes).isEmpty();
     }
 
-    private static void record(Drill drill, Path file) throws Exception {
-        long end = System.nanoTime() + LENGTH.toNanos();
+    private static List<Finding> recordAndExamine(Drill drill, Path file) throws Exception {
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (Recording recording = new Recording(file);
-                Source source = ClusterSource.open(
-                        Map.of("bootstrap.servers", drill.operatorAddress()),
-                        "client-telemetry",
-                        FleetSettings.DEFAULT_WINDOW,
-                        Duration.ofSeconds(5))) {
+                Source source = open(drill)) {
+            Future<List<Finding>> findings =
+                    timer.schedule(() -> runDoctor(drill, "60s"), HISTORY.toSeconds(), TimeUnit.SECONDS);
             source.describeProducers(true);
-            while (System.nanoTime() < end) {
+            while (!findings.isDone()) {
                 for (Observation observation : source.poll(Duration.ofSeconds(1))) {
                     recording.add(observation);
                 }
             }
+            return findings.get();
+        } finally {
+            timer.shutdownNow();
         }
-        assertThat(drill.failures()).isEmpty();
+    }
+
+    private static Source open(Drill drill) {
+        return ClusterSource.open(
+                Map.of("bootstrap.servers", drill.operatorAddress()),
+                "client-telemetry",
+                FleetSettings.DEFAULT_WINDOW,
+                Duration.ofSeconds(5));
+    }
+
+    private static List<Finding> runDoctor(Drill drill, String sampling) throws IOException {
+        JavaProcess doctor = drill.command("doctor", "--format", "json", "--for", sampling);
+        System.out.println(doctor.out());
+        assertThat(doctor.exitCode()).as(doctor.err()).isEqualTo(1);
+        JsonNode findings = Json.mapper().readTree(doctor.out()).path("findings");
+        // The mapper writes times but does not read them.
+        findings.forEach(finding -> ((ObjectNode) finding).remove("since"));
+        return Json.mapper()
+                .readerForListOf(Finding.class)
+                .with(DeserializationFeature.READ_ENUMS_USING_TO_STRING)
+                .readValue(findings);
     }
 }

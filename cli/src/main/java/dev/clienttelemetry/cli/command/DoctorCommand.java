@@ -1,0 +1,196 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command;
+
+import dev.clienttelemetry.cli.doctor.Diagnosis;
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Severity;
+import dev.clienttelemetry.cli.fleet.FleetReader;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.view.Field;
+import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.cli.view.Where;
+import dev.clienttelemetry.core.subscription.ClusterException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code client-metrics doctor}. */
+@Command(
+        name = "doctor",
+        sortOptions = false,
+        usageHelpAutoWidth = true,
+        mixinStandardHelpOptions = true,
+        description = {
+            "Find clients that lose data, have stopped or fall behind, and say why and what to do.",
+            FleetOptions.PERMISSIONS
+        },
+        footer = {
+            "",
+            "Exit code: 0 no finding reaches --fail-on; 1 a finding does; 2 wrong arguments; 3 nothing could be examined."
+        })
+final class DoctorCommand implements Callable<Integer> {
+    private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
+    private static final List<Field<Finding>> FIELDS = List.of(
+            Field.text("rule", Finding::rule),
+            Field.text("severity", Finding::severity),
+            Field.texts("application", Finding::applications),
+            Field.texts("group_id", Finding::groupIds),
+            Field.texts("client_id", Finding::clientIds),
+            Field.text("topic", Finding::topic),
+            Field.text("host", Finding::host));
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private FleetOptions fleet;
+
+    @Option(
+            names = "--last",
+            paramLabel = "PERIOD",
+            defaultValue = "10m",
+            description = "How far to read back, for example 1h; ${DEFAULT-VALUE} by default.")
+    private Duration last;
+
+    @Option(
+            names = "--for",
+            paramLabel = "PERIOD",
+            defaultValue = "60s",
+            converter = PeriodOrZero.class,
+            description =
+                    "How long to sample groups whose trend is undecided; ${DEFAULT-VALUE} by default, 0 to skip it.")
+    private Duration sampling;
+
+    @Option(
+            names = "--fail-on",
+            paramLabel = "SEVERITY",
+            defaultValue = "warning",
+            description =
+                    "The least severity that gives exit code 1: ${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} by default.")
+    private Severity failOn;
+
+    @Option(
+            names = "--where",
+            paramLabel = "CONDITION",
+            description =
+                    "Select findings by rule, severity, application, group_id, client_id, topic or host, for example 'application = billing'.")
+    private @Nullable String where;
+
+    @Option(names = "--advice", description = "Show advice in full, not as one line for each rule.")
+    private boolean advice;
+
+    @Mixin
+    private RulesOptions rules;
+
+    @Option(names = "--list", description = "List the rules with their default thresholds, and exit.")
+    private boolean list;
+
+    @Mixin
+    private OutputOptions output;
+
+    @Override
+    public Integer call() throws ClusterException, InterruptedException {
+        if (list) {
+            DoctorReport.rules().forEach(spec.commandLine().getOut()::println);
+            return ExitCode.OK;
+        }
+        return run(() -> fleet.open(FleetSettings.of(last), SAMPLE_PERIOD));
+    }
+
+    /** Opens the fleet, after all options have been validated. */
+    interface Opener {
+        FleetReader open() throws ClusterException;
+    }
+
+    int run(Opener opener) throws ClusterException, InterruptedException {
+        Predicate<Finding> selected = selection();
+        Doctor doctor = new Doctor(rules.settings());
+        try (FleetReader reader = opener.open()) {
+            Snapshot snapshot = fleet.load(reader);
+            Diagnosis diagnosis = doctor.examine(snapshot);
+            long startMs = snapshot.timeMs();
+            Set<String> sampled = groupsToSample(snapshot, diagnosis);
+            if (!diagnosis.suspectGroups().isEmpty() && !sampling.isZero()) {
+                spec.commandLine()
+                        .getErr()
+                        .println("Sampling " + Counted.of(sampled.size(), "group") + " for up to "
+                                + sampling.toSeconds() + " s to see the trend; --for 0 skips this.");
+            }
+            while (!Collections.disjoint(diagnosis.suspectGroups(), sampled)
+                    && Duration.ofMillis(snapshot.timeMs() - startMs).compareTo(sampling) < 0) {
+                snapshot = reader.sampleAgain(sampled);
+                diagnosis = doctor.examine(snapshot);
+            }
+            return print(snapshot, DoctorReport.of(snapshot, diagnosis, selected, snapshot.timeMs() - startMs));
+        }
+    }
+
+    /** Returns the suspects, and the groups whose members can only be observed by sampling because they do not push. */
+    private static Set<String> groupsToSample(Snapshot snapshot, Diagnosis diagnosis) {
+        Set<String> groups = new HashSet<>(diagnosis.suspectGroups());
+        snapshot.groups().values().stream()
+                .filter(group -> group.members().stream().anyMatch(member -> member.instanceId() == null))
+                .forEach(group -> groups.add(group.id()));
+        // Findings must describe the end of the sampling, not its start.
+        diagnosis.findings().forEach(finding -> groups.addAll(finding.groupIds()));
+        groups.retainAll(snapshot.groups().keySet());
+        return groups;
+    }
+
+    private Predicate<Finding> selection() {
+        try {
+            return where == null ? Where.everything() : Where.parse(where, FIELDS);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--where: " + e.getMessage(), e);
+        }
+    }
+
+    private int print(Snapshot snapshot, DoctorReport report) {
+        PrintWriter out = spec.commandLine().getOut();
+        boolean examined = Doctor.canExamine(snapshot);
+        if (output.inJson()) {
+            out.println(Json.indented(report));
+        } else if (examined) {
+            report.lines(
+                            advice,
+                            Math.min(Paragraph.WIDTH, fleet.tables(snapshot).width()))
+                    .forEach(out::println);
+        }
+        if (!examined) {
+            spec.commandLine()
+                    .getErr()
+                    .println(
+                            "Nothing could be examined: no client has pushed twice, and no group has members or offsets.");
+            fleet.printNotes(snapshot);
+            return ExitCode.UNREACHABLE;
+        }
+        return report.findings().stream().anyMatch(finding -> finding.severity().isAtLeast(failOn))
+                ? ExitCode.DIFFERENT_OR_INVALID
+                : ExitCode.OK;
+    }
+
+    static final class PeriodOrZero implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return text.matches("0(ms|s|m|h)?") ? Duration.ZERO : new PeriodArgument().convert(text);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.drill;
+
+import dev.clienttelemetry.cli.fleet.Fleet;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
+import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.Recording;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.TopicPartition;
+
+/** Shows a recording of the drill as a console or a later {@code doctor} would have seen it. */
+public final class Replay {
+    /** The ages for which a new process looks up offsets by time. */
+    private static final long[] LOOKUP_AGES_MS = {15_000, 50_000, 150_000, 420_000};
+
+    private static final Map<Integer, Replay> BUNDLED = new HashMap<>();
+
+    private final List<Observation> observations;
+    private final List<ClusterSample> samples;
+
+    Replay(InputStream recording) throws IOException {
+        observations = Recording.read(recording);
+        samples = observations.stream()
+                .filter(ClusterSample.class::isInstance)
+                .map(ClusterSample.class::cast)
+                .toList();
+    }
+
+    /** Returns the committed recording for a push interval. */
+    public static synchronized Replay bundled(int intervalSeconds) throws IOException {
+        if (!BUNDLED.containsKey(intervalSeconds)) {
+            BUNDLED.put(
+                    intervalSeconds,
+                    new Replay(Replay.class.getResourceAsStream("drill-" + intervalSeconds + "s.zst")));
+        }
+        return BUNDLED.get(intervalSeconds);
+    }
+
+    /** Returns the length of the recording. */
+    public int seconds() {
+        return (int) ((samples.get(samples.size() - 1).timeMs() - samples.get(0).timeMs()) / 1000);
+    }
+
+    /** Returns all pushes, and the samples from a second on. */
+    public List<Observation> from(int second) {
+        long startMs = samples.get(0).timeMs() + 1000L * second;
+        ClusterSample first = samples.stream()
+                .filter(sample -> sample.timeMs() >= startMs)
+                .findFirst()
+                .orElseThrow();
+        return observations.stream()
+                .filter(each -> !(each instanceof ClusterSample) || each.timeMs() >= startMs)
+                .map(each -> each == first ? withLookups(first) : each)
+                .toList();
+    }
+
+    /** Returns the snapshot after each sample of a process that starts at a second and runs for some seconds. */
+    List<Snapshot> snapshots(int second, int seconds) {
+        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        List<Snapshot> snapshots = new ArrayList<>();
+        for (Observation observation : from(second)) {
+            fleet.add(observation);
+            if (observation instanceof ClusterSample) {
+                snapshots.add(fleet.snapshot(observation.timeMs()));
+                if (observation.timeMs() - snapshots.get(0).timeMs() >= 1000L * seconds) {
+                    break;
+                }
+            }
+        }
+        return snapshots;
+    }
+
+    /** The recorder looked offsets up at its own start only, so its earlier samples answer the lookups of a later start. */
+    private ClusterSample withLookups(ClusterSample sample) {
+        Set<TopicPartition> committed = sample.groups().stream()
+                .flatMap(group -> group.committed().keySet().stream())
+                .collect(Collectors.toSet());
+        List<TopicSample> topics = new ArrayList<>();
+        for (TopicSample topic : sample.topics()) {
+            List<PartitionSample> partitions = topic.partitions().stream()
+                    .map(each -> new PartitionSample(
+                            each.partition(),
+                            each.leader(),
+                            each.start(),
+                            each.lastStable(),
+                            each.end(),
+                            committed.contains(new TopicPartition(topic.name(), each.partition()))
+                                    ? earlierEnds(topic.name(), each.partition(), sample.timeMs())
+                                    : Map.of(),
+                            each.producers()))
+                    .toList();
+            topics.add(new TopicSample(topic.name(), topic.id(), partitions, topic.configs()));
+        }
+        return new ClusterSample(
+                sample.timeMs(),
+                sample.groupIds(),
+                sample.groups(),
+                sample.topicNames(),
+                topics,
+                sample.transactions(),
+                sample.gaps(),
+                sample.failure());
+    }
+
+    private Map<Long, Long> earlierEnds(String name, int partition, long nowMs) {
+        Map<Long, Long> ends = new TreeMap<>();
+        for (long ageMs : LOOKUP_AGES_MS) {
+            samples.stream()
+                    .filter(sample -> sample.timeMs() <= nowMs - ageMs)
+                    .reduce((earlier, later) -> later)
+                    .ifPresentOrElse(
+                            sample -> sample.topics().stream()
+                                    .filter(topic -> topic.name().equals(name))
+                                    .flatMap(topic -> topic.partitions().stream())
+                                    .filter(each -> each.partition() == partition)
+                                    .forEach(each -> ends.put(sample.timeMs(), each.end())),
+                            () -> ends.put(samples.get(0).timeMs() - 1, 0L));
+        }
+        return ends;
+    }
+}
