@@ -107,6 +107,8 @@
         <strimzi.version>0.51.0</strimzi.version>
         <log4j.version>2.25.5</log4j.version>
         <!-- The newest one as a webjar. PageServer has the version in a path. -->
+        <jetty.version>12.1.15</jetty.version>
+        <jsoup.version>1.24.1</jsoup.version>
         <uplot.version>1.6.30</uplot.version>
 
         <!-- The gateway's host. -->

@@ -40,7 +40,7 @@
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
         </dependency>
-        <!-- Writes the dashboards and the data of the page. -->
+        <!-- Reads the console's API. -->
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
@@ -50,13 +50,6 @@
         <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
-        </dependency>
-        <dependency>
-            <!-- The charts of the quickstart's page. -->
-            <groupId>org.webjars.npm</groupId>
-            <artifactId>uplot</artifactId>
-            <version>${uplot.version}</version>
-            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>
@@ -116,33 +109,4 @@
             </plugin>
         </plugins>
     </build>
-
-    <profiles>
-        <!-- PageIT: the quickstart's page in headless Chromium, which must be installed. -->
-        <profile>
-            <id>page</id>
-            <dependencies>
-                <dependency>
-                    <!-- Only for the axe-core script in it. -->
-                    <groupId>com.deque.html.axe-core</groupId>
-                    <artifactId>selenium</artifactId>
-                    <version>${axe-core.version}</version>
-                    <scope>test</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-            </dependencies>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-failsafe-plugin</artifactId>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-    </profiles>
 </project>

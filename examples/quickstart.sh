@@ -1,18 +1,17 @@
 #!/usr/bin/env bash
-# Starts a Kafka broker with the plugin, clients and an OTLP receiver, and shows what arrives: quickstart.sh --help
+# Starts a Kafka broker with the plugin, clients, an OTLP receiver and the console: quickstart.sh --help
 set -euo pipefail
 
 examples=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" && pwd)
 name=quickstart
 module=plugin
 jar_name=kafka-client-telemetry
-sources=()
+modules=(core plugin cli testing examples)
 # shellcheck source=src/launch.sh
 source "$examples/src/launch.sh"
 
 help_if_asked "$@"
 find_tools
-build_is_current || { build && build_is_current; } || fail "the build gave no jar; see $build_log"
-launch -Dquickstart.plugin="$module_jar" -Dquickstart.properties="$examples/server.properties" \
-    -Dquickstart.client-metrics="$root/cli/src/main/dist/bin/client-metrics" \
+build_if_needed
+launch -Dquickstart.plugin="$module_jar" -Dquickstart.cli="$root/cli/target/client-metrics.jar" \
     dev.clienttelemetry.examples.quickstart.Quickstart "$@"

@@ -27,7 +27,7 @@ filterDefinitions:
       otel.exporter.otlp.endpoint: http://localhost:4317
     subscriptions:
       # Relative paths start at the directory that the proxy was started in.
-      path: subscriptions.yaml
+      path: client-metrics.yaml
     clusterId: example
 defaultFilters:
 - telemetry

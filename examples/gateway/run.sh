@@ -7,12 +7,11 @@ examples=$(dirname "$here")
 name=gateway
 module=gateway
 jar_name=kafka-client-telemetry-gateway
-sources=("$examples/../gateway/pom.xml" "$examples/../gateway/src/main")
+modules=(core plugin gateway testing examples)
 # shellcheck source=../src/launch.sh
 source "$examples/src/launch.sh"
 
 help_if_asked "$@"
 find_tools
-build_is_current || { build && build_is_current; } || fail "the build gave no jar; see $build_log"
-launch -Dquickstart.gateway.jar="$module_jar" -Dquickstart.gateway.directory="$here" \
-    dev.clienttelemetry.examples.quickstart.GatewayQuickstart "$@"
+build_if_needed
+launch -Dquickstart.gateway.jar="$module_jar" dev.clienttelemetry.examples.quickstart.GatewayQuickstart "$@"

@@ -1,9 +1,9 @@
-# What quickstart.sh and gateway/run.sh share; sourced by them after they set:
+# Functions of quickstart.sh and gateway/run.sh, which source this file after they set:
 #   examples  the directory of the examples
 #   name      the base name of the files that a run leaves in examples/target
-#   module    the Maven module to build, beside the examples
+#   module    the Maven module that the example shows
 #   jar_name  the name of its jar, without the version
-#   sources   directories and files that the module's jar is made of, beside the plugin's and the examples'
+#   modules   all Maven modules to build
 # shellcheck shell=bash disable=SC2154
 
 root=$(dirname "$examples")
@@ -44,34 +44,28 @@ newest_jar() {
     ls -t "$1"/target/"$2"-[0-9]*.jar 2>/dev/null | grep -v -e '-sources' -e '-javadoc' -e '-tests' | head -n 1 || true
 }
 
-unchanged_since() {
-    [ -e "$1" ] && [ -z "$(find "$root/pom.xml" "$root/plugin/pom.xml" "$root/plugin/src/main" ${sources[@]+"${sources[@]}"} \
-        "$root/testing/pom.xml" "$root/testing/kafka" "$root/testing/kroxylicious" "$root/testing/src/main" \
-        "$examples/pom.xml" "$examples/src/main" \
-        -newer "$1" -type f -print -quit)" ]
-}
-
-# A build that was interrupted leaves its first mark, and a jar that is not whole.
-is_interrupted() {
-    local mark
-    for mark in "$examples"/target/*-built.started; do
-        if [ -e "$mark" ] && { [ ! -e "$built" ] || [ "$mark" -nt "$built" ]; }; then
-            return 0
-        fi
-    done
-    ! grep -q dev/clienttelemetry/shaded/ "$module_jar"
-}
-
-# Maven leaves a jar alone whose content would be the same: an old one may be current, which our own mark then tells.
-build_is_current() {
+find_jars() {
     module_jar=$(newest_jar "$root/$module" "$jar_name")
     examples_jar=$(newest_jar "$examples" kafka-client-telemetry-examples)
-    [ -n "$module_jar" ] && [ -n "$examples_jar" ] && [ -d "$examples/target/libs" ] || return 1
-    ! is_interrupted || return 1
-    unchanged_since "$built" || { unchanged_since "$module_jar" && unchanged_since "$examples_jar"; }
+    # An interrupted build may leave a jar without the relocated libraries.
+    [ -n "$module_jar" ] && [ -n "$examples_jar" ] && grep -q dev/clienttelemetry/shaded/ "$module_jar"
 }
 
-# What Maven is at, for example ", kafka-client-telemetry: compile", and how much it had to fetch, if anything.
+build_is_current() {
+    local each sources=("$root/pom.xml" "$root/testing/kafka" "$root/testing/kroxylicious")
+    for each in "${modules[@]}"; do
+        compgen -G "$root/$each/target/*.jar" >/dev/null || return 1
+        sources+=("$root/$each/pom.xml" "$root/$each/src/main")
+    done
+    [ -e "$built" ] && [ -z "$(find "${sources[@]}" -newer "$built" -type f -print -quit)" ] && find_jars
+}
+
+build_if_needed() {
+    build_is_current || build
+    find_jars || fail "the build produced no jar; see $build_log"
+}
+
+# Prints Maven's current step, for example ", kafka-client-telemetry: compile", and the number of downloads.
 build_step() {
     local step fetched
     step=$(sed -n 's/^\[INFO\] --- [^ ]*:\([^: ]*\) .*@ \([^ ]*\) ---.*/\2: \1/p' "$build_log" | tail -n 1)
@@ -83,13 +77,14 @@ build_step() {
 }
 
 build() {
-    echo "Building the $module and the examples with Maven; log: $build_log"
+    echo "Building with Maven; log: $build_log"
     mkdir -p "$examples/target"
     rm -f "$built"
-    # What changes while Maven runs is newer than this.
+    # A file that changes during the build is newer than this mark.
     touch "$built.started"
     # In a process group of its own it would survive Ctrl-C; so it stays in this one.
-    (cd "$root" && exec mvn -B -pl "$module",examples -am package -DskipTests) >"$build_log" 2>&1 &
+    (cd "$root" && IFS=, && exec mvn -B -pl "${modules[*]}" -am package -Dmaven.test.skip -Dcyclonedx.skip) \
+        >"$build_log" 2>&1 &
     local maven=$! seconds=0
     trap 'kill "$maven" 2>/dev/null || true' EXIT
     while kill -0 "$maven" 2>/dev/null; do
@@ -119,7 +114,7 @@ progress() {
 # Runs a main class of the examples with its arguments, in place of this shell.
 launch() {
     local quiet=() terminal=false columns=120
-    # From 24 on the JDK warns of what gRPC's and Kafka's own classes do in this process.
+    # JDK 24 and later warn about native and unsafe access by gRPC and Kafka.
     if [ "$java_version" -ge 24 ]; then
         quiet=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
     fi
@@ -128,7 +123,7 @@ launch() {
         columns=$(tput cols 2>/dev/null || echo 120)
     fi
     exec "$java" -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${quiet[@]+"${quiet[@]}"} \
-        -Dquickstart.terminal="$terminal" -Dquickstart.columns="$columns" \
+        -Dquickstart.examples="$examples" -Dquickstart.terminal="$terminal" -Dquickstart.columns="$columns" \
         -Dorg.slf4j.simpleLogger.logFile="$examples/target/$name-clients.log" \
         -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
         -cp "$examples_jar:$examples/target/libs/*" "$@"

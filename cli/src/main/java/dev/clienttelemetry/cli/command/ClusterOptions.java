@@ -68,6 +68,11 @@ final class ClusterOptions {
         return bootstrapServer != null || commandConfig != null;
     }
 
+    /** Returns a name for headings: the first address of --bootstrap-server. */
+    String name() {
+        return bootstrapServer == null ? "the cluster" : bootstrapServer.split(",", 2)[0];
+    }
+
     ClusterSubscriptions open() throws ClusterException {
         Map<String, Object> settings = settings();
         AdminClientConfig effective = validated(settings);

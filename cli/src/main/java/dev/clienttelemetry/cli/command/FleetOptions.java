@@ -61,6 +61,10 @@ final class FleetOptions {
                 Clock.systemUTC());
     }
 
+    String clusterName() {
+        return cluster.name();
+    }
+
     /** Reads the fleet once; see {@link #load}. */
     Snapshot read(FleetSettings settings) throws ClusterException, InterruptedException {
         try (FleetReader reader = open(settings, ONE_SAMPLE)) {

@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
             ShowCommand.class,
             DoctorCommand.class,
             TopicsCommand.class,
+            ConsoleCommand.class,
             GenerateCompletion.class,
             HelpCommand.class
         },

@@ -9,7 +9,7 @@ import java.net.URISyntaxException;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** URLs of collectors. What is refused is not shown again, nor is what may be secret in one that is taken. */
+/** Parses the URL of a collector. Never prints an invalid URL, because it may contain credentials. */
 final class EndpointText implements ITypeConverter<URI> {
     private static final int HIGHEST_PORT = 65_535;
 
@@ -26,13 +26,13 @@ final class EndpointText implements ITypeConverter<URI> {
                 return endpoint;
             }
         } catch (URISyntaxException e) {
-            // Its message has the text in it.
+            // The message contains the URL.
         }
         throw new TypeConversionException(
                 "not a whole http or https URL without a query; one looks like http://localhost:4317");
     }
 
-    /** Returns whether an endpoint has a path, which gRPC has no room for. */
+    /** Returns whether an endpoint has a path, which gRPC does not support. */
     static boolean hasPath(URI endpoint) {
         return endpoint.getRawPath() != null && !endpoint.getRawPath().matches("/?");
     }

@@ -6,7 +6,7 @@ package dev.clienttelemetry.examples.quickstart;
 
 import java.util.List;
 
-/** The end of a process' log, for whoever is told that something failed. */
+/** Extracts the end of a log for an error message. */
 final class LogEnd {
     private static final int LINES = 15;
 
@@ -15,7 +15,7 @@ final class LogEnd {
     /**
      * Returns the last lines of a log.
      *
-     * @param containing what they must have in them; empty for any
+     * @param containing a text that the lines must contain; empty for all lines
      */
     static String of(String log, String containing) {
         List<String> lines =

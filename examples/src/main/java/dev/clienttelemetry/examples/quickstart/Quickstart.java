@@ -4,129 +4,174 @@
  */
 package dev.clienttelemetry.examples.quickstart;
 
+import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.broker.KafkaVersion;
+import dev.clienttelemetry.testing.receiver.OtlpReceiver;
+import java.io.IOException;
+import java.io.StringReader;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command behind {@code examples/quickstart.sh}. */
+/** Implements {@code examples/quickstart.sh}. */
 @Command(
         name = "quickstart.sh",
         sortOptions = false,
         usageHelpWidth = 100,
         description = {
-            "Shows the metrics that Kafka clients push, on this machine and with nothing but a JDK and Maven: starts a"
-                    + " Kafka broker with the plugin, an OTLP receiver behind it, a producer and two consumers, lists"
-                    + " what arrives, and serves a page with charts of it. At its end client-metrics doctor says what is"
-                    + " wrong with the clients. It takes free ports and removes its files.",
+            "Starts a Kafka broker with the plugin, an OTLP receiver, the console, and six applications with a poison"
+                    + " pill and a hot partition to find. It uses free ports and removes its files. Without a terminal it"
+                    + " stops when all clients have pushed and the console has found both faults.",
             ""
         },
         footer = {
             "",
-            "Exit code: 0 if all of the demo's clients were seen, 1 with the reason if not, 2 for a wrong option.",
-            "Environment: variables that begin with OTEL_EXPORTER_OTLP_ reach the broker together with --endpoint, for"
-                    + " example OTEL_EXPORTER_OTLP_HEADERS."
+            "Exit code: 0 on success, 1 with the reason on failure, 2 for an invalid option.",
+            "Environment: with --endpoint, variables that begin with OTEL_EXPORTER_OTLP_ reach the broker."
         })
 public final class Quickstart implements Callable<Integer> {
-    private static final Duration WITHOUT_TERMINAL = Duration.ofSeconds(30);
+    private static final String PLUGIN_LOG = "(dev.clienttelemetry.";
+    private static final Duration SUBSCRIPTION_TIMEOUT = Duration.ofMinutes(2);
+
+    private final Screen screen = Screen.ofProcess();
 
     @Spec
     private CommandSpec spec;
 
     @Option(
-            names = "--duration",
-            paramLabel = "TIME",
-            converter = DurationText.class,
-            description =
-                    "Let the clients run so long, for example 20s, then stop everything and say what was received."
-                            + " The default without a terminal: 30s.")
-    private Duration duration;
-
-    @Option(names = "--keep", description = "Go on until Ctrl-C. The default on a terminal.")
-    private boolean keep;
-
-    @Option(
-            names = "--live",
-            description = "Show the clients by client-metrics top, which reads them from a topic of the broker.")
-    private boolean live;
-
-    @Option(
-            names = "--endpoint",
-            paramLabel = "URL",
-            converter = EndpointText.class,
-            description = "Send to your own collector, for example http://localhost:4317, instead of to the built-in"
-                    + " receiver. Then there is no page.")
-    private URI endpoint;
-
-    @Option(
-            names = "--protocol",
-            paramLabel = "PROTOCOL",
-            defaultValue = "grpc",
-            description = "grpc (the default) or http/protobuf.")
-    private String protocol;
-
-    @Option(
             names = "--kafka-version",
             paramLabel = "VERSION",
-            defaultValue = "4.4.0",
             description = "The broker's version, 3.7.0 or later; ${DEFAULT-VALUE} by default.")
-    private String kafkaVersion;
+    private String kafkaVersion = "4.4.0";
 
-    @Option(names = "--help", usageHelp = true, description = "Show this text.")
-    private boolean help;
+    @Mixin
+    private RunOptions options = new RunOptions();
 
     Quickstart() {}
 
-    /** Runs the command and ends the JVM with its exit code. */
+    /** Runs the command and exits with its exit code. */
     public static void main(String[] arguments) {
-        CommandLine command = new CommandLine(new Quickstart());
-        System.exit(command.execute(arguments));
+        System.exit(new CommandLine(new Quickstart()).execute(arguments));
     }
 
     @Override
     public Integer call() {
-        Screen screen = Screen.ofProcess();
-        return new QuickstartRun(settings(screen), screen).run();
-    }
-
-    private QuickstartSettings settings(Screen screen) {
-        if (keep && duration != null) {
-            throw new ParameterException(spec.commandLine(), "--keep and --duration exclude each other");
-        }
-        OtlpProtocol.check(spec.commandLine(), protocol, endpoint);
-        Duration untilEnd = keep || (duration == null && screen.isTerminal())
-                ? null
-                : duration == null ? WITHOUT_TERMINAL : duration;
-        return new QuickstartSettings(
-                version(),
-                untilEnd,
-                endpoint,
-                protocol,
-                Path.of(System.getProperty("quickstart.plugin")),
-                Path.of(System.getProperty("quickstart.properties")),
-                Path.of(System.getProperty("quickstart.client-metrics")),
-                live);
-    }
-
-    private KafkaVersion version() {
-        KafkaVersion version;
-        try {
-            version = KafkaVersion.of(kafkaVersion);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--kafka-version: " + e.getMessage());
-        }
+        options.validate(spec.commandLine());
+        KafkaVersion version = RunOptions.kafkaVersion(spec.commandLine(), kafkaVersion);
         if (!version.isAtLeast(3, 7)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "--kafka-version: Kafka " + version + " has no client telemetry; 3.7.0 is the first that has");
+                    "--kafka-version: Kafka " + version
+                            + " has no client telemetry; 3.7.0 is the first version with it");
         }
-        return version;
+        return new Interruptible().run(() -> run(version));
+    }
+
+    private void run(KafkaVersion version)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        screen.say("Broker: starting Kafka " + version + " with the plugin; the first run downloads it");
+        ReceivedPoints received = new ReceivedPoints();
+        try (OtlpReceiver receiver = OtlpReceiver.start(received::add);
+                KafkaCluster cluster = cluster(version, options.endpointOr(receiver))) {
+            KafkaNode broker = cluster.node(1);
+            ShopRun.copySubscriptions(path("examples"), broker.directory());
+            cluster.start();
+            screen.say("  files: " + broker.directory());
+            screen.say("  OTLP:  " + EndpointText.shown(options.endpointOr(receiver)) + " (" + options.protocol + ")");
+            try (ConsoleProcess console = ConsoleProcess.start(path("cli"), cluster)) {
+                awaitSubscriptions(cluster);
+                screen.say("\nConsole: " + console.address() + "\n");
+                screen.say("In another terminal, try top, topics or doctor:");
+                screen.say("  java -jar " + Path.of("").toAbsolutePath().relativize(path("cli"))
+                        + " top --bootstrap-server " + cluster.bootstrapServers());
+                new ShopRun(options, screen)
+                        .run(
+                                cluster.bootstrapServers(),
+                                options.endpoint == null ? received : new PluginMetrics(broker.jmxUrl()),
+                                () -> check(broker, console),
+                                () -> LogEnd.of(broker.log(), PLUGIN_LOG));
+            }
+        }
+    }
+
+    private boolean check(KafkaNode broker, ConsoleProcess console) throws IOException, InterruptedException {
+        if (!broker.isAlive()) {
+            throw new IOException("the broker has ended:\n" + LogEnd.of(broker.log(), ""));
+        }
+        console.printNewFindings(screen);
+        return console.hasFoundBothFaults();
+    }
+
+    private KafkaCluster cluster(KafkaVersion version, URI endpoint) throws IOException {
+        KafkaCluster.Builder cluster = KafkaCluster.builder(KafkaDistribution.of(version, new Downloads(screen)))
+                .jars(path("plugin"))
+                .jmx()
+                .defaults(serverProperties(version))
+                .property("otel.exporter.otlp.endpoint", endpoint.toString())
+                .property("otel.exporter.otlp.protocol", options.protocol)
+                .property("otel.metric.export.interval", "10000");
+        if (options.endpoint != null) {
+            System.getenv().forEach((name, value) -> {
+                if (name.startsWith("OTEL_EXPORTER_OTLP_")) {
+                    cluster.environment(name, value);
+                }
+            });
+        }
+        return cluster.build();
+    }
+
+    /** Returns the example's configuration with the reporter class for this version of Kafka. */
+    private static Map<String, String> serverProperties(KafkaVersion version) throws IOException {
+        String text = Files.readString(path("examples").resolve("server.properties"));
+        Properties file = new Properties();
+        file.load(new StringReader(
+                version.isAtLeast(4, 2)
+                        ? text
+                        : text.replace("ClientTelemetryReporter", "ClientTelemetryReceiverReporter")));
+        return file.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, file::getProperty));
+    }
+
+    /** Waits, because a client that connects before its subscription exists asks again only after five minutes. */
+    private static void awaitSubscriptions(KafkaCluster cluster)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        long deadline = System.nanoTime() + SUBSCRIPTION_TIMEOUT.toNanos();
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+            while (admin.listConfigResources(
+                            Set.of(ConfigResource.Type.CLIENT_METRICS), new ListConfigResourcesOptions())
+                    .all()
+                    .get()
+                    .isEmpty()) {
+                if (System.nanoTime() - deadline > 0) {
+                    throw new TimeoutException("the plugin did not apply client-metrics.yaml. From the log:\n"
+                            + LogEnd.of(cluster.node(1).log(), PLUGIN_LOG));
+                }
+                Interruptible.pause(Duration.ofMillis(200));
+            }
+        }
+    }
+
+    /** Returns a path that the script has set. */
+    private static Path path(String name) {
+        return Path.of(System.getProperty("quickstart." + name)).toAbsolutePath();
     }
 }

@@ -1,4 +1,4 @@
 /**
- * The quickstart: options, the demo's clients, the table in the terminal. May use the other packages; none may use it.
+ * Runs the quickstarts of the plugin and the gateway, with the applications of a small shop as clients.
  */
 package dev.clienttelemetry.examples.quickstart;

@@ -28,7 +28,7 @@ class QuickstartTest {
         "--duration=20, 20s",
         "--duraton=20s, --duration"
     })
-    void saysWhatIsRightInsteadOfAWrongOption(String wrong, String right) {
+    void anInvalidOptionGetsAHint(String wrong, String right) {
         StringWriter error = new StringWriter();
         CommandLine command = new CommandLine(new Quickstart()).setErr(new PrintWriter(error));
 
@@ -73,7 +73,7 @@ class QuickstartTest {
     }
 
     @Test
-    void aVersionThatIsNoneIsAWrongOption() {
+    void refusesAMalformedVersion() {
         for (Object quickstart : List.of(new Quickstart(), new GatewayQuickstart())) {
             StringWriter error = new StringWriter();
             CommandLine command = new CommandLine(quickstart).setErr(new PrintWriter(error));
@@ -84,7 +84,7 @@ class QuickstartTest {
     }
 
     @Test
-    void helpsWithTheTextThatTheScriptsShow() {
+    void theHelpFilesOfTheScriptsAreCurrent() {
         Map.of("src/quickstart-help.txt", new Quickstart(), "src/gateway-help.txt", new GatewayQuickstart())
                 .forEach((file, command) -> {
                     String usage = new CommandLine(command).getUsageMessage(CommandLine.Help.Ansi.OFF);

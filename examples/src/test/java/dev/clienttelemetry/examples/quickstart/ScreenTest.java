@@ -9,42 +9,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ScreenTest {
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
 
     @Test
-    void refreshesInPlaceOnATerminal() {
+    void aLineReplacesTheProgressOnATerminal() {
         Screen screen = screen(true);
 
-        screen.refresh(List.of("one", "two"));
-        screen.refresh(List.of("three"));
+        screen.progress("1 downloaded");
+        screen.say("one");
+        screen.say("two");
 
-        assertThat(text()).isEqualTo("one\ntwo\n\u001b[2A\u001b[Jthree\n");
+        assertThat(text()).isEqualTo("\r\u001b[K1 downloaded\r\u001b[Kone\ntwo\n");
     }
 
     @Test
-    void keepsWhatWasSaidBeforeARefresh() {
-        Screen screen = screen(true);
-
-        screen.refresh(List.of("one"));
-        screen.say("stays");
-        screen.refresh(List.of("two"));
-
-        assertThat(text()).isEqualTo("one\nstays\ntwo\n");
-    }
-
-    @Test
-    void appendsWithoutControlSequencesElsewhere() {
+    void omitsProgressWithoutATerminal() {
         Screen screen = screen(false);
 
         screen.progress("1 downloaded");
-        screen.refresh(List.of("one"));
-        screen.refresh(List.of("two"));
+        screen.say("one");
 
-        assertThat(text()).isEqualTo("one\ntwo\n");
+        assertThat(text()).isEqualTo("one\n");
     }
 
     private Screen screen(boolean terminal) {

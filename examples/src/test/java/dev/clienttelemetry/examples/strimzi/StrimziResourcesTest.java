@@ -16,6 +16,9 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.strimzi.api.kafka.model.kafka.Kafka;
 import io.strimzi.api.kafka.model.kafka.KafkaClusterSpec;
 import io.strimzi.api.kafka.model.nodepool.KafkaNodePool;
@@ -100,6 +103,21 @@ class StrimziResourcesTest {
                 .hasSize(3);
         assertThat(yaml.readTree(subscriptions.get("client-metrics.yaml")))
                 .isEqualTo(yaml.readTree(Path.of("client-metrics.yaml").toFile()));
+    }
+
+    @Test
+    void theConsoleHasOnlyKnownFieldsAndConnectsToThisCluster() throws IOException {
+        Kafka kafka = yaml.treeToValue(documents("kafka.yaml").get(1), Kafka.class);
+        List<JsonNode> console = documents("../kubernetes/console.yaml");
+
+        PodTemplateSpec pod =
+                yaml.treeToValue(console.get(1), Deployment.class).getSpec().getTemplate();
+        Service service = yaml.treeToValue(console.get(2), Service.class);
+
+        assertThat(service.getSpec().getSelector()).isEqualTo(pod.getMetadata().getLabels());
+        assertThat(pod.getSpec().getContainers().get(0).getArgs())
+                .contains("--bootstrap-server=" + kafka.getMetadata().getName() + "-kafka-bootstrap:"
+                        + kafka.getSpec().getKafka().getListeners().get(0).getPort());
     }
 
     private Map<String, String> configMap(String file, String name) throws IOException {

@@ -21,26 +21,24 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleIT {
     @Test
     void theExampleSeesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {
-        List<String> command = new ArrayList<>(List.of(JavaProcess.javaCommand(), "-Xmx256m"));
+        List<String> command =
+                new ArrayList<>(List.of(JavaProcess.javaCommand(), "-Xmx256m", "-XX:TieredStopAtLevel=1"));
         String distributions = System.getProperty(KafkaDistribution.DIRECTORY_PROPERTY);
         if (distributions != null) {
             command.add("-D" + KafkaDistribution.DIRECTORY_PROPERTY + "=" + distributions);
         }
         command.addAll(List.of(
                 "-Dquickstart.gateway.jar=" + Path.of(System.getProperty("gateway.jar")),
-                "-Dquickstart.gateway.directory="
-                        + Path.of("..", "examples", "gateway").toAbsolutePath(),
+                "-Dquickstart.examples=" + Path.of("..", "examples").toAbsolutePath(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                GatewayQuickstart.class.getName(),
-                "--duration",
-                "15s"));
+                GatewayQuickstart.class.getName()));
         JavaProcess example = JavaProcess.start(directory, "example", command, Map.of());
         try {
-            boolean finished = example.awaitOutput("received ", Duration.ofMinutes(5));
+            boolean finished = example.awaitOutput("received ", Duration.ofMinutes(10));
 
             assertThat(finished).as(example.out() + example.err()).isTrue();
-            assertThat(example.out()).contains("from 3 client instances");
+            assertThat(example.out()).contains("from 14 client instances");
         } finally {
             example.stop(Duration.ofSeconds(30));
             example.kill();

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -40,15 +41,18 @@ public final class Prometheus implements AutoCloseable {
     }
 
     /** Starts Prometheus with the features that make it ask for protobuf. */
-    public static Prometheus start(Path binaries, Path directory, String target) throws IOException {
-        Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
+    public static Prometheus start(Path binaries, Path directory, String target, Path... ruleFiles) throws IOException {
+        Path configuration = Files.writeString(
+                directory.resolve("prometheus.yml"), """
                 global:
                   scrape_interval: 1s
+                  evaluation_interval: 1s
+                rule_files: %s
                 scrape_configs:
                   - job_name: kafka-client-telemetry
                     static_configs:
                       - targets: ['%s']
-                """.formatted(target));
+                """.formatted(Arrays.toString(ruleFiles), target));
         URI address = URI.create("http://127.0.0.1:" + FreePorts.next());
         Process process = new ProcessBuilder(
                         binaries.resolve("prometheus").toString(),
@@ -85,6 +89,11 @@ public final class Prometheus implements AutoCloseable {
                 .get(0);
         String error = target.get("lastError").asText();
         return error.isEmpty() ? target.get("health").asText() : error;
+    }
+
+    /** Returns the pending and firing alerts, with their labels and annotations. */
+    public JsonNode alerts() throws IOException, InterruptedException {
+        return new ObjectMapper().readTree(get("/api/v1/alerts")).at("/data/alerts");
     }
 
     private String get(String path) throws IOException, InterruptedException {

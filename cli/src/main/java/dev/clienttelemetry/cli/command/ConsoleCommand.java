@@ -1,0 +1,129 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command;
+
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.fleet.FleetReader;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.web.Console;
+import dev.clienttelemetry.cli.web.ServerSettings;
+import dev.clienttelemetry.core.subscription.ClusterException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Follows the fleet on the command's thread and hands each snapshot to the console. */
+@Command(
+        name = "console",
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        description = {
+            "Serves findings, applications and topics as web pages, JSON and Prometheus metrics.",
+            FleetOptions.PERMISSIONS
+        })
+final class ConsoleCommand implements Callable<Integer> {
+    private static final Duration INTERVAL_WHILE_LOADING = Duration.ofSeconds(1);
+    private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private FleetOptions fleet;
+
+    @Mixin
+    private RulesOptions rules;
+
+    @Option(
+            names = "--interval",
+            paramLabel = "PERIOD",
+            description = "The time between two samples of offsets, and between two evaluations; 15s by default.")
+    private Duration interval = Duration.ofSeconds(15);
+
+    @Option(names = "--port", paramLabel = "PORT", description = "${DEFAULT-VALUE} by default; 0 selects a free port.")
+    private int port = 8080;
+
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDRESS",
+            description =
+                    "${DEFAULT-VALUE} by default. Any address but loopback requires --basic-auth-file or --behind-proxy.")
+    private String bind = "localhost";
+
+    @Option(names = "--basic-auth-file", paramLabel = "FILE", description = "One user:password per line.")
+    private @Nullable Path basicAuthFile;
+
+    @Option(names = "--behind-proxy", description = "Requires no password, because a proxy authenticates the users.")
+    private boolean behindProxy;
+
+    @Option(names = "--tls-certificate", paramLabel = "FILE", description = "The certificate chain, as PEM.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "The unencrypted PKCS#8 key, as PEM.")
+    private @Nullable Path key;
+
+    @Option(names = "--path-prefix", paramLabel = "PATH", description = "Serves everything under this path.")
+    private String pathPrefix = "";
+
+    @Option(
+            names = "--external-url",
+            paramLabel = "URL",
+            description = "The address that users open. Alerts link to it, and its host is accepted on loopback.")
+    private @Nullable URI externalUrl;
+
+    @Override
+    public Integer call() throws ClusterException, InterruptedException {
+        if (interval.compareTo(MAX_INTERVAL) > 0) {
+            throw new SettingsException("--interval must be at most 60s");
+        }
+        FleetSettings settings = FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
+        try (Console console = startConsole();
+                FleetReader reader = fleet.open(settings, interval)) {
+            spec.commandLine().getOut().println("Console: " + console.address());
+            spec.commandLine().getOut().flush();
+            boolean loaded = false;
+            while (true) {
+                Snapshot snapshot = reader.follow(loaded ? interval : INTERVAL_WHILE_LOADING);
+                console.update(snapshot);
+                if (!loaded && snapshot.coverage().loaded()) {
+                    loaded = true;
+                    fleet.printNotes(snapshot);
+                }
+            }
+        }
+    }
+
+    private Console startConsole() {
+        Doctor doctor = new Doctor(rules.settings());
+        Clock clock = Clock.systemUTC();
+        try {
+            ServerSettings server = new ServerSettings(
+                    new InetSocketAddress(bind, port),
+                    pathPrefix,
+                    externalUrl,
+                    basicAuthFile,
+                    behindProxy,
+                    certificate,
+                    key);
+            return new Console(server, fleet.clusterName(), doctor::examine, interval, clock, line -> spec.commandLine()
+                    .getErr()
+                    .println(clock.instant().truncatedTo(ChronoUnit.SECONDS) + " " + line));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new SettingsException(String.valueOf(e.getMessage()));
+        }
+    }
+}

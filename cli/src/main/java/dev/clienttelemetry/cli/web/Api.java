@@ -1,0 +1,46 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import dev.clienttelemetry.cli.view.Json;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the JSON of the command line. */
+final class Api {
+    private static final ObjectWriter WRITER = Json.mapper().writer().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
+    private static final Map<String, Function<Evaluation, List<?>>> COLLECTIONS = Map.of(
+            "findings", evaluation -> evaluation.diagnosis().findings(),
+            "applications", evaluation -> evaluation.view().applications(),
+            "instances", evaluation -> evaluation.view().instances(),
+            "topics", evaluation -> evaluation.view().topics());
+
+    private Api() {}
+
+    static Reply reply(String collection, @Nullable Evaluation evaluation) {
+        Function<Evaluation, List<?>> rows = COLLECTIONS.get(collection);
+        if (rows == null) {
+            return json(404, Map.of("error", "the path must end with findings, applications, instances or topics"));
+        }
+        if (evaluation == null) {
+            return json(503, Map.of("error", "the replay of the topic has not ended"));
+        }
+        Map<String, Object> document = new LinkedHashMap<>();
+        document.put("time", Instant.ofEpochMilli(evaluation.snapshot().timeMs()));
+        document.put(collection, rows.apply(evaluation));
+        document.put("not_checked", evaluation.diagnosis().notChecked());
+        return json(200, document);
+    }
+
+    private static Reply json(int status, Object value) {
+        return new Reply(status, "application/json", out -> WRITER.writeValue(out, value));
+    }
+}

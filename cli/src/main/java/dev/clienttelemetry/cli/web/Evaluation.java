@@ -1,0 +1,123 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import dev.clienttelemetry.cli.doctor.Diagnosis;
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.fleet.Application;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.view.ApplicationRow;
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.core.label.ApplicationId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a snapshot with its open findings, and the indexes that keep the cost of a page independent of the size of the
+ * fleet. Immutable.
+ */
+final class Evaluation {
+    private final Snapshot snapshot;
+    private final Diagnosis diagnosis;
+    private final Map<String, Instant> starts;
+    private final FleetView view;
+    private final SearchPage.Index search;
+    private final Map<String, List<ApplicationRow>> applicationsByName;
+    private final Map<String, TopicRow> topicsByName = new HashMap<>();
+    private final Map<ApplicationId, List<TopicFlow>> writes = new HashMap<>();
+    private final Map<ApplicationId, List<TopicFlow>> reads = new HashMap<>();
+    private final Map<String, List<Finding>> findingsByTopic = new HashMap<>();
+
+    record TopicFlow(TopicRow topic, TopicRow.Flow flow) {
+        ApplicationId application() {
+            return new ApplicationId(flow.application(), flow.principal());
+        }
+    }
+
+    Evaluation(Snapshot snapshot, Diagnosis diagnosis, Map<String, Instant> starts) {
+        this.snapshot = snapshot;
+        this.diagnosis = diagnosis;
+        this.starts = starts;
+        view = new FleetView(snapshot, diagnosis.findings());
+        search = new SearchPage.Index(view);
+        applicationsByName = view.applications().stream().collect(Collectors.groupingBy(ApplicationRow::application));
+        for (TopicRow topic : view.topics()) {
+            topicsByName.put(topic.topic(), topic);
+            topic.writers().forEach(flow -> index(writes, new TopicFlow(topic, flow)));
+            topic.readers().forEach(flow -> index(reads, new TopicFlow(topic, flow)));
+        }
+        for (Finding finding : diagnosis.findings()) {
+            if (finding.topic() != null) {
+                findingsByTopic
+                        .computeIfAbsent(finding.topic(), topic -> new ArrayList<>())
+                        .add(finding);
+            }
+        }
+    }
+
+    private static void index(Map<ApplicationId, List<TopicFlow>> index, TopicFlow flow) {
+        index.computeIfAbsent(flow.application(), id -> new ArrayList<>()).add(flow);
+    }
+
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    Diagnosis diagnosis() {
+        return diagnosis;
+    }
+
+    FleetView view() {
+        return view;
+    }
+
+    SearchPage.Index search() {
+        return search;
+    }
+
+    Instant start(Finding finding) {
+        return Objects.requireNonNull(starts.get(finding.key()));
+    }
+
+    /** Returns the applications with a name, one for each principal. */
+    List<ApplicationRow> applications(String name) {
+        return applicationsByName.getOrDefault(name, List.of());
+    }
+
+    Application application(ApplicationRow row) {
+        return Objects.requireNonNull(
+                snapshot.applications().get(new ApplicationId(row.application(), row.principal())));
+    }
+
+    /** Returns the page of an application. It names the principal only if the name is ambiguous. */
+    Location locate(String name, String principal) {
+        Location location = Location.named("application", name);
+        return applications(name).size() > 1 ? location.with("principal", Formats.name(principal)) : location;
+    }
+
+    @Nullable
+    TopicRow topic(String name) {
+        return topicsByName.get(name);
+    }
+
+    List<Finding> findingsOfTopic(String name) {
+        return findingsByTopic.getOrDefault(name, List.of());
+    }
+
+    List<TopicFlow> writes(ApplicationId id) {
+        return writes.getOrDefault(id, List.of());
+    }
+
+    List<TopicFlow> reads(ApplicationId id) {
+        return reads.getOrDefault(id, List.of());
+    }
+}

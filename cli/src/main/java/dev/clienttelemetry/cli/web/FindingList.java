@@ -1,0 +1,119 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import static dev.clienttelemetry.cli.web.Html.card;
+import static dev.clienttelemetry.cli.web.Html.link;
+import static dev.clienttelemetry.cli.web.Html.tag;
+
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Severity;
+import java.util.List;
+import java.util.Locale;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+
+/** Renders findings with their evidence and remedy. Advice is folded away. */
+final class FindingList {
+    private static final int PAGE_SIZE = 5;
+    private static final int MAX_CONSEQUENCES = 5;
+
+    private final Evaluation evaluation;
+    private final Location location;
+
+    FindingList(Evaluation evaluation, Location location) {
+        this.evaluation = evaluation;
+        this.location = location;
+    }
+
+    /** Returns the class of the style sheet for a severity. */
+    static String tone(@Nullable Severity severity) {
+        return severity == null ? "" : severity.name().toLowerCase(Locale.ROOT);
+    }
+
+    @Nullable
+    Element renderIfAny(List<Finding> findings) {
+        return findings.isEmpty() ? null : render(findings);
+    }
+
+    /** Renders findings that are sorted worst first. */
+    Element render(List<Finding> findings) {
+        int harmful = (int) findings.stream()
+                .takeWhile(finding -> finding.severity() != Severity.ADVICE)
+                .count();
+        List<Finding> advice = findings.subList(harmful, findings.size());
+        List<String> notChecked = evaluation.diagnosis().notChecked();
+        return card(
+                "findings",
+                "Findings",
+                harmful == 0
+                        ? tag(
+                                "span.badge." + (notChecked.isEmpty() ? "good" : "advice"),
+                                "no warning or critical finding")
+                        : tag("span.count", Formats.number(harmful)),
+                page("findings", findings.subList(0, harmful)),
+                advice.isEmpty()
+                        ? null
+                        : tag(
+                                        "details",
+                                        tag("summary", "Advice (" + Formats.number(advice.size()) + ")"),
+                                        page("advice", advice))
+                                .attr("open", !location.get("advice.page").isEmpty()),
+                notChecked.isEmpty()
+                        ? null
+                        : tag(
+                                "details",
+                                tag("summary", "Not checked (" + notChecked.size() + ")"),
+                                tag(
+                                        "ul.body",
+                                        notChecked.stream()
+                                                .map(note -> tag("li", note))
+                                                .toList())));
+    }
+
+    private Element page(String id, List<Finding> findings) {
+        Pager<Finding> pager = new Pager<>(id, findings, PAGE_SIZE, location);
+        return tag("div", pager.items().stream().map(this::finding).toList(), pager.links());
+    }
+
+    private Element finding(Finding finding) {
+        String tone = tone(finding.severity());
+        String application = finding.application();
+        Element title = tag(
+                "h3",
+                tag("span.badge", tone),
+                application == null
+                        ? tag("span", finding.subject())
+                        : link(Location.named("application", application), application),
+                tag("span", finding.title()),
+                tag("code.muted", finding.rule()));
+        Element facts = tag(
+                "dl.labels",
+                Html.fact("group", finding.groupId()),
+                Html.fact("topic", finding.topic() == null ? null : Tables.topicLink(finding.topic())),
+                Html.fact("partition", finding.partition()),
+                Html.fact("offset", finding.offset()),
+                Html.fact("host", finding.host()),
+                Html.fact("since", Html.time(evaluation.start(finding))));
+        return tag(
+                "article.finding." + tone,
+                tag("div", title, tag("p", finding.evidence()), consequences(finding.consequences()), facts),
+                tag("p.remedy", tag("strong", "What to do"), finding.remedy()));
+    }
+
+    private static @Nullable Element consequences(List<String> all) {
+        return all.isEmpty()
+                ? null
+                : tag(
+                        "ul.consequences",
+                        all.stream()
+                                .limit(MAX_CONSEQUENCES)
+                                .map(text -> tag("li", text))
+                                .toList(),
+                        all.size() > MAX_CONSEQUENCES
+                                ? tag("li", "and " + (all.size() - MAX_CONSEQUENCES) + " more")
+                                : null);
+    }
+}

@@ -1,0 +1,82 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import static dev.clienttelemetry.cli.web.Html.link;
+import static dev.clienttelemetry.cli.web.Html.tag;
+
+import dev.clienttelemetry.cli.fleet.Coverage;
+import dev.clienttelemetry.cli.fleet.Load;
+import java.util.ArrayList;
+import java.util.List;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the content of a view, which {@link Frame} completes. */
+final class Page {
+    private final int status;
+    private final String title;
+    private final Element heading;
+    private final Element totals = tag("dl.totals");
+    private final List<Element> sections = new ArrayList<>();
+
+    Page(String title, Object... subtitle) {
+        this(200, title, subtitle);
+    }
+
+    private Page(int status, String title, Object... subtitle) {
+        this.status = status;
+        this.title = title;
+        heading = tag("div", tag("h1", title), tag("p", subtitle));
+    }
+
+    static Page notFound(String reason) {
+        return new Page(404, "Not found", reason + " ", link(Location.of(""), "Go to the overview"));
+    }
+
+    static Page loading(@Nullable Coverage coverage) {
+        return new Page(
+                "Loading",
+                coverage == null || coverage.pushes() == 0
+                        ? "Connecting to the cluster."
+                        : "Replaying the telemetry topic: " + Formats.count(coverage.remaining(), "record") + " left.");
+    }
+
+    /** Adds a number beside the title, unless it is unknown. */
+    Page total(String name, @Nullable Object value) {
+        Element fact = Html.fact(name, value);
+        if (fact != null) {
+            totals.appendChild(fact);
+        }
+        return this;
+    }
+
+    Page totals(Load load) {
+        return total("Produced/s", Formats.number(load.produced()))
+                .total("Consumed/s", Formats.number(load.consumed()))
+                .total("Lag", Formats.whole(load.lag()))
+                .total("Lag in time", Formats.seconds(load.lagSeconds()))
+                .total("Errors/s", Formats.number(load.errors()));
+    }
+
+    Page add(@Nullable Element section) {
+        if (section != null) {
+            sections.add(section);
+        }
+        return this;
+    }
+
+    int status() {
+        return status;
+    }
+
+    String title() {
+        return title;
+    }
+
+    List<Object> content() {
+        return List.of(tag("div.heading", heading, totals), sections);
+    }
+}

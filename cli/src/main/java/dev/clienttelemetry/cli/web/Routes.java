@@ -1,0 +1,69 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+
+/** Maps each path to its reply. Thread-safe. */
+final class Routes {
+    private static final String API = "api/v1/";
+    private static final Duration HUNG_AFTER = Duration.ofMinutes(5);
+
+    private final Map<String, Reply> assets;
+    private final String cluster;
+    private final URI externalUrl;
+    private final InstantSource clock;
+
+    Routes(String cluster, URI externalUrl, InstantSource clock) throws IOException {
+        this.assets = Assets.load();
+        this.cluster = cluster;
+        this.externalUrl = externalUrl;
+        this.clock = clock;
+    }
+
+    Reply reply(Location location, ConsoleState state) {
+        String path = location.path();
+        Evaluation evaluation = state.evaluation();
+        Reply asset = assets.get(path);
+        if (asset != null) {
+            return asset;
+        }
+        if (path.startsWith(API)) {
+            return Api.reply(path.substring(API.length()), evaluation);
+        }
+        return switch (path) {
+            case "healthz" -> probe(state.updated().plus(HUNG_AFTER).isAfter(clock.instant()), "The evaluation hangs.");
+            case "readyz" -> probe(evaluation != null, "The replay of the topic has not ended.");
+            case "metrics" -> ConsoleMetrics.reply(state, externalUrl);
+            default ->
+                Frame.reply(
+                        evaluation == null ? Page.loading(state.coverage()) : page(location, evaluation),
+                        location,
+                        state,
+                        clock.instant());
+        };
+    }
+
+    private Page page(Location location, Evaluation evaluation) {
+        return switch (location.path()) {
+            case "" -> OverviewPage.of(evaluation, location, cluster);
+            case "application" -> ApplicationPage.of(evaluation, location);
+            case "instance" -> InstancePage.of(evaluation, location);
+            case "topics" -> TopicPages.all(evaluation, location);
+            case "topic" -> TopicPages.one(evaluation, location);
+            case "software" -> SoftwarePage.of(evaluation, location);
+            case "search" -> SearchPage.of(evaluation, location);
+            default -> Page.notFound("There is no such page.");
+        };
+    }
+
+    private static Reply probe(boolean passes, String failure) {
+        return passes ? Reply.text(200, "ok") : Reply.text(503, failure);
+    }
+}

@@ -1,0 +1,136 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import static dev.clienttelemetry.cli.web.Html.link;
+import static dev.clienttelemetry.cli.web.Html.tag;
+
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Severity;
+import dev.clienttelemetry.cli.view.ApplicationRow;
+import dev.clienttelemetry.cli.view.InstanceRow;
+import dev.clienttelemetry.cli.view.TopicRow;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+
+/** Defines the tables that several pages show. */
+final class Tables {
+    private static final Comparator<@Nullable Severity> WORST_FIRST =
+            Comparator.nullsLast(Comparator.<Severity>naturalOrder());
+
+    private Tables() {}
+
+    static Table<ApplicationRow> applications(Evaluation evaluation, List<ApplicationRow> rows) {
+        return new Table<>("applications", "Applications", rows)
+                .text(
+                        "Application",
+                        ApplicationRow::application,
+                        row -> applicationLink(evaluation, row.application(), row.principal()))
+                .column(
+                        "Status",
+                        (one, other) -> WORST_FIRST.compare(one.severity(), other.severity()),
+                        row -> status(
+                                row.severity(),
+                                row.findings(),
+                                row.instances() > 0 ? "" : row.membersNotPushing() > 0 ? "not-pushing" : "inactive"))
+                .number("Instances", row -> row.instances() + row.membersNotPushing())
+                .number("Produced/s", ApplicationRow::producedPerSecond)
+                .number("Consumed/s", ApplicationRow::consumedPerSecond)
+                .number("Errors/s", ApplicationRow::errorsPerSecond)
+                .whole("Lag", ApplicationRow::lag)
+                .seconds("Lag in time", ApplicationRow::lagSeconds)
+                .column(
+                        "Lag trend",
+                        null,
+                        row -> Charts.lagTrend(evaluation.application(row).history(), row.severity()))
+                .text("Principal", ApplicationRow::principal);
+    }
+
+    static Table<InstanceRow> instances(List<InstanceRow> rows) {
+        return new Table<>("instances", "Instances", rows)
+                .text("Client id", InstanceRow::clientId, row -> instanceLink(row.clientInstanceId(), row.clientId()))
+                .column(
+                        "Status",
+                        (one, other) -> WORST_FIRST.compare(one.severity(), other.severity()),
+                        row -> status(
+                                row.severity(), row.findings(), row.state().equals("active") ? "" : row.state()))
+                .text("Kind", InstanceRow::kind)
+                .text("Host", InstanceRow::clientSourceAddress)
+                .text("Software", row -> (row.clientSoftwareName() + " " + row.clientSoftwareVersion()).strip())
+                .number("Produced/s", InstanceRow::producedPerSecond)
+                .number("Consumed/s", InstanceRow::consumedPerSecond)
+                .number("Errors/s", InstanceRow::errorsPerSecond)
+                .whole("Lag", InstanceRow::lag)
+                .number(
+                        "Last push",
+                        row -> row.lastPush() == null ? null : row.lastPush().toEpochMilli(),
+                        row -> row.lastPush() == null ? null : Html.time(row.lastPush()));
+    }
+
+    static Table<TopicRow> topics(Evaluation evaluation, List<TopicRow> rows) {
+        return new Table<>("topics", "Topics", rows)
+                .text("Topic", TopicRow::topic, row -> topicLink(row.topic()))
+                .column("Findings", null, row -> badge(evaluation.findingsOfTopic(row.topic())))
+                .column("Writers", null, row -> flowLinks(evaluation, row.writers()))
+                .column("Readers", null, row -> flowLinks(evaluation, row.readers()))
+                .number("Partitions", row -> row.partitions() == 0 ? null : row.partitions())
+                .number("Records/s", TopicRow::recordsPerSecond)
+                .whole("Highest lag", TopicRow::lag);
+    }
+
+    static Element applicationLink(Evaluation evaluation, String name, String principal) {
+        return link(evaluation.locate(name, principal), Formats.name(name));
+    }
+
+    static Element topicLink(String topic) {
+        return link(Location.named("topic", topic), Formats.name(topic));
+    }
+
+    static Object instanceLink(@Nullable String instanceId, String clientId) {
+        return instanceId == null
+                ? clientId
+                : link(Location.of("instance").with("id", instanceId), Formats.name(clientId));
+    }
+
+    private static @Nullable Element flowLinks(Evaluation evaluation, List<TopicRow.Flow> flows) {
+        return firstLinks(flows, flow -> applicationLink(evaluation, flow.application(), flow.principal()));
+    }
+
+    /** Returns links to the first three items, and the number of the others. */
+    static <T> @Nullable Element firstLinks(List<T> items, Function<T, Element> toLink) {
+        List<Element> links = items.stream().limit(3).map(toLink).toList();
+        int others = items.size() - links.size();
+        return items.isEmpty()
+                ? null
+                : tag("span.links", links, others == 0 ? null : tag("span.muted", "+" + Formats.number(others)));
+    }
+
+    /** Returns a badge for findings that are sorted worst first. */
+    static @Nullable Element badge(List<Finding> findings) {
+        return findings.isEmpty()
+                ? null
+                : badge(
+                        findings.get(0).severity(),
+                        findings.stream().map(Finding::rule).toList());
+    }
+
+    private static Element badge(Severity severity, List<String> rules) {
+        String tone = FindingList.tone(severity);
+        return tag("span.badge." + tone, rules.get(0), rules.size() > 1 ? " +" + (rules.size() - 1) : null)
+                .attr("title", tone);
+    }
+
+    private static Element status(@Nullable Severity severity, List<String> rules, String unusualState) {
+        if (severity != null && severity != Severity.ADVICE) {
+            return badge(severity, rules);
+        }
+        return unusualState.isEmpty()
+                ? tag("span.badge.good", "ok")
+                : tag("span.badge.advice", unusualState.replace('-', ' '));
+    }
+}

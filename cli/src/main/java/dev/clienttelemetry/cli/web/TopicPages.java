@@ -1,0 +1,51 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import dev.clienttelemetry.cli.view.TopicRow;
+import java.util.List;
+
+/** Shows who writes and who reads topics. */
+final class TopicPages {
+    private TopicPages() {}
+
+    static Page all(Evaluation evaluation, Location location) {
+        List<TopicRow> topics = evaluation.view().topics();
+        return new Page("Topics", topics.isEmpty() ? "No topic is known yet." : "Who writes and who reads each topic")
+                .add(Tables.topics(evaluation, topics).render(location));
+    }
+
+    static Page one(Evaluation evaluation, Location location) {
+        TopicRow topic = evaluation.topic(location.get("name"));
+        if (topic == null) {
+            return Page.notFound("This topic does not exist, or the console may not describe it.");
+        }
+        return new Page(Formats.name(topic.topic()), "Topic")
+                .total("Writers", Formats.number(topic.writers().size()))
+                .total("Readers", Formats.number(topic.readers().size()))
+                .total("Records/s", Formats.number(topic.recordsPerSecond()))
+                .total("Highest lag", Formats.whole(topic.lag()))
+                .add(new FlowPicture(evaluation, location).of(topic))
+                .add(new FindingList(evaluation, location).renderIfAny(evaluation.findingsOfTopic(topic.topic())))
+                .add(flows(evaluation, "writers", "Writers", topic.writers()).render(location))
+                .add(flows(evaluation, "readers", "Readers", topic.readers())
+                        .whole("Lag", TopicRow.Flow::lag)
+                        .seconds("Lag in time", TopicRow.Flow::lagSeconds)
+                        .text("Group", TopicRow.Flow::groupId)
+                        .render(location));
+    }
+
+    private static Table<TopicRow.Flow> flows(
+            Evaluation evaluation, String id, String title, List<TopicRow.Flow> flows) {
+        return new Table<>(id, title, flows)
+                .text(
+                        "Application",
+                        TopicRow.Flow::application,
+                        flow -> Tables.applicationLink(evaluation, flow.application(), flow.principal()))
+                .text("Principal", TopicRow.Flow::principal)
+                .number("Records/s", TopicRow.Flow::recordsPerSecond)
+                .whole("Bytes/s", TopicRow.Flow::bytesPerSecond);
+    }
+}

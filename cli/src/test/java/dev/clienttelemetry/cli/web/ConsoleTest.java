@@ -1,0 +1,210 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.RuleSettings;
+import dev.clienttelemetry.cli.fleet.PushBytes;
+import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.core.label.Label;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConsoleTest {
+    private static final String STUCK =
+            "client_metrics_findings{application=\"billing\",rule=\"partition-stuck\",severity=\"critical\"} 1";
+
+    private final ChainFleet fleet = new ChainFleet(30);
+    private Console console;
+    private Viewer viewer;
+
+    @BeforeEach
+    void start() throws IOException {
+        console = fleet.console();
+        viewer = new Viewer(console.address());
+    }
+
+    @AfterEach
+    void stop() {
+        console.close();
+    }
+
+    @Test
+    void isHealthyButNotReadyDuringTheReplay() throws Exception {
+        assertThat(viewer.get("healthz").statusCode()).isEqualTo(200);
+        assertThat(viewer.get("readyz").statusCode()).isEqualTo(503);
+        assertThat(viewer.get("api/v1/findings").statusCode()).isEqualTo(503);
+        assertThat(viewer.page("").select("h1").text()).isEqualTo("Loading");
+    }
+
+    @Test
+    void isUnhealthyIfUpdatesStop() throws Exception {
+        console.update(fleet.run(1));
+
+        fleet.run(6);
+
+        assertThat(viewer.get("healthz").statusCode()).isEqualTo(503);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_PLUGIN, metric.reporters", "NO_TOPIC, client.telemetry.exporters", "DENIED, kafka-acls.sh"})
+    void namesTheMissingStep(Gap.Kind failure, String command) throws Exception {
+        console.update(fleet.fail(failure));
+
+        assertThat(viewer.page("").select("#setup pre").text()).contains(command);
+    }
+
+    @Test
+    void theApiHasTheJsonOfTheCommandLine() throws Exception {
+        Snapshot snapshot = fleet.run(15);
+        List<Finding> findings =
+                new Doctor(RuleSettings.defaults()).examine(snapshot).findings();
+        FleetView view = new FleetView(snapshot, findings);
+
+        console.update(snapshot);
+
+        for (var each : Map.of(
+                        "findings",
+                        findings,
+                        "applications",
+                        view.applications(),
+                        "instances",
+                        view.instances(),
+                        "topics",
+                        view.topics())
+                .entrySet()) {
+            assertThat(viewer.api(each.getKey()))
+                    .isNotEmpty()
+                    .isEqualTo(Json.mapper().readTree(Json.line(each.getValue())));
+        }
+    }
+
+    @Test
+    void exportsExactlyTheDocumentedMetrics() throws Exception {
+        console.update(fleet.run(15));
+
+        String metrics = viewer.get("metrics").body();
+
+        assertThat(metrics)
+                .contains(STUCK, "client_metrics_group_lag_records{application=\"billing\",group_id=\"billing\"} 8402");
+        assertThat(metricNames(metrics))
+                .isEqualTo(metricNames(Files.readString(Path.of("../src/site/markdown/console.md"))));
+    }
+
+    private static Set<String> metricNames(String text) {
+        return Pattern.compile("client_metrics_\\w+")
+                .matcher(text)
+                .results()
+                .map(match -> match.group())
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void keepsDataAndFindingsDuringALongOutage() throws Exception {
+        console.update(fleet.run(15));
+
+        for (int minute = 0; minute < 30; minute++) {
+            console.update(fleet.fail(Gap.Kind.UNAVAILABLE));
+        }
+
+        assertThat(viewer.page("").text()).contains("Pushes are 30 min old, offsets are 30 min old", "billing");
+        assertThat(viewer.get("metrics").body()).contains(STUCK);
+
+        console.update(fleet.run(1));
+
+        assertThat(viewer.page("").select("#state").text()).isEqualTo("Live");
+        assertThat(viewer.get("metrics").body()).contains(STUCK);
+    }
+
+    @Test
+    void theUrlHoldsFilterOrderAndPage() throws Exception {
+        console.update(fleet.run(15));
+
+        assertThat(applications("")).hasSize(25).startsWith("billing");
+        assertThat(applications("?applications.page=999")).hasSize(5);
+        assertThat(applications("?applications.page=-1&applications.sort=nothing"))
+                .isEqualTo(applications(""));
+        assertThat(applications("?applications.sort=-lag")).startsWith(ChainFleet.name(3));
+        assertThat(applications("?applications.q=LEDGER-eu1&applications.sort=-application"))
+                .containsExactly("ledger-eu18", "ledger-eu14", "ledger-eu10");
+        assertThat(applications("search?q=EU29")).containsExactly("billing-eu29");
+    }
+
+    private List<String> applications(String path) throws Exception {
+        return viewer.page(path).select("#applications tbody th").eachText();
+    }
+
+    @Test
+    void principalsWithTheSameApplicationNameHaveSeparatePages() throws Exception {
+        fleet.add(Records.of(999, "billing")
+                .with(Label.PRINCIPAL, "User:other")
+                .at(fleet.run(2).timeMs(), PushBytes.delta(1, 2).gauge("any", 1).bytes()));
+        console.update(fleet.run(1));
+
+        List<String> subtitles = new ArrayList<>();
+        for (String href : viewer.page("application?name=billing")
+                .select("#applications tbody a")
+                .eachAttr("href")) {
+            subtitles.add(viewer.page(href).select(".heading p").text().split(" · ")[0]);
+        }
+
+        assertThat(subtitles).containsExactlyInAnyOrder("Application of User:other", "Application of User:team-1");
+    }
+
+    @Test
+    void everyLinkWorksUnderThePrefixAndNoClientTextBecomesMarkup() throws Exception {
+        String hostile = "\"'></title><marquee>&amp;/../?#%";
+        Records client =
+                Records.of(999, hostile).with(Label.PRINCIPAL, hostile).with(Label.CLIENT_SOFTWARE_NAME, hostile);
+        for (int minutes : List.of(14, 1)) {
+            long timeMs = fleet.run(minutes).timeMs();
+            fleet.add(client.at(
+                    timeMs,
+                    PushBytes.delta(timeMs - 60_000, timeMs)
+                            .gauge(hostile, 1e308, hostile, hostile)
+                            .with(Signal.TOPIC_RECORDS_SENT, 5, "topic", hostile)
+                            .bytes()));
+        }
+        console.update(fleet.run(1));
+
+        List<String> links = new ArrayList<>(
+                List.of("./", Location.of("search").with("q", hostile).href()));
+        for (int next = 0; next < links.size(); next++) {
+            HttpResponse<String> response = viewer.get(links.get(next));
+            Document page = Jsoup.parse(response.body());
+            assertThat(response.statusCode()).as(links.get(next)).isEqualTo(200);
+            assertThat(page.select("marquee")).isEmpty();
+            page.select("a:not(thead a, footer a, .notes a, .skip)").eachAttr("href").stream()
+                    .distinct()
+                    .filter(href -> !links.contains(href))
+                    .forEach(links::add);
+        }
+
+        assertThat(links).contains(Location.named("topic", hostile).href(), "./instance?id=" + Records.id(999));
+    }
+}

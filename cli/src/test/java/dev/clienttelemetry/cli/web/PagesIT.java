@@ -1,0 +1,145 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.source.Gap;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Opens every view in Chromium. With {@code -Dscreenshots=true} it saves each to {@code target/console}: light and dark,
+ * wide and narrow.
+ */
+@Tag("extended")
+class PagesIT {
+    private static final List<String> VIEWS = List.of(
+            "",
+            "application?name=billing",
+            "instance?id=" + Records.id(3),
+            "topics",
+            "topic?name=checkout.events",
+            "software",
+            "search?q=billing");
+
+    private static Browser browser;
+
+    @BeforeEach
+    void start() throws IOException {
+        // Not in @BeforeAll, so that each test is reported as skipped without Chromium.
+        if (browser == null) {
+            browser = Browser.start();
+        }
+        browser.resize(1360, 900);
+    }
+
+    @AfterEach
+    void leave() {
+        if (browser != null) {
+            browser.open(URI.create("about:blank"));
+            browser.forgetProblems();
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 1000})
+    void everyViewFitsTheWindowAndAxeFindsNothing(int applications) throws Exception {
+        ChainFleet fleet = new ChainFleet(applications);
+        try (Console console = fleet.console()) {
+            console.update(fleet.fail(Gap.Kind.NO_PLUGIN));
+            inspect(console.address(), applications + "-setup");
+            console.update(fleet.run(15));
+            for (String view : VIEWS) {
+                inspect(
+                        console.address().resolve(view),
+                        applications + "-" + (view.isEmpty() ? "overview" : view.split("\\?")[0]));
+            }
+            assertThat(browser.problems()).isEmpty();
+        }
+    }
+
+    private static void inspect(URI address, String name) throws IOException {
+        browser.open(address);
+        for (String scheme : List.of("light", "dark")) {
+            browser.prefer(scheme);
+            for (int width : List.of(390, 1360)) {
+                browser.resize(width, 900);
+                assertThat(browser.evaluate("document.documentElement.scrollWidth")
+                                .asInt())
+                        .as(name)
+                        .isEqualTo(width);
+                if (Boolean.getBoolean("screenshots")) {
+                    browser.screenshot(name + "-" + scheme + "-" + width);
+                }
+            }
+            assertThat(browser.axeViolations()).as(name + " " + scheme).isEmpty();
+        }
+    }
+
+    @Test
+    void tablesChangeInPlaceAndTheirUrlRestoresThem() throws Exception {
+        ChainFleet fleet = new ChainFleet(30);
+        try (Console console = fleet.console()) {
+            console.update(fleet.run(15));
+            browser.open(console.address());
+
+            browser.click("#applications input");
+            browser.type("ledger");
+            awaitText("#applications .count", "7");
+            browser.type("-eu1");
+            awaitText("#applications .count", "3");
+            browser.click("#applications thead a");
+            awaitText("#applications tbody th", "ledger-eu10");
+
+            browser.open(URI.create(browser.evaluate("location.href").asText()));
+            assertThat(browser.text("#applications tbody th")).isEqualTo("ledger-eu10");
+            assertThat(browser.problems()).isEmpty();
+        }
+    }
+
+    @Test
+    void arrowKeysReadChartsAndARefreshKeepsTheFocus() throws Exception {
+        ChainFleet fleet = new ChainFleet(3);
+        try (Console console = fleet.console()) {
+            console.update(fleet.run(15));
+            browser.open(console.address().resolve("application?name=billing"));
+            browser.evaluate("document.querySelector('.plot').focus()");
+
+            console.update(fleet.fail(Gap.Kind.UNAVAILABLE));
+            awaitText("#state", "Stale");
+            browser.press("ArrowLeft");
+
+            assertThat(browser.text("#chart-2 .value")).startsWith("7,202 at ");
+            assertThat(browser.text("#outage")).contains("60 s old");
+            assertThat(browser.axeViolations()).isEmpty();
+            assertThat(browser.problems()).isEmpty();
+        }
+        awaitText("#state", "Offline");
+    }
+
+    private static void awaitText(String selector, String text) {
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> assertThat(browser.text(selector)).isEqualTo(text));
+    }
+}

@@ -1,0 +1,29 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.examples.quickstart;
+
+import java.io.IOException;
+
+/**
+ * Counts what has reached the OTLP endpoint.
+ *
+ * @param points data points
+ * @param instances client instances that have pushed
+ */
+record Delivery(long points, long instances) {
+    /** Reads the current counts. */
+    interface Source {
+        Delivery read() throws IOException, InterruptedException;
+    }
+
+    boolean hasAllInstances() {
+        return points > 0 && instances >= Shop.INSTANCES;
+    }
+
+    @Override
+    public String toString() {
+        return points + " data points from " + instances + " client instances";
+    }
+}

@@ -1,0 +1,85 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.examples.quickstart;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** Runs the shop until the options say to stop, and reports what the OTLP endpoint got. */
+final class ShopRun {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private final RunOptions options;
+    private final Screen screen;
+
+    ShopRun(RunOptions options, Screen screen) {
+        this.options = options;
+        this.screen = screen;
+    }
+
+    /** Checks the other processes once a second. */
+    interface Check {
+        /**
+         * Returns whether the example has shown everything besides the delivery.
+         *
+         * @throws IOException if a process has ended
+         */
+        boolean isComplete() throws IOException, InterruptedException;
+    }
+
+    /** Copies the recommended subscriptions to a directory, with an interval that shows results sooner. */
+    static void copySubscriptions(Path examples, Path directory) throws IOException {
+        String recommended = Files.readString(examples.resolve("client-metrics.yaml"));
+        Files.writeString(
+                directory.resolve("client-metrics.yaml"), recommended.replace("interval: 60s", "interval: 5s"));
+    }
+
+    /**
+     * Runs the shop.
+     *
+     * @param log supplies the log lines that explain a failure
+     */
+    void run(String bootstrapServers, Delivery.Source source, Check check, Supplier<String> log)
+            throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        Duration duration = options.duration;
+        boolean keep = options.keep || (duration == null && screen.isTerminal());
+        screen.say("Clients: starting the six applications of a shop" + (keep ? "; Ctrl-C stops everything" : ""));
+        Shop shop = Shop.start(bootstrapServers);
+        long start = System.nanoTime();
+        Delivery delivery = new Delivery(0, 0);
+        try (shop) {
+            boolean finished = false;
+            while (!finished) {
+                Interruptible.pause(Duration.ofSeconds(1));
+                boolean complete = check.isComplete();
+                delivery = source.read();
+                screen.progress(summary(delivery));
+                Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+                if (!keep && (duration == null || elapsed.compareTo(duration) >= 0)) {
+                    finished = delivery.hasAllInstances() && (complete || duration != null);
+                    if (!finished && elapsed.compareTo(TIMEOUT) > 0) {
+                        throw new TimeoutException((delivery.hasAllInstances()
+                                        ? "the console did not find both faults"
+                                        : "the endpoint did not get the metrics of all clients")
+                                + ". From the log:\n" + log.get());
+                    }
+                }
+            }
+        } finally {
+            screen.say(summary(delivery));
+        }
+    }
+
+    private String summary(Delivery delivery) {
+        return options.endpoint == null
+                ? "received " + delivery
+                : "sent " + delivery + " to " + EndpointText.shown(options.endpoint);
+    }
+}
