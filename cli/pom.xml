@@ -30,11 +30,13 @@
             <artifactId>kafka-client-telemetry-core</artifactId>
             <version>${project.version}</version>
         </dependency>
-        <!-- Until the reading of OTLP is in core; then as in dashboards/pom.xml. -->
+        <!-- Built first, because the integration tests install its jar in a broker. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry</artifactId>
             <version>${project.version}</version>
+            <scope>test</scope>
+            <type>pom</type>
             <exclusions>
                 <exclusion>
                     <groupId>*</groupId>

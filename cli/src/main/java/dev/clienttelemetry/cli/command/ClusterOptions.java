@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.command;
 
 import dev.clienttelemetry.cli.source.Connection;
-import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.NearestName;
@@ -76,7 +75,8 @@ final class ClusterOptions {
     ClusterSubscriptions open() throws ClusterException {
         Map<String, Object> settings = settings();
         AdminClientConfig effective = validated(settings);
-        ConnectionFailure failure = failure(effective, PluginClient.ADMIN.permission());
+        ConnectionFailure failure =
+                failure(effective, "DESCRIBE_CONFIGS, and to apply ALTER_CONFIGS, on the resource Cluster");
         try {
             return new AdminClusterSubscriptions(Admin.create(settings), failure);
         } catch (KafkaException e) {

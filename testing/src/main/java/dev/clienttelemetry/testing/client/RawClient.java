@@ -116,7 +116,8 @@ public final class RawClient implements AutoCloseable {
         return response.error();
     }
 
-    private AbstractResponse send(AbstractRequest request) throws IOException {
+    /** Sends any request and waits for its response. */
+    public AbstractResponse send(AbstractRequest request) throws IOException {
         RequestHeader header = new RequestHeader(request.apiKey(), request.version(), clientId, correlationId++);
         ByteBuffer bytes = request.serializeWithHeader(header);
         out.writeInt(bytes.remaining());
