@@ -4,17 +4,10 @@
  */
 package dev.clienttelemetry.benchmarks;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ReasonCounter;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -37,23 +30,10 @@ public final class ColdStart {
         int perSecond = Integer.parseInt(args[1]);
         int seconds = Integer.parseInt(args[2]);
         RecordedPush pushes = new RecordedPush(ConversionBenchmark.CONSUMER);
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
-        ExecutorService threads = Executors.newCachedThreadPool();
-        server.setExecutor(threads);
-        server.createContext("/v1/metrics", exchange -> {
-            try (exchange) {
-                exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
-                exchange.sendResponseHeaders(200, -1);
-            }
-        });
-        server.start();
+        
         long dropped;
         long beforeStart = System.nanoTime();
-        try (LoadedPlugin plugin = new LoadedPlugin(Map.of(
-                "otel.exporter.otlp.protocol",
-                "http/protobuf",
-                "otel.exporter.otlp.endpoint",
-                "http://127.0.0.1:" + server.getAddress().getPort()))) {
+        try (DiscardingReceiver receiver = new DiscardingReceiver(); LoadedPlugin plugin = new LoadedPlugin(receiver.settings())) {
             System.out.printf("start: %.0f ms%n", (System.nanoTime() - beforeStart) / 1e6);
             long cpuBefore = ProcessCpu.nanos();
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(idleSeconds));
@@ -64,8 +44,7 @@ public final class ColdStart {
             System.out.printf("first call: %.2f ms%n", rate.micros(0) / 1e3);
             dropped = drive(plugin, rate, perSecond, seconds);
         }
-        server.stop(0);
-        threads.shutdownNow();
+        
         System.exit(dropped == 0 ? 0 : 1);
     }
 

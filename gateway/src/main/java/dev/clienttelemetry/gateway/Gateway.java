@@ -5,18 +5,20 @@
 package dev.clienttelemetry.gateway;
 
 import dev.clienttelemetry.core.message.RateLimitedLog;
-import dev.clienttelemetry.gateway.exporter.TelemetryPlugin;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequestMetrics;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequests;
+import dev.clienttelemetry.pipeline.Pipeline;
+import dev.clienttelemetry.reporter.ClientTelemetryConfig;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the subscriptions, the rules for requests, the threads that work on them, and the plugin. All connections share it.
+ * Holds the subscriptions, the rules for requests, the threads that work on them, and the pipeline. All connections share it.
  * Thread-safe.
  */
 public final class Gateway implements AutoCloseable {
@@ -27,8 +29,8 @@ public final class Gateway implements AutoCloseable {
     private final TelemetryRequestMetrics metrics = new TelemetryRequestMetrics();
     private final ScheduledExecutorService scheduler;
     private final ScheduledExecutorService deadlines;
-    private final PresentSubscriptions subscriptions;
-    private final TelemetryPlugin plugin;
+    private final ActiveSubscriptions subscriptions;
+    private final Pipeline pipeline;
     private final TelemetryRequests requests;
     private final Workers workers;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
@@ -39,17 +41,15 @@ public final class Gateway implements AutoCloseable {
             GatewaySettings settings,
             ScheduledExecutorService scheduler,
             ScheduledExecutorService deadlines,
-            PresentSubscriptions subscriptions,
-            TelemetryPlugin plugin) {
+            ActiveSubscriptions subscriptions,
+            Pipeline pipeline) {
         this.settings = settings;
         this.scheduler = scheduler;
         this.deadlines = deadlines;
         this.subscriptions = subscriptions;
-        this.plugin = plugin;
+        this.pipeline = pipeline;
         this.requests = new TelemetryRequests(
-                subscriptions,
-                plugin,
-                settings.telemetryMaxBytes(),
+                subscriptions, pipeline::accept, settings.telemetryMaxBytes(),
                 settings.instancesMax(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 metrics);
@@ -62,7 +62,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Reads the subscriptions, starts the plugin and the threads.
+     * Reads the subscriptions, starts the pipeline and the threads.
      *
      * @param settings the settings
      * @throws org.apache.kafka.common.config.ConfigException if a setting is wrong; no thread runs then
@@ -71,16 +71,17 @@ public final class Gateway implements AutoCloseable {
         ScheduledExecutorService scheduler = scheduler("client-telemetry-gateway-scheduler");
         // On a thread of its own, because the other one calls the subscriptions' provider, which may hang.
         ScheduledExecutorService deadlines = scheduler("client-telemetry-gateway-deadlines");
-        PresentSubscriptions subscriptions = null;
-        TelemetryPlugin plugin = null;
+        ActiveSubscriptions subscriptions = null;
+        Pipeline pipeline = null;
         try {
-            subscriptions = PresentSubscriptions.read(settings.subscriptions(), scheduler);
-            plugin = TelemetryPlugin.start(settings.exporterConfig(), settings.brokerId(), settings.clusterId());
+            subscriptions = ActiveSubscriptions.read(settings.subscriptions(), scheduler);
+            pipeline = Pipeline.create(new ClientTelemetryConfig(settings.exporterConfig()), false);
+pipeline.start( settings.brokerId(), settings.clusterId());
             logMissingFacts(settings);
-            return new Gateway(settings, scheduler, deadlines, subscriptions, plugin);
+            return new Gateway(settings, scheduler, deadlines, subscriptions, pipeline);
         } catch (RuntimeException | Error e) {
             try {
-                close(scheduler, deadlines, subscriptions, null, plugin);
+                close(scheduler, deadlines, subscriptions, null, pipeline);
             } catch (RuntimeException | Error second) {
                 e.addSuppressed(second);
             }
@@ -138,9 +139,9 @@ public final class Gateway implements AutoCloseable {
         return deadlines;
     }
 
-    /** Returns the plugin. */
-    public TelemetryPlugin plugin() {
-        return plugin;
+    /** Returns the pipeline. */
+    public Pipeline pipeline() {
+        return pipeline;
     }
 
     /** Returns the threads for work that must not run on an event loop. */
@@ -153,25 +154,24 @@ public final class Gateway implements AutoCloseable {
         return limitedLog;
     }
 
-    /** Ends the threads, and closes the plugin after it has sent its pending pushes. */
+    /** Ends the threads, and closes the pipeline after it has sent its pending pushes. */
     @Override
     public void close() {
-        close(scheduler, deadlines, subscriptions, workers, plugin);
+        close(scheduler, deadlines, subscriptions, workers, pipeline);
     }
 
-    /** Closes each of them even if another one throws, because some of the code is the provider's and the plugin's. */
+    /** Closes each of them even if another one throws, because some of the code is the provider's and the pipeline's. */
     private static void close(
             ScheduledExecutorService scheduler,
             ScheduledExecutorService deadlines,
-            PresentSubscriptions subscriptions,
-            Workers workers,
-            TelemetryPlugin plugin) {
+            @Nullable ActiveSubscriptions subscriptions, @Nullable Workers workers, @Nullable
+            Pipeline pipeline) {
         scheduler.shutdownNow();
         deadlines.shutdownNow();
-        try (plugin;
+        try (pipeline;
                 workers;
                 subscriptions) {
-            LOG.debug("Closing the subscriptions, the workers and the plugin");
+            LOG.debug("Closing the subscriptions, the workers and the pipeline");
         }
     }
 }

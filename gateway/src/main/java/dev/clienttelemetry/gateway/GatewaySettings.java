@@ -5,12 +5,12 @@
 package dev.clienttelemetry.gateway;
 
 import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.core.label.Label;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks and holds the gateway's settings. {@code src/site/markdown/gateway.md} lists the keys.
@@ -24,8 +24,8 @@ import org.apache.kafka.common.config.ConfigException;
  * @param headerIdMayBeOmitted whether requests after a connection's first one may omit the id
  * @param workers the number of threads that decompress pushes and call the plugin
  * @param waitingMaxBytes the maximum number of bytes of the requests that wait for these threads
- * @param brokerId the value of the label {@code broker_id}, or null for none
- * @param clusterId the value of the label {@code cluster_id}, or null for none
+ * @param brokerId the value of the label {@code broker_id}
+ * @param clusterId the value of the label {@code cluster_id}
  */
 public record GatewaySettings(
         String name,
@@ -37,8 +37,7 @@ public record GatewaySettings(
         boolean headerIdMayBeOmitted,
         int workers,
         long waitingMaxBytes,
-        String brokerId,
-        String clusterId) {
+        @Nullable String brokerId, @Nullable String clusterId) {
     /** The default of {@code name}. */
     public static final String DEFAULT_NAME = "client-telemetry";
     /** The default of {@code telemetryMaxBytes}, as in Apache Kafka. */
@@ -51,17 +50,11 @@ public record GatewaySettings(
     public static final long DEFAULT_WAITING_MAX_BYTES = 64L * 1024 * 1024;
 
     private static final String MAX_BYTES_KEY = "telemetry.max.bytes";
-    private static final String LABELS_KEY = "client.telemetry.labels";
+    
     private static final String EXPORTERS_KEY = "client.telemetry.exporters";
     private static final List<String> CLUSTER_OF_TOPIC =
             List.of("client.telemetry.producer.bootstrap.servers", "client.telemetry.producer.security.protocol");
-    private static final String KNOWN_LABELS = String.join(
-            ", ",
-            Label.CLIENT_INSTANCE_ID.key(),
-            Label.CLIENT_ID.key(),
-            Label.CLIENT_SOFTWARE_NAME.key(),
-            Label.CLIENT_SOFTWARE_VERSION.key(),
-            Label.PRINCIPAL.key());
+    
     private static final String[] PLUGINS_OWN_SUBSCRIPTIONS = {
         "client.telemetry.subscriptions.", "client.telemetry.admin."
     };
@@ -85,7 +78,7 @@ public record GatewaySettings(
          */
         public Subscriptions {
             parameters = Map.copyOf(parameters);
-            if (path == null || path.isBlank()) {
+            if ( path.isBlank()) {
                 throw new ConfigException(
                         "subscriptions.path", path, "must be the file or directory of the subscriptions");
             }
@@ -109,11 +102,11 @@ public record GatewaySettings(
         if (!headerRule && headerIdMayBeOmitted) {
             throw new ConfigException("headerIdMayBeOmitted", true, "has an effect only if headerRule is true");
         }
-        exporterConfig = checked(exporterConfig, telemetryMaxBytes, brokerId, clusterId);
+        exporterConfig = checked(exporterConfig, telemetryMaxBytes);
     }
 
     private static Map<String, String> checked(
-            Map<String, String> config, int telemetryMaxBytes, String brokerId, String clusterId) {
+            Map<String, String> config, int telemetryMaxBytes) {
         for (String key : new TreeSet<>(config.keySet())) {
             for (String prefix : PLUGINS_OWN_SUBSCRIPTIONS) {
                 if (key.startsWith(prefix)) {
@@ -125,12 +118,7 @@ public record GatewaySettings(
         requireClusterOfTopic(config);
         Map<String, String> checked = new LinkedHashMap<>(config);
         checked.putIfAbsent(MAX_BYTES_KEY, String.valueOf(telemetryMaxBytes));
-        // The labels that a gateway knows. The plugin's default is for a broker.
-        checked.putIfAbsent(
-                LABELS_KEY,
-                KNOWN_LABELS
-                        + (brokerId == null ? "" : ", " + Label.BROKER_ID.key())
-                        + (clusterId == null ? "" : ", " + Label.CLUSTER_ID.key()));
+        
         return Map.copyOf(checked);
     }
 

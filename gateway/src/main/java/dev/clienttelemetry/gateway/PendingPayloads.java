@@ -4,11 +4,13 @@
  */
 package dev.clienttelemetry.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the payloads of pushes while the upstream is asked whether it serves their connections. Beyond a bound it releases the
@@ -19,8 +21,12 @@ public final class PendingPayloads {
     private static final int REQUEST_BYTES = 1024;
 
     private final long maxBytes;
-    private final Set<Pending> oldestFirst = new LinkedHashSet<>();
-    private long bytes;
+    
+@GuardedBy("this")
+private final Set<Pending> oldestFirst = new LinkedHashSet<>();
+    
+@GuardedBy("this")
+private long bytes;
 
     PendingPayloads(long maxBytes) {
         this.maxBytes = maxBytes;
@@ -28,7 +34,7 @@ public final class PendingPayloads {
 
     /** A payload until it is taken or released. */
     public final class Pending {
-        private ByteBuffer payload;
+        private @Nullable ByteBuffer payload;
 
         private Pending(ByteBuffer payload) {
             this.payload = payload;
@@ -38,19 +44,16 @@ public final class PendingPayloads {
         public Optional<ByteBuffer> take() {
             synchronized (PendingPayloads.this) {
                 ByteBuffer taken = payload;
-                release();
-                oldestFirst.remove(this);
+                release(this);
+oldestFirst.remove(this);
                 return Optional.ofNullable(taken);
             }
         }
 
-        private void release() {
-            if (payload != null) {
-                bytes -= cost(payload);
-                payload = null;
-            }
         }
-    }
+
+@GuardedBy("this")
+private void release(Pending pending) { if (pending.payload != null) { bytes -= cost(pending.payload); pending.payload = null; } }
 
     /**
      * Holds a payload while the upstream is asked.
@@ -62,7 +65,7 @@ public final class PendingPayloads {
         oldestFirst.add(added);
         bytes += cost(payload);
         for (Iterator<Pending> oldest = oldestFirst.iterator(); bytes > maxBytes && oldestFirst.size() > 1; ) {
-            oldest.next().release();
+            release(oldest.next());
             oldest.remove();
         }
         return added;

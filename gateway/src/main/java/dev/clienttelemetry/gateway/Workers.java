@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs work that must not run on an event loop, on a few threads, and bounds the requests that wait for them. Thread-safe;
- * {@link #take} never blocks.
+ * {@link #submit} never blocks.
  */
 public final class Workers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
@@ -38,7 +38,7 @@ public final class Workers implements AutoCloseable {
      * How long the work may take. Meanwhile Kroxylicious holds back the connection's other requests, and after 20 s, of which the
      * upstream's answer may have used 14, it closes the connection.
      */
-    static final long ANSWER_WITHIN_MS = 5_000;
+    static final long TIMEOUT_MS = 5_000;
 
     private final ExecutorService threads;
     private final long maxBytes;
@@ -51,8 +51,8 @@ public final class Workers implements AutoCloseable {
     private final ScheduledExecutorService timer;
 
     /**
-     * Lets one request of a connection wait for the workers or be with them at a time, even if that request was answered because it
-     * took too long. So a connection cannot fill the queue, and the plugin gets its pushes in order.
+     * Limits a connection to one request that is queued or in progress, also after that request has timed out.
+     * So a connection cannot fill the queue, and the plugin gets its pushes in order.
      */
     public static final class Lane {
         private final AtomicBoolean taken = new AtomicBoolean();
@@ -83,11 +83,11 @@ public final class Workers implements AutoCloseable {
      *
      * @param lane the connection's lane
      * @param payloadBytes the size of the request's payload
-     * @param work runs on one of the threads; skipped if it has not begun within {@value #ANSWER_WITHIN_MS} ms
-     * @param instead gives the answer if the work fails or takes longer than that
+     * @param work runs on one of the threads; skipped if it has not begun within {@value #TIMEOUT_MS} ms
+     * @param fallback gives the answer if the work fails or takes longer than that
      * @return the answer; empty if the bounds are reached, the lane is taken or the workers are closed
      */
-    public <T> Optional<CompletionStage<T>> take(Lane lane, int payloadBytes, Supplier<T> work, Supplier<T> instead) {
+    public <T> Optional<CompletionStage<T>> submit(Lane lane, int payloadBytes, Supplier<T> work, Supplier<T> fallback) {
         if (!lane.taken.compareAndSet(false, true)) {
             refused.increment();
             return Optional.empty();
@@ -95,30 +95,30 @@ public final class Workers implements AutoCloseable {
         long bytes = (long) payloadBytes + REQUEST_BYTES;
         int requests = waitingRequests.incrementAndGet();
         if (waitingBytes.addAndGet(bytes) > maxBytes + REQUEST_BYTES || requests > maxRequests) {
-            leave(lane, bytes);
+            release(lane, bytes);
             refused.increment();
             return Optional.empty();
         }
         CompletableFuture<T> done = new CompletableFuture<>();
         ScheduledFuture<?> deadline = null;
         try {
-            deadline = timer.schedule(() -> tooLate(done, instead), ANSWER_WITHIN_MS, TimeUnit.MILLISECONDS);
+            deadline = timer.schedule(() -> timeOut(done, fallback), TIMEOUT_MS, TimeUnit.MILLISECONDS);
             ScheduledFuture<?> scheduled = deadline;
-            threads.execute(() -> work(lane, bytes, work, instead, done, scheduled));
+            threads.execute(() -> work(lane, bytes, work, fallback, done, scheduled));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
             // Closed, or the process may not start another thread.
             if (deadline != null) {
                 deadline.cancel(false);
             }
-            leave(lane, bytes);
+            release(lane, bytes);
             refused.increment();
             return Optional.empty();
         }
         return Optional.of(done);
     }
 
-    private <T> void tooLate(CompletableFuture<T> done, Supplier<T> instead) {
-        if (done.complete(instead.get())) {
+    private <T> void timeOut(CompletableFuture<T> done, Supplier<T> fallback) {
+        if (done.complete(fallback.get())) {
             late.increment();
         }
     }
@@ -127,11 +127,11 @@ public final class Workers implements AutoCloseable {
             Lane lane,
             long bytes,
             Supplier<T> work,
-            Supplier<T> instead,
+            Supplier<T> fallback,
             CompletableFuture<T> done,
             ScheduledFuture<?> deadline) {
         if (done.isDone()) {
-            leave(lane, bytes);
+            release(lane, bytes);
             return;
         }
         T answer;
@@ -141,15 +141,15 @@ public final class Workers implements AutoCloseable {
             // Out of memory, or a bug. The host would close the connection, on which a producer's records may be in
             // flight.
             limitedLog.error("A telemetry request failed. Its client is throttled and tries again later", e);
-            answer = instead.get();
+            answer = fallback.get();
         }
         // Before the answer, because the client may send its next request at once.
-        leave(lane, bytes);
+        release(lane, bytes);
         deadline.cancel(false);
         done.complete(answer);
     }
 
-    private void leave(Lane lane, long bytes) {
+    private void release(Lane lane, long bytes) {
         waitingBytes.addAndGet(-bytes);
         waitingRequests.decrementAndGet();
         lane.taken.set(false);

@@ -4,6 +4,6 @@
  */
 /**
  * Settings and lifecycle of the gateway: subscriptions, worker threads, and payloads that wait for the upstream. Uses
- * {@code protocol}, {@code exporter} and the plugin's classes, and nothing of the host.
+ * {@code protocol} and the plugin's pipeline, and nothing of the host.
  */
 package dev.clienttelemetry.gateway;

@@ -37,12 +37,9 @@ class PackageLayersTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "dev.clienttelemetry.gateway",
-                        "dev.clienttelemetry.gateway.exporter",
+                        
                         "dev.clienttelemetry.gateway.kroxylicious",
-                        "dev.clienttelemetry.reporter",
-                        "dev.clienttelemetry.reporter",
-                        "dev.clienttelemetry.export",
-                        "dev.clienttelemetry.otlp")
+                        "dev.clienttelemetry.export..")
                 .check(CLASSES);
     }
 
@@ -51,7 +48,7 @@ class PackageLayersTest {
         noClasses()
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("com.yammer..", "kafka..", "org.apache.kafka.server.metrics..")
+                .resideInAnyPackage("dev.clienttelemetry.reporter", "com.yammer..", "kafka..", "org.apache.kafka.server.metrics..")
                 .check(CLASSES);
     }
 }

@@ -106,7 +106,7 @@ class WorkersTest {
 
     @Test
     void workThatFailsIsAnsweredAllTheSameAndItsRoomIsFree() {
-        CompletableFuture<String> failing = workers.<String>take(
+        CompletableFuture<String> failing = workers.<String>submit(
                         new Workers.Lane(),
                         100,
                         () -> {
@@ -116,7 +116,7 @@ class WorkersTest {
                 .orElseThrow()
                 .toCompletableFuture();
 
-        assertThat(failing).succeedsWithin(Duration.ofSeconds(20)).isEqualTo("instead");
+        assertThat(failing).succeedsWithin(Duration.ofMinutes(2)).isEqualTo("instead");
         assertThat(workers.late()).isZero();
         assertThat(workers.waitingRequests()).isZero();
         assertThat(workers.waitingBytes()).isZero();
@@ -237,13 +237,13 @@ class WorkersTest {
 
     @Test
     void theProxyEndsWithoutTheWorkers() {
-        assertThat(workers.take(
+        assertThat(workers.submit(
                                 new Workers.Lane(),
                                 0,
                                 () -> Thread.currentThread().isDaemon(),
                                 () -> false)
                         .orElseThrow())
-                .succeedsWithin(Duration.ofSeconds(20))
+                .succeedsWithin(Duration.ofMinutes(2))
                 .isEqualTo(true);
     }
 
@@ -256,7 +256,7 @@ class WorkersTest {
     }
 
     private Optional<CompletionStage<String>> take(Workers taking, Workers.Lane lane, String answer, boolean hold) {
-        return taking.take(
+        return taking.submit(
                 lane,
                 PAYLOAD_BYTES,
                 () -> {

@@ -16,6 +16,7 @@ import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.jspecify.annotations.Nullable;
 
 /** The filter for Kroxylicious 0.19 and later, which also provides the authenticated user. */
 final class FiveParameterFilter extends ClientTelemetryFilter {
@@ -29,7 +30,7 @@ final class FiveParameterFilter extends ClientTelemetryFilter {
         return request(api, version, header, request, principal(context), context);
     }
 
-    private static String principal(FilterContext context) {
+    private static @Nullable String principal(FilterContext context) {
         Subject subject = context.authenticatedSubject();
         return subject == null || subject.isAnonymous()
                 ? null

@@ -42,13 +42,14 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The filter of one connection: offers the telemetry APIs, answers their requests, and applies KIP-1313's header rule if the
- * gateway has it on.
+ * The filter of one connection: offers the telemetry APIs, answers their requests, and applies KIP-1313's header rule if it
+ * is enabled.
  *
- * <p>A telemetry request is answered only after the upstream has answered a question on this connection, because the gateway
- * cannot tell by itself which clients are authenticated; see {@link UpstreamQuestion}.
+ * <p>A telemetry request is answered only after the upstream has answered a probe on this connection, because the gateway
+ * cannot tell by itself which clients are authenticated; see {@link AuthenticationProbe}.
  *
  * <p>Runs on the connection's event loop, one request after the other. While an answer is pending, Kroxylicious holds back the
  * connection's next requests, so their order stays.
@@ -108,7 +109,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         return api == ApiKeys.API_VERSIONS
                 || api == ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS
                 || api == ApiKeys.PUSH_TELEMETRY
-                || headerRule && ConnectionClientInstanceId.concerns(api.requestHeaderVersion(version));
+                || headerRule && ConnectionClientInstanceId.appliesTo(api.requestHeaderVersion(version));
     }
 
     @Override
@@ -119,14 +120,14 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     /**
      * Handles a request.
      *
-     * @param principal the name of the authenticated user; null if the host does not provide it
+     * @param principal the name of the authenticated user
      */
     final CompletionStage<RequestFilterResult> request(
             ApiKeys api,
             short version,
             RequestHeaderData header,
             ApiMessage request,
-            String principal,
+            @Nullable String principal,
             FilterContext context) {
         if (client.clientId() == null) {
             // Later requests may omit it (KIP-1313).
@@ -167,7 +168,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         }
     }
 
-    private Client client(String principal) {
+    private Client client(@Nullable String principal) {
         return client.withPrincipal(principal == null ? null : KafkaPrincipal.USER_TYPE + ":" + principal);
     }
 
@@ -223,7 +224,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         }
         PendingPayloads.Pending pending = gateway.pendingPayloads().add(payload);
         CompletionStage<RequestFilterResult> result = eventLoop
-                .completeOnFilterDispatchThread(UpstreamQuestion.ask(context, gateway.deadlines()))
+                .completeOnFilterDispatchThread(AuthenticationProbe.send(context, gateway.deadlines()))
                 .thenCompose(served -> {
                     long back = System.nanoTime();
                     Optional<ByteBuffer> kept = pending.take();
@@ -249,17 +250,17 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
             Function<ByteBuffer, ApiMessage> answer,
             Function<Errors, ApiMessage> refusal,
             FilterContext context) {
-        // Clients come again after a push interval; after any other error they stop, or come at once.
+        // Throttled clients retry after a push interval. After any other error they stop or retry at once.
         Supplier<ApiMessage> throttled = () -> refusal.apply(Errors.THROTTLING_QUOTA_EXCEEDED);
         Optional<CompletionStage<ApiMessage>> working =
-                gateway.workers().take(lane, payload.remaining(), () -> answer.apply(payload), throttled);
+                gateway.workers().submit(lane, payload.remaining(), () -> answer.apply(payload), throttled);
         if (working.isEmpty()) {
             return respond(throttled.get(), context);
         }
         return eventLoop.completeOnFilterDispatchThread(working.get()).thenCompose(response -> {
             long back = System.nanoTime();
             if (response instanceof GetTelemetrySubscriptionsResponseData subscription) {
-                instances.given(subscription.clientInstanceId());
+                instances.register(subscription.clientInstanceId());
             }
             CompletionStage<RequestFilterResult> result = respond(response, context);
             meters.eventLoopTime(System.nanoTime() - back);

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway.kroxylicious;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.gateway.Gateway;
 import dev.clienttelemetry.gateway.GatewaySettings;
 import io.kroxylicious.proxy.filter.Filter;
@@ -15,6 +16,7 @@ import io.micrometer.core.instrument.Metrics;
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the gateway's filters: {@code type: ClientTelemetryGateway} in Kroxylicious' {@code filterDefinitions}. All virtual
@@ -24,7 +26,8 @@ import org.apache.kafka.common.config.ConfigException;
 @Plugin(configType = ClientTelemetryGatewayConfig.class)
 public final class ClientTelemetryGateway
         implements FilterFactory<ClientTelemetryGatewayConfig, ClientTelemetryGateway.Running> {
-    /** The gateways of this process by name; guarded by itself. */
+    /** The gateways of this process by name. */
+@GuardedBy("itself")
     private static final Map<String, Running> RUNNING = new HashMap<>();
 
     /** Creates the factory. It starts nothing. */
@@ -48,7 +51,7 @@ public final class ClientTelemetryGateway
      * @throws PluginConfigurationException if a setting is wrong; the proxy does not start then
      */
     @Override
-    public Running initialize(FilterFactoryContext context, ClientTelemetryGatewayConfig config) {
+    public Running initialize(FilterFactoryContext context, @Nullable ClientTelemetryGatewayConfig config) {
         try {
             if (config == null) {
                 throw new ConfigException("config must be set, at least with subscriptions.path");
@@ -57,7 +60,7 @@ public final class ClientTelemetryGateway
             synchronized (RUNNING) {
                 Running running = RUNNING.get(settings.name());
                 if (running == null) {
-                    running = measured(Gateway.start(settings));
+                    running = withMeters(Gateway.start(settings));
                     RUNNING.put(settings.name(), running);
                 } else if (!running.gateway.settings().equals(settings)) {
                     throw new ConfigException(
@@ -74,7 +77,7 @@ public final class ClientTelemetryGateway
         }
     }
 
-    private static Running measured(Gateway gateway) {
+    private static Running withMeters(Gateway gateway) {
         try {
             return new Running(gateway, new GatewayMeters(Metrics.globalRegistry, gateway));
         } catch (RuntimeException | Error e) {

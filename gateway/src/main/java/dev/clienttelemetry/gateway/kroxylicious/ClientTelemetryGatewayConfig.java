@@ -65,12 +65,12 @@ public final class ClientTelemetryGatewayConfig {
                 config.flag("headerIdMayBeOmitted", false),
                 config.wholeNumber("workers", GatewaySettings.DEFAULT_WORKERS),
                 waitingMaxBytes(config, heapBytes),
-                config.text("brokerId", null),
-                config.text("clusterId", null));
+                config.text("brokerId"),
+                config.text("clusterId"));
     }
 
     private static long waitingMaxBytes(ConfigSection config, long heapBytes) {
-        // Holds twice: for requests that wait for the upstream, and for those that wait for the workers.
+        // The bound applies twice: for requests that wait for the upstream, and for those that wait for the workers.
         long most = heapBytes / 4;
         long bytes = config.wholeNumber("waitingMaxBytes", Math.min(GatewaySettings.DEFAULT_WAITING_MAX_BYTES, most));
         if (bytes > most) {
@@ -86,7 +86,7 @@ public final class ClientTelemetryGatewayConfig {
         return new GatewaySettings.Subscriptions(
                 subscriptions.text("provider", ClientMetricsConfigProvider.class.getName()),
                 subscriptions.properties("parameters"),
-                subscriptions.text("path", null),
+                subscriptions.text("path", ""),
                 subscriptions.wholeNumber("refreshMs", GatewaySettings.Subscriptions.DEFAULT_REFRESH_MS));
     }
 

@@ -10,10 +10,12 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads typed values from one map of the YAML configuration. Each exception has the full key. None has the value of an unknown key,
@@ -46,10 +48,11 @@ final class ConfigSection {
     }
 
     /** Returns a text, or the default if the key is absent or empty. Accepts numbers and booleans. */
-    String text(String key, String absent) {
-        Object value = values.get(key);
-        if (value == null) {
-            return absent;
+    String text(String key, String absent) { return Objects.requireNonNullElse(text(key), absent); }
+
+@Nullable String text(String key) {
+Object value = values.get(key);
+if (value == null) { return null;
         }
         if (value instanceof Map || value instanceof Collection) {
             throw new ConfigException(prefix + key + " must be one value, not " + kind(value));
@@ -66,7 +69,7 @@ final class ConfigSection {
         if (value instanceof Boolean flag) {
             return flag;
         }
-        return switch (text(key, null)) {
+        return switch (text(key, "")) {
             case "true" -> true;
             case "false" -> false;
             default -> throw new ConfigException(prefix + key, value, "must be true or false");
@@ -84,7 +87,7 @@ final class ConfigSection {
     }
 
     private long wholeNumber(String key, long absent, long most) {
-        String text = text(key, null);
+        String text = text(key);
         if (text == null) {
             return absent;
         }
@@ -107,7 +110,7 @@ final class ConfigSection {
         }
     }
 
-    /** Returns a map below a key, null if the key is absent or empty. */
+    @Nullable
     Map<?, ?> map(String key) {
         Object value = values.get(key);
         if (value == null || value instanceof Map) {

@@ -24,10 +24,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Registers a gateway's metrics in the proxy's Micrometer registry: the filter's own and the plugin's. The plugin gets the
- * values of KIP-714's eight that only the gateway knows, and exports them too. Thread-safe.
+ * KIP-714 metrics that only the gateway knows, and exports them too. Thread-safe.
  */
 final class GatewayMeters implements AutoCloseable {
     private final MeterRegistry registry;
@@ -46,7 +47,7 @@ final class GatewayMeters implements AutoCloseable {
         this.registry = registry;
         this.gatewayTag = Tags.of(MicrometerExposition.GATEWAY_TAG, name);
         this.exposition = new MicrometerExposition(registry, name);
-        this.pluginMetrics = gateway.plugin().metrics();
+        this.pluginMetrics = gateway.pipeline().metrics();
         try {
             this.eventLoopTime = own(Timer.builder("client_telemetry.gateway.event_loop.duration")
                     .description("Time that telemetry requests take on the proxy's event loops")
@@ -58,11 +59,11 @@ final class GatewayMeters implements AutoCloseable {
                     counter("not_served.connections", "Connections closed because the upstream does not serve them");
             this.instancesRefused =
                     counter("refused.instances", "Telemetry requests throttled for too many instances of a connection");
-            showWorkers(gateway.workers());
+            registerWorkers(gateway.workers());
             TelemetryRequestMetrics metrics = gateway.metrics();
-            showRefusedPushes("unsupported_compression", metrics.unsupportedCompressions());
-            showRefusedPushes("too_large", metrics.tooLarge());
-            showRefusedPushes("undecompressable", metrics.undecompressable());
+            registerRefusedPushes("unsupported_compression", metrics.unsupportedCompressions());
+            registerRefusedPushes("too_large", metrics.tooLarge());
+            registerRefusedPushes("undecompressable", metrics.undecompressable());
             readings(gateway).forEach(pluginMetrics::provide);
             pluginMetrics.show(exposition);
         } catch (RuntimeException | Error e) {
@@ -83,14 +84,14 @@ final class GatewayMeters implements AutoCloseable {
                 .register(registry));
     }
 
-    private void showWorkers(Workers workers) {
+    private void registerWorkers(Workers workers) {
         gauge("waiting", "bytes", workers::waitingBytes, "Memory of telemetry requests that wait or are in progress");
         gauge("waiting.requests", null, workers::waitingRequests, "Telemetry requests that wait or are in progress");
         total("late.answers", workers, Workers::late, "Telemetry requests throttled because their work took too long");
         total("refused.requests", workers, Workers::refused, "Telemetry requests throttled because too many wait");
     }
 
-    private void gauge(String name, String unit, Supplier<Number> value, String description) {
+    private void gauge(String name, @Nullable String unit, Supplier<Number> value, String description) {
         own(Gauge.builder("client_telemetry.gateway." + name, value)
                 .description(description)
                 .baseUnit(unit)
@@ -105,7 +106,7 @@ final class GatewayMeters implements AutoCloseable {
                 .register(registry));
     }
 
-    private void showRefusedPushes(String reason, dev.clienttelemetry.metrics.Counter pushes) {
+    private void registerRefusedPushes(String reason, dev.clienttelemetry.metrics.Counter pushes) {
         total(
                 "refused.pushes",
                 pushes,

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway.kroxylicious;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.metrics.Distribution;
 import dev.clienttelemetry.metrics.Exposition;
 import dev.clienttelemetry.metrics.Instrument;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Registers instruments in a Micrometer registry under their OpenTelemetry names. Micrometer's Prometheus registry converts them.
@@ -37,7 +39,8 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     private final MeterRegistry registry;
     private final String gateway;
     // Keeps the sources alive, to which Micrometer has weak references only.
-    private final Map<Series, Meter> shown = new HashMap<>();
+    @GuardedBy("this")
+private final Map<Series, Meter> meters = new HashMap<>();
 
     MicrometerExposition(MeterRegistry registry, String gateway) {
         this.registry = registry;
@@ -50,12 +53,12 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
             // Prometheus adds up the parts of a sum. An instrument without a name is a part of another one.
             return;
         }
-        shown.put(series, meter(series));
+        meters.put(series, meter(series));
     }
 
     @Override
     public synchronized void unregister(Series series) {
-        Meter meter = shown.remove(series);
+        Meter meter = meters.remove(series);
         if (meter != null) {
             registry.remove(meter);
         }
@@ -94,7 +97,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     }
 
     /** Returns the unit for the end of a Prometheus name. Micrometer adds seconds itself. */
-    private static String baseUnit(Instrument instrument) {
+    private static @Nullable String baseUnit(Instrument instrument) {
         return instrument.unit().equals("By") ? BaseUnits.BYTES : null;
     }
 
@@ -122,7 +125,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
 
     @Override
     public synchronized void close() {
-        shown.values().forEach(registry::remove);
-        shown.clear();
+        meters.values().forEach(registry::remove);
+        meters.clear();
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the client instance id that KIP-1313 puts into request headers as a tagged field. The host's kafka-clients does not know
@@ -27,10 +28,9 @@ public final class ClientInstanceIdHeader {
      * Reads the id.
      *
      * @param header a request's header
-     * @return the id, or null if there is none
      * @throws InvalidHeaderException if there is more than one id, or one that is reserved or not 16 bytes long
      */
-    public static Uuid read(RequestHeaderData header) throws InvalidHeaderException {
+    public static @Nullable Uuid read(RequestHeaderData header) throws InvalidHeaderException {
         List<RawTaggedField> fields = header.unknownTaggedFields();
         Uuid id = null;
         for (int i = 0; i < fields.size(); i++) {

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.gateway.protocol;
 
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /**
  * KIP-1313's header rule for one connection. The first request whose header has room for a client instance id decides: if it has
@@ -20,7 +21,7 @@ public final class ConnectionClientInstanceId {
 
     private final boolean mayBeOmitted;
     private boolean decided;
-    private Uuid id;
+    private @Nullable Uuid id;
 
     /**
      * Creates the rule for a new connection.
@@ -32,7 +33,7 @@ public final class ConnectionClientInstanceId {
     }
 
     /** Returns whether the rule applies to requests with this header. */
-    public static boolean concerns(short headerVersion) {
+    public static boolean appliesTo(short headerVersion) {
         return headerVersion >= FIRST_HEADER_VERSION;
     }
 
@@ -40,12 +41,12 @@ public final class ConnectionClientInstanceId {
      * Checks the connection's next request.
      *
      * @param headerVersion the version of its header
-     * @param headerId the id in its header, null if there is none
+     * @param headerId the id in its header
      * @return the id that applies to the request, {@link Uuid#ZERO_UUID} for none
      * @throws InvalidHeaderException if the request breaks the rule
      */
-    public Uuid check(short headerVersion, Uuid headerId) throws InvalidHeaderException {
-        if (!concerns(headerVersion)) {
+    public Uuid check(short headerVersion, @Nullable Uuid headerId) throws InvalidHeaderException {
+        if (!appliesTo(headerVersion)) {
             return Uuid.ZERO_UUID;
         }
         if (!decided) {

@@ -24,18 +24,18 @@ public final class ConnectionInstances {
     /**
      * Returns whether the connection's next telemetry request is within the limit.
      *
-     * @param id the client instance id in its body; zero in a request for a new one, which counts when it is {@link #given}
+     * @param id the client instance id in its body; zero in a request for a new one, which counts when it is {@linkplain #register registered}
      */
     public boolean admits(Uuid id) {
         return ids.contains(id) || ids.size() < MAX && (Uuid.ZERO_UUID.equals(id) || ids.add(id));
     }
 
     /**
-     * Counts the instance that a response has given an id.
+     * Counts an id that a response assigned to the client.
      *
      * @param id the id; zero if there is none in the response
      */
-    public void given(Uuid id) {
+    public void register(Uuid id) {
         if (!Uuid.ZERO_UUID.equals(id)) {
             ids.add(id);
         }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.subscription.CompiledSubscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
@@ -24,13 +25,13 @@ final class InstanceState {
     // Guarded by InstanceStates' lock.
     private long expiresAtMs;
 
-    // Guarded by this. The flags are needed because the clock may have any value, also 0.
-    private boolean subscribed;
-    private long subscribedAtMs;
-    private boolean pushed;
-    private long pushedAtMs;
-    private boolean terminated;
-    private Errors lastError = Errors.NONE;
+    // The flags are needed because the clock may have any value, also 0.
+    @GuardedBy("this") private boolean subscribed;
+    @GuardedBy("this") private long subscribedAtMs;
+    @GuardedBy("this") private boolean pushed;
+    @GuardedBy("this") private long pushedAtMs;
+    @GuardedBy("this") private boolean terminated;
+    @GuardedBy("this") private Errors lastError = Errors.NONE;
 
     InstanceState(Client client, SubscriptionSet compiledFrom, CompiledSubscription subscription, boolean terminated) {
         this.client = client;

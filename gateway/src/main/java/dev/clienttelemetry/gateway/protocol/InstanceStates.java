@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.subscription.CompiledSubscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
@@ -20,7 +21,9 @@ import org.apache.kafka.common.Uuid;
 final class InstanceStates {
     private final int max;
     private final Supplier<SubscriptionSet> subscriptions;
-    private final Map<Uuid, InstanceState> live = new LinkedHashMap<>(16, 0.75f, true);
+    
+@GuardedBy("itself")
+private final Map<Uuid, InstanceState> live = new LinkedHashMap<>(16, 0.75f, true);
 
     InstanceStates(int max, Supplier<SubscriptionSet> subscriptions) {
         this.max = max;
@@ -47,7 +50,7 @@ final class InstanceStates {
 
     /** Returns the state of an instance with its current subscription; a new state for an unknown id. */
     InstanceState seen(Uuid id, Client client, long nowMs) {
-        SubscriptionSet present = subscriptions.get();
+        SubscriptionSet active = subscriptions.get();
         InstanceState known;
         synchronized (live) {
             known = live.get(id);
@@ -55,21 +58,21 @@ final class InstanceStates {
                 live.remove(id);
                 known = null;
             }
-            if (known != null && known.compiledFrom(present)) {
+            if (known != null && known.compiledFrom(active)) {
                 known.seen(nowMs);
                 return known;
             }
         }
         // Outside the lock, because match selectors are regular expressions.
         Client identity = known == null ? client : known.client();
-        CompiledSubscription compiled = present.compile(id, identity);
+        CompiledSubscription compiled = active.compile(id, identity);
         synchronized (live) {
             InstanceState other = live.get(id);
-            if (other != null && other.compiledFrom(present)) {
+            if (other != null && other.compiledFrom(active)) {
                 other.seen(nowMs);
                 return other;
             }
-            InstanceState state = new InstanceState(identity, present, compiled, other != null && other.terminated());
+            InstanceState state = new InstanceState(identity, active, compiled, other != null && other.terminated());
             state.seen(nowMs);
             live.put(id, state);
             if (live.size() > max) {

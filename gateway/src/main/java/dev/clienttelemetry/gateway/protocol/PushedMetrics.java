@@ -5,14 +5,18 @@
 package dev.clienttelemetry.gateway.protocol;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.pipeline.ClientPush;
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 
 /**
- * A valid push.
+ * A push that passed the checks of the protocol.
  *
- * @param clientInstanceId the client instance that sent it
- * @param client its client
- * @param terminating whether it is the instance's last push
  * @param metrics OTLP {@code MetricsData}, decompressed
  */
-public record PushedMetrics(Uuid clientInstanceId, Client client, boolean terminating, byte[] metrics) {}
+public record PushedMetrics(Uuid clientInstanceId, Client client, boolean terminating, int pushIntervalMs, byte[] metrics) implements ClientPush {
+    @Override
+    public ByteBuffer payload() {
+        return ByteBuffer.wrap(metrics);
+    }
+}

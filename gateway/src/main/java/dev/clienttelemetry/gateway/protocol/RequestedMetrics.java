@@ -6,13 +6,17 @@ package dev.clienttelemetry.gateway.protocol;
 
 import dev.clienttelemetry.core.client.Client;
 import java.util.List;
+import java.util.Objects;
 
 /** Writes the requested metrics in a form that the client understands. */
 final class RequestedMetrics {
     private static final List<String> ALL = List.of("");
     private static final String LIBRDKAFKA = "librdkafka";
 
-    private RequestedMetrics() {}
+    /** Bindings append the version of librdkafka to their own, as in {@code 2.6.0-rdkafka-2.6.1}. */
+private static final String EMBEDDED_VERSION = "rdkafka-";
+
+private RequestedMetrics() {}
 
     /**
      * Returns the prefixes to request.
@@ -30,10 +34,10 @@ final class RequestedMetrics {
 
     /** Returns whether a client is librdkafka 2.5.0 to 2.10.0 (its issue 5105). */
     private static boolean seesOnlyTheLastPrefix(Client client) {
-        if (!LIBRDKAFKA.equals(client.softwareName())) {
-            return false;
-        }
-        String[] version = client.softwareVersion().split("[.-]");
+        String text = Objects.requireNonNullElse(client.softwareVersion(), "");
+int embedded = text.indexOf(EMBEDDED_VERSION);
+if (embedded < 0 && !LIBRDKAFKA.equals(client.softwareName())) { return false; }
+String[] version = text.substring(embedded < 0 ? 0 : embedded + EMBEDDED_VERSION.length()).split("[.-]", -1);
         int major = number(version, 0);
         int minor = number(version, 1);
         return major == 2 && (minor >= 5 && minor < 10 || minor == 10 && number(version, 2) == 0);

@@ -9,6 +9,7 @@ import dev.clienttelemetry.core.subscription.CompiledSubscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.protocol.Errors;
  */
 public final class TelemetryRequests {
     private final InstanceStates instances;
-    private final PushExporter exporter;
+    private final Consumer<PushedMetrics> exporter;
     private final int maxBytes;
     private final LongSupplier clockMs;
     private final TelemetryRequestMetrics metrics;
@@ -34,8 +35,8 @@ public final class TelemetryRequests {
     /**
      * Creates a broker's side without client instances.
      *
-     * @param subscriptions returns the current set; another object than before makes every instance get its subscription again
-     * @param exporter gets the valid pushes
+     * @param subscriptions returns the current set; a new object makes every instance fetch its subscription again
+     * @param exporter gets the valid pushes, in order for each instance. If it throws, the client gets INVALID_RECORD
      * @param maxBytes {@code telemetry.max.bytes}: the maximum size of a push, both compressed and decompressed
      * @param maxInstances the maximum number of client instances remembered
      * @param clockMs a monotonic clock in milliseconds
@@ -43,7 +44,7 @@ public final class TelemetryRequests {
      */
     public TelemetryRequests(
             Supplier<SubscriptionSet> subscriptions,
-            PushExporter exporter,
+            Consumer<PushedMetrics> exporter,
             int maxBytes,
             int maxInstances,
             LongSupplier clockMs,
@@ -85,9 +86,7 @@ public final class TelemetryRequests {
         instance.lastError(Errors.NONE);
         CompiledSubscription subscription = instance.subscription();
         return new GetTelemetrySubscriptionsResponseData()
-                // KIP-714 and KIP-1313 say zero to a client that has an id, but released clients, which have none in
-                // the header,
-                // refuse it.
+                // The KIPs answer zero to a client that has an id. Released clients (no header id) refuse that.
                 .setClientInstanceId(Uuid.ZERO_UUID.equals(headerId) ? id : Uuid.ZERO_UUID)
                 .setSubscriptionId(subscription.subscriptionId(id))
                 .setRequestedMetrics(RequestedMetrics.of(subscription.metrics(), client))
@@ -120,7 +119,7 @@ public final class TelemetryRequests {
             instance.terminate();
         }
         if (error == Errors.NONE) {
-            error = export(request, client);
+            error = export(request, client, instance.subscription().intervalMs());
         }
         instance.lastError(error);
         return answer(error);
@@ -154,7 +153,7 @@ public final class TelemetryRequests {
         return Errors.NONE;
     }
 
-    private Errors export(PushTelemetryRequestData request, Client client) {
+    private Errors export(PushTelemetryRequestData request, Client client, int intervalMs) {
         ByteBuffer payload = request.metrics();
         if (payload == null || !payload.hasRemaining()) {
             return Errors.NONE;
@@ -172,7 +171,7 @@ public final class TelemetryRequests {
             return Errors.INVALID_RECORD;
         }
         try {
-            exporter.export(new PushedMetrics(request.clientInstanceId(), client, request.terminating(), bytes));
+            exporter.accept(new PushedMetrics(request.clientInstanceId(), client, request.terminating(), intervalMs, bytes));
             return Errors.NONE;
         } catch (RuntimeException e) {
             return Errors.INVALID_RECORD;

@@ -29,10 +29,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Two of its runs go on at a time: they mostly wait, and one after the other they would take longer than all else. */
+/** The runs are concurrent, because they mostly wait. */
 @Execution(ExecutionMode.CONCURRENT)
 class ClientsThroughTheGatewayIT {
-    private static final Duration TRAFFIC = Duration.ofSeconds(6);
+    private static final String SENT = "org.apache.kafka.producer.record.send.total";
+private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
+private static final String APPLICATION = "kafka.application.";
 
     @ParameterizedTest(name = "upstream {0}, clients {1}, header rule {2}")
     @CsvSource({"4.4.0, 4.4.0, true", "4.4.0, 3.7.2, false", "3.6.2, 4.4.0, false", "3.6.2, 3.7.2, true"})
@@ -44,24 +46,20 @@ class ClientsThroughTheGatewayIT {
                 RunningGateway gateway =
                         RunningGateway.startWithTopic(directory, upstream, "headerRule: " + headerRule)) {
 
-            TrafficResult result = gateway.traffic(clientVersion, "topic", "app", TRAFFIC, 1000);
+            TrafficResult result = gateway.traffic(clientVersion, "topic", "app", Duration.ZERO, 5000, () -> awaitMetrics(gateway));
 
             assertThat(result.produceErrors()).as(result.output()).isZero();
             assertThat(result.consumeErrors()).as(result.output()).isZero();
             assertThat(result.produced()).isPositive();
             assertThat(result.consumed()).isEqualTo(result.produced());
-            await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
-                assertThat(names(gateway, "app-producer")).contains("org.apache.kafka.producer.record.send.total");
-                assertThat(names(gateway, "app-consumer"))
-                        .contains("org.apache.kafka.consumer.fetch.manager.records.consumed.total");
-            });
+assertThat(gateway.points()).filteredOn(point -> point.name().startsWith(APPLICATION)).allSatisfy(point -> assertThat(point.resource()).containsEntry("cluster_id", "upstream-1").containsKey("client_application").doesNotContainKey("client_instance_id"));
             assertThat(gateway.points())
-                    .filteredOn(point -> point.resource().containsKey("client_id"))
+                    .filteredOn(point -> point.name().startsWith("org.apache.kafka."))
                     .allSatisfy(point -> assertThat(point.resource())
                             .containsEntry("client_software_name", "apache-kafka-java")
                             .containsEntry("client_software_version", clientVersion)
                             .containsEntry("cluster_id", "upstream-1")
-                            .containsKey("client_instance_id")
+                            .containsKeys("client_instance_id", "client_application")
                             .doesNotContainKeys(
                                     "principal",
                                     "client_source_address",
@@ -69,12 +67,20 @@ class ClientsThroughTheGatewayIT {
                                     "listener_name",
                                     "security_protocol",
                                     "broker_id"));
-            theEightMetricsShow(gateway);
+            assertKip714Metrics(gateway);
             assertThat(clientsInTheTopic(upstream)).contains("app-producer", "app-consumer");
         }
     }
 
-    /** Reads the telemetry topic until it has records of two clients. */
+    private static void awaitMetrics(RunningGateway gateway) {
+await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> {
+assertThat(names(gateway, "app-producer")).contains(SENT);
+assertThat(names(gateway, "app-consumer")).contains(CONSUMED);
+assertThat(gateway.points().stream().filter(point -> point.value() > 0).map(ReceivedPoint::name).distinct()).contains(APPLICATION + SENT, APPLICATION + CONSUMED);
+});
+}
+
+/** Reads the telemetry topic until it has records of two clients. */
     private static Set<String> clientsInTheTopic(KafkaCluster upstream) {
         Set<String> clients = new HashSet<>();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
@@ -101,8 +107,8 @@ class ClientsThroughTheGatewayIT {
         return clients;
     }
 
-    private static void theEightMetricsShow(RunningGateway gateway) throws Exception {
-        // The clients have ended; how many there are while they live is ClientTelemetryFilterTest's.
+    private static void assertKip714Metrics(RunningGateway gateway) throws Exception {
+        // The clients have ended; ClientTelemetryFilterTest checks the counts of live instances.
         assertThat(gateway.prometheus("client_telemetry_instances")).isNotNegative();
         assertThat(gateway.prometheus("client_telemetry_active_instances")).isNotNegative();
         assertThat(gateway.prometheus("client_telemetry_new_instance_requests_total"))
@@ -115,7 +121,7 @@ class ClientsThroughTheGatewayIT {
         assertThat(gateway.prometheus("client_telemetry_plugin_export_duration_seconds_sum"))
                 .isPositive();
         assertThat(gateway.prometheus("client_telemetry_plugin_errors_total")).isZero();
-        await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(gateway.points().stream()
+        await().untilAsserted(() -> assertThat(gateway.points().stream()
                         .filter(point -> point.scope().equals("dev.clienttelemetry"))
                         .map(ReceivedPoint::name))
                 .contains(

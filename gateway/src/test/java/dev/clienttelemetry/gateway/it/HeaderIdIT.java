@@ -11,7 +11,6 @@ import dev.clienttelemetry.gateway.PushedGauge;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +75,7 @@ class HeaderIdIT {
 
     /** Waits until a client that comes is asked for what the file says. */
     private static void awaitRequestedMetrics(String metrics) {
-        await().atMost(Duration.ofSeconds(20)).until(() -> {
+        await().until(() -> {
             try (RawConnection connection = connect()) {
                 return connection
                         .call(
@@ -134,7 +133,7 @@ class HeaderIdIT {
             assertThat(pushed.errorCode()).isZero();
         }
 
-        await().atMost(Duration.ofSeconds(20))
+        await()
                 .untilAsserted(() -> assertThat(gateway.points()).anySatisfy(point -> {
                     assertThat(point.name()).isEqualTo("raw.gauge");
                     assertThat(point.resource())
@@ -297,7 +296,7 @@ class HeaderIdIT {
                     .clientInstanceId();
             assertThat(given).isNotEqualTo(Uuid.ZERO_UUID);
 
-            await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> {
+            await().untilAsserted(() -> {
                 GetTelemetrySubscriptionsResponseData again = connection.call(
                         NONE,
                         new GetTelemetrySubscriptionsRequestData().setClientInstanceId(given),
@@ -317,7 +316,7 @@ class HeaderIdIT {
             Uuid id = first.clientInstanceId();
             gateway.subscribe("narrow", "org.apache.kafka.consumer.", 400);
             try {
-                await().atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(connection
+                await().untilAsserted(() -> assertThat(connection
                                 .call(
                                         NONE,
                                         new PushTelemetryRequestData()

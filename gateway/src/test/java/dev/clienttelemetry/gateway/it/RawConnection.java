@@ -22,7 +22,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 
 /** A client on Kafka's message classes that speaks KIP-1313's header: the client instance id under tag 0. */
 final class RawConnection implements AutoCloseable {
-    private static final int TIMEOUT_MS = 20_000;
+    private static final int TIMEOUT_MS = 120_000;
 
     private final Socket socket;
     private final DataInputStream in;

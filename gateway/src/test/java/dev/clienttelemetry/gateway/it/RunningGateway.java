@@ -123,6 +123,7 @@ final class RunningGateway implements AutoCloseable {
     static RunningGateway startWithTopic(Path directory, KafkaCluster upstream, String settings) throws IOException {
         String exporterConfig = """
                 client.telemetry.exporters: otlp,topic
+                client.telemetry.applications.interval.ms: 1000
                 client.telemetry.producer.bootstrap.servers: %s
                 client.telemetry.producer.security.protocol: PLAINTEXT
                 """.formatted(upstream.bootstrapServers());
@@ -197,19 +198,13 @@ final class RunningGateway implements AutoCloseable {
     /** Runs {@link Traffic} with the clients of a released Kafka. */
     TrafficResult traffic(String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros)
             throws IOException, InterruptedException {
-        return traffic(bootstrap(), directory, kafkaVersion, topic, prefix, duration, pauseMicros);
-    }
+        return traffic(kafkaVersion, topic, prefix, duration, pauseMicros, () -> {});
+}
 
-    static TrafficResult traffic(
-            String bootstrap,
-            Path directory,
-            String kafkaVersion,
-            String topic,
-            String prefix,
-            Duration duration,
-            long pauseMicros)
-            throws IOException, InterruptedException {
-        String classPath = KafkaDistribution.of(kafkaVersion).libs().resolve("*") + File.pathSeparator + testClasses();
+/** Runs {@link Traffic} for at least the duration, and until {@code meanwhile} has returned. */
+TrafficResult traffic(String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros, Runnable meanwhile) throws IOException, InterruptedException {
+Path hold = Files.createTempFile(directory, prefix, ".hold").toAbsolutePath();
+String classPath = KafkaDistribution.of(kafkaVersion).libs().resolve("*") + File.pathSeparator + testClasses();
         JavaProcess process = JavaProcess.start(
                 directory,
                 prefix,
@@ -219,15 +214,16 @@ final class RunningGateway implements AutoCloseable {
                         "-XX:+UseSerialGC",
                         "-cp",
                         classPath,
-                        Traffic.class.getName(),
-                        bootstrap,
+                        Traffic.class.getName(), bootstrap(),
                         topic,
                         prefix,
                         Long.toString(duration.toMillis()),
-                        Long.toString(pauseMicros)),
+                        Long.toString(pauseMicros), hold.toString()),
                 Map.of());
         try {
-            Pattern line = Pattern.compile("traffic produced=(\\d+) produceErrors=(\\d+) consumed=(\\d+)"
+            meanwhile.run();
+Files.delete(hold);
+Pattern line = Pattern.compile("traffic produced=(\\d+) produceErrors=(\\d+) consumed=(\\d+)"
                     + " consumeErrors=(\\d+) p50Micros=(-?\\d+) p99Micros=(-?\\d+)");
             process.awaitOutput("p99Micros=", duration.plusMinutes(4));
             Matcher matcher = line.matcher(process.out());

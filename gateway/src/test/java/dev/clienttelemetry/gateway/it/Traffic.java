@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway.it;
 
+import java.io.File;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -33,16 +34,18 @@ public final class Traffic {
     private final AtomicLong consumeErrors = new AtomicLong();
     private long[] latencies = new long[1 << 20];
 
-    private Traffic() {}
+    private final File hold;
+
+private Traffic(File hold) { this.hold = hold; }
 
     /**
      * Runs.
      *
      * @param arguments bootstrap servers, topic, prefix of the client ids, milliseconds to produce for, microseconds
-     *     between records
+     *     between records, a file that prolongs the traffic as long as it exists
      */
     public static void main(String[] arguments) throws InterruptedException {
-        new Traffic()
+        new Traffic(new File(arguments[5]))
                 .run(
                         arguments[0],
                         arguments[1],
@@ -76,7 +79,7 @@ public final class Traffic {
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
             long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
             long next = System.nanoTime();
-            while (System.nanoTime() - end < 0) {
+            while (System.nanoTime() - end < 0 || hold.exists()) {
                 long start = System.nanoTime();
                 producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]), (metadata, error) -> {
                     if (error == null) {
@@ -115,7 +118,7 @@ public final class Traffic {
                         return;
                     }
                     if (!producing.get() && quietUntil == Long.MAX_VALUE) {
-                        quietUntil = System.nanoTime() + Duration.ofSeconds(60).toNanos();
+                        quietUntil = System.nanoTime() + Duration.ofMinutes(3).toNanos();
                     }
                 } catch (RuntimeException e) {
                     e.printStackTrace();

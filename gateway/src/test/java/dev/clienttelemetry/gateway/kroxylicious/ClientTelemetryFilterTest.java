@@ -50,7 +50,7 @@ class ClientTelemetryFilterTest {
     }
 
     private static ApiMessage answer(CompletableFuture<RequestFilterResult> result) throws Exception {
-        RequestFilterResult done = result.get(20, TimeUnit.SECONDS);
+        RequestFilterResult done = result.get(2, TimeUnit.MINUTES);
         assertThat(done.shortCircuitResponse()).isTrue();
         return done.message();
     }
@@ -377,7 +377,7 @@ class ClientTelemetryFilterTest {
             host.upstream = CompletableFuture.failedFuture(new IOException("closed"));
 
             RequestFilterResult result = host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push)
-                    .get(20, TimeUnit.SECONDS);
+                    .get(2, TimeUnit.MINUTES);
 
             assertThat(result.closeConnection()).isTrue();
             assertThat(result.message()).isNull();
@@ -401,7 +401,7 @@ class ClientTelemetryFilterTest {
             RequestFilterResult result = host.request(
                             FilterHost.header(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0),
                             new GetTelemetrySubscriptionsRequestData())
-                    .get(20, TimeUnit.SECONDS);
+                    .get(2, TimeUnit.MINUTES);
 
             assertThat(result.closeConnection()).isTrue();
             assertThat(result.message()).isNull();

@@ -48,22 +48,9 @@ class ClientTelemetryGatewayConfigTest {
         assertThat(settings.headerIdMayBeOmitted()).isFalse();
         assertThat(settings.exporterConfig())
                 .containsEntry("telemetry.max.bytes", "1048576")
-                .containsEntry(
-                        "client.telemetry.labels",
-                        "client_instance_id, client_id, client_software_name, client_software_version, principal");
+                .doesNotContainKey("client.telemetry.labels");
         values.remove("subscriptions");
         assertRefused("subscriptions");
-    }
-
-    @Test
-    void theLabelsOfBrokerAndClusterComeWithTheirValues() {
-        values.put("brokerId", "gateway-1");
-        values.put("clusterId", "production");
-
-        assertThat(config().settings().exporterConfig().get("client.telemetry.labels"))
-                .endsWith(", broker_id, cluster_id");
-        exporterConfig.put("client.telemetry.labels", List.of("client_id"));
-        assertThat(config().settings().exporterConfig()).containsEntry("client.telemetry.labels", "client_id");
     }
 
     @Test

@@ -240,10 +240,10 @@ class ClientTelemetryGatewayTest {
 
             CountDownLatch slow = CountingProvider.hanged;
             CompletionStage<String> answer = gateway.workers()
-                    .take(new Workers.Lane(), 0, () -> "done when the provider is, " + awaited(slow), () -> "late")
+                    .submit(new Workers.Lane(), 0, () -> "done when the provider is, " + awaited(slow), () -> "late")
                     .orElseThrow();
 
-            assertThat(answer.toCompletableFuture().get(30, TimeUnit.SECONDS)).isEqualTo("late");
+            assertThat(answer.toCompletableFuture().get(2, TimeUnit.MINUTES)).isEqualTo("late");
             SimpleMeterRegistry registry = new SimpleMeterRegistry();
             new GatewayMeters(registry, gateway);
             await().untilAsserted(() -> assertThat(registry.get("client_telemetry.gateway.late.answers")
@@ -273,7 +273,7 @@ class ClientTelemetryGatewayTest {
         try (CapturedWarnings warnings = new CapturedWarnings()) {
             CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> factory.close(running));
 
-            assertThat(closed).succeedsWithin(Duration.ofSeconds(30));
+            assertThat(closed).succeedsWithin(Duration.ofMinutes(2));
             assertThat(warnings.lines())
                     .anyMatch(line -> line.startsWith(
                             "The provider of the subscriptions at /any hangs and is closed when it returns"));

@@ -106,7 +106,7 @@ final class FilterHost implements AutoCloseable {
 
     /** Returns how many pushes the plugin got. */
     long pushes() {
-        return gateway.plugin().metrics().exportTime().count();
+        return gateway.pipeline().metrics().exportTime().count();
     }
 
     /** Waits for a {@link #payload} at the backend and returns the labels of its client. */
@@ -122,7 +122,7 @@ final class FilterHost implements AutoCloseable {
 
     /** Keeps a worker busy until the latch is released. */
     void occupyWorker(CountDownLatch until) {
-        assertThat(gateway.workers().take(new Workers.Lane(), 0, () -> awaited(until), () -> false))
+        assertThat(gateway.workers().submit(new Workers.Lane(), 0, () -> awaited(until), () -> false))
                 .isPresent();
     }
 

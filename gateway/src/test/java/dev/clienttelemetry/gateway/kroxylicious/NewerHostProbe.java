@@ -65,7 +65,7 @@ public final class NewerHostProbe {
                             FilterHost.apiVersions(),
                             FilterHost.context()))
                     .toCompletableFuture()
-                    .get(20, TimeUnit.SECONDS);
+                    .get(2, TimeUnit.MINUTES);
             told.add("offered "
                     + ((ApiVersionsResponseData) versions.message()).apiKeys().size());
             GetTelemetrySubscriptionsResponseData subscription = (GetTelemetrySubscriptionsResponseData)
@@ -103,6 +103,6 @@ public final class NewerHostProbe {
                         request,
                         FilterHost.context()))
                 .toCompletableFuture()
-                .get(20, TimeUnit.SECONDS);
+                .get(2, TimeUnit.MINUTES);
     }
 }

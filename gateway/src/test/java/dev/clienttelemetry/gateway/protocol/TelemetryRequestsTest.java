@@ -100,9 +100,10 @@ class TelemetryRequestsTest {
                     .as(affected)
                     .containsExactly("org.apache.kafka.");
         }
-        for (String sound : List.of("2.4.0", "2.10.1", "2.11.0", "2.15.0", "3.0.0", "unknown")) {
-            assertThat(RequestedMetrics.of(prefixes, Client.of("c", "librdkafka", sound)))
-                    .as(sound)
+        assertThat(RequestedMetrics.of(prefixes, Client.of("c", "confluent-kafka-javascript", "1.2.0-librdkafka-2.8.0"))).containsExactly("org.apache.kafka.");
+for (String unaffected : List.of("2.4.0", "2.10.1", "2.11.0", "2.15.0", "3.0.0", "unknown")) {
+            assertThat(RequestedMetrics.of(prefixes, Client.of("c", "librdkafka", unaffected)))
+                    .as(unaffected)
                     .isEqualTo(prefixes);
         }
         assertThat(RequestedMetrics.of(prefixes, Client.of("c", "apache-kafka-java", "2.8.0")))

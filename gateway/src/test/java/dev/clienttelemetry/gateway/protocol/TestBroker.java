@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 
 /** The gateway's broker side with subscriptions, a clock and an exporter that tests hold. */
@@ -25,7 +26,7 @@ final class TestBroker {
     // Far from zero on either side, since a monotonic clock may start anywhere.
     private final AtomicLong nowMs = new AtomicLong(-5_000_000);
     private SubscriptionSet set = new SubscriptionSet(List.of(subscription("all", "*", 10_000)));
-    private PushExporter exporter = exported::add;
+    private Consumer<PushedMetrics> exporter = exported::add;
 
     TestBroker() {
         this(100);
@@ -33,7 +34,7 @@ final class TestBroker {
 
     TestBroker(int maxInstances) {
         requests = new TelemetryRequests(
-                () -> set, push -> exporter.export(push), MAX_BYTES, maxInstances, nowMs::get, metrics);
+                () -> set, push -> exporter.accept(push), MAX_BYTES, maxInstances, nowMs::get, metrics);
     }
 
     static Subscription subscription(String name, String metrics, int intervalMs) {
@@ -49,7 +50,7 @@ final class TestBroker {
         set = new SubscriptionSet(List.of(subscriptions));
     }
 
-    void exportTo(PushExporter other) {
+    void exportTo(Consumer<PushedMetrics> other) {
         exporter = other;
     }
 

@@ -111,7 +111,7 @@ class ClosingTest extends DeliveryFixture {
         CompletableFuture<Void> closed = closeWithin(Duration.ofSeconds(59));
         await().until(() -> sizes.size() == 2 && exporter.requestsInFlight() == 0 && isASenderWaiting());
         // The time for closing, and whatever the batch would have to wait for.
-        clock.advanceMillis(60_000);
+        clock.advanceMillis(59_000);
         buffer.queue.wake();
 
         assertThat(closed).succeedsWithin(Duration.ofSeconds(60));

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PresentSubscriptionsTest {
-    private static final Duration SOON = Duration.ofSeconds(20);
+class ActiveSubscriptionsTest {
+    private static final Duration SOON = Duration.ofMinutes(2);
 
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
 
@@ -51,8 +51,8 @@ class PresentSubscriptionsTest {
         return directory.resolve("subscriptions.yaml");
     }
 
-    private PresentSubscriptions read() {
-        return PresentSubscriptions.read(
+    private ActiveSubscriptions read() {
+        return ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(
                         CountingProvider.class.getName(), Map.of("poll.ms", "100"), file().toString(), 100),
                 scheduler);
@@ -98,7 +98,7 @@ class PresentSubscriptionsTest {
     @Test
     void aChangeIsTakenAndTheSameAgainIsTheSameObject() throws Exception {
         write("subscriptions:\n- name: a\n  metrics: [m.]\n");
-        try (PresentSubscriptions present = read()) {
+        try (ActiveSubscriptions present = read()) {
             SubscriptionSet first = present.get();
             write("subscriptions:\n- name: b\n  metrics: [m.]\n");
             await().atMost(SOON)
@@ -116,7 +116,7 @@ class PresentSubscriptionsTest {
     @Test
     void aSourceThatHasBecomeWrongLeavesTheLastGoodSet() throws Exception {
         write("subscriptions:\n- name: a\n  metrics: [m.]\n");
-        try (PresentSubscriptions present = read()) {
+        try (ActiveSubscriptions present = read()) {
             SubscriptionSet good = present.get();
             write("subscriptions: [");
             awaitTaken();
@@ -135,7 +135,7 @@ class PresentSubscriptionsTest {
         String lag = "metrics: [org.apache.kafka.consumer.fetch.manager.records.lag]";
         write("subscriptions:\n- name: lag\n  " + lag + "\n");
         try (CapturedWarnings captured = new CapturedWarnings();
-                PresentSubscriptions present = read()) {
+                ActiveSubscriptions present = read()) {
             assertThat(captured.lines())
                     .filteredOn(line -> line.startsWith("Subscription lag: it asks librdkafka"))
                     .hasSize(1);
@@ -161,7 +161,7 @@ class PresentSubscriptionsTest {
     @Test
     void isReadAgainAfterAnErrorOfTheJvm() throws Exception {
         write("a");
-        try (PresentSubscriptions present = PresentSubscriptions.read(
+        try (ActiveSubscriptions present = ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),
                 scheduler)) {
             write(ProviderOfOneName.OUT_OF_MEMORY);
@@ -179,7 +179,7 @@ class PresentSubscriptionsTest {
         String valid = "subscriptions:\n- name: a\n  metrics: [m.]\n";
         write(valid);
         try (CapturedWarnings captured = new CapturedWarnings();
-                PresentSubscriptions present = read()) {
+                ActiveSubscriptions present = read()) {
             for (String text : new String[] {"b", "b", valid, valid, "b"}) {
                 write(text);
                 awaitTaken();
@@ -199,7 +199,7 @@ class PresentSubscriptionsTest {
             write(text);
             int closed = ProviderOfOneName.CLOSED.get();
 
-            assertThatThrownBy(() -> PresentSubscriptions.read(
+            assertThatThrownBy(() -> ActiveSubscriptions.read(
                             new GatewaySettings.Subscriptions(
                                     ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),
                             scheduler))

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
@@ -17,32 +18,38 @@ import dev.clienttelemetry.subscription.SubscriptionSource;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the subscriptions, again whenever their source changes. If the source becomes invalid, the last valid set stays active.
+ * Reads the subscriptions at the start and whenever their source changes. If the source becomes invalid, the last valid set stays active.
  */
-final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PresentSubscriptions.class);
+final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveSubscriptions.class);
     private static final long CLOSE_SECONDS = 2;
-    private static final Set<ClientAttribute> NOT_KNOWN =
+    private static final Set<ClientAttribute> UNAVAILABLE =
             Set.of(ClientAttribute.CLIENT_SOURCE_ADDRESS, ClientAttribute.CLIENT_SOURCE_PORT);
 
     private final ScheduledExecutorService scheduler;
     private final SubscriptionSource source;
     private final String path;
-    private volatile SubscriptionSet present;
+    private volatile @Nullable SubscriptionSet active;
     private volatile boolean closed;
-    private String lastError;
+    
+@GuardedBy("this")
+private @Nullable String lastError;
+
+@GuardedBy("this")
     private List<SubscriptionWarning> warnings = List.of();
 
-    private PresentSubscriptions(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
+    private ActiveSubscriptions(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
         this.scheduler = scheduler;
         this.path = settings.path();
         this.source = new SubscriptionSource(
@@ -57,15 +64,15 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
      * @param scheduler reads them again; has one thread
      * @throws ConfigException if the provider cannot be created or its data are invalid
      */
-    static PresentSubscriptions read(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
-        PresentSubscriptions subscriptions = new PresentSubscriptions(settings, scheduler);
+    static ActiveSubscriptions read(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
+        ActiveSubscriptions subscriptions = new ActiveSubscriptions(settings, scheduler);
         try {
             subscriptions.readFirst();
             subscriptions.scheduleNext();
             return subscriptions;
         } catch (InvalidSourceException e) {
             subscriptions.close();
-            throw new ConfigException("subscriptions.path", settings.path(), e.getMessage() + startingPoint(settings));
+            throw new ConfigException("subscriptions.path", settings.path(), e.getMessage() + relativePathHint(settings));
         } catch (RuntimeException | Error e) {
             subscriptions.close();
             throw e;
@@ -73,7 +80,7 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
     }
 
     /** Names the directory in which a relative path starts: the proxy's, not that of its configuration file. */
-    private static String startingPoint(GatewaySettings.Subscriptions settings) {
+    private static String relativePathHint(GatewaySettings.Subscriptions settings) {
         try {
             Path path = Path.of(settings.path());
             return path.isAbsolute()
@@ -88,7 +95,7 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
 
     @Override
     public SubscriptionSet get() {
-        return present;
+        return Objects.requireNonNull(active);
     }
 
     private void scheduleNext() {
@@ -106,7 +113,7 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
     }
 
     private synchronized void readFirst() throws InvalidSourceException {
-        take(source.readNow());
+        activate(source.readNow());
     }
 
     private synchronized void readAgain() {
@@ -114,14 +121,14 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
             return;
         }
         try {
-            source.read().ifPresent(this::take);
+            source.read().ifPresent(this::activate);
             if (lastError != null) {
                 lastError = null;
                 LOG.info("The subscriptions at {} are valid again", path);
             }
         } catch (InvalidSourceException e) {
             // Each reading fails in the same way until someone corrects the source.
-            if (!e.getMessage().equals(lastError)) {
+            if (!Objects.equals(e.getMessage(), lastError)) {
                 lastError = e.getMessage();
                 LOG.warn("The last valid subscriptions stay active: {}", lastError);
             }
@@ -130,9 +137,9 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
         }
     }
 
-    private void take(SubscriptionSet read) {
+    private synchronized void activate(SubscriptionSet read) {
         // An equal set must stay the same object: another object makes every client fetch its subscription again.
-        if (read.equals(present)) {
+        if (read.equals(active)) {
             return;
         }
         LOG.info(
@@ -142,7 +149,7 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
                 Quoted.text(String.join(", ", read.byName().keySet())));
         for (Subscription subscription : read.subscriptions()) {
             for (MatchSelector selector : subscription.match()) {
-                if (NOT_KNOWN.contains(selector.attribute())) {
+                if (UNAVAILABLE.contains(selector.attribute())) {
                     LOG.warn(
                             "Subscription {} matches no client: it selects by {}, which the proxy does not provide",
                             Quoted.text(subscription.name()),
@@ -156,7 +163,7 @@ final class PresentSubscriptions implements Supplier<SubscriptionSet>, AutoClose
                 .toList();
         found.stream().filter(warning -> !warnings.contains(warning)).forEach(warning -> LOG.warn("{}", warning));
         warnings = found;
-        present = read;
+        active = read;
     }
 
     /** Closes the provider. If the provider hangs, gives up after {@value #CLOSE_SECONDS} s. */

@@ -21,28 +21,28 @@ import org.apache.kafka.common.protocol.Errors;
  * authenticated; after a SaslHandshake it first answers ILLEGAL_SASL_STATE. So success or a missing permission proves that this
  * connection is served. Nothing else proves it: ApiVersions and the SASL requests are answered before authentication.
  */
-final class UpstreamQuestion {
+final class AuthenticationProbe {
     /**
      * How long an answer may take. A broker answers the requests of a connection in turn, so this one waits for a consumer's
      * fetch ({@code fetch.max.wait.ms}). Kroxylicious closes a connection whose request takes 20 s; the worker needs the rest.
      */
-    static final long ANSWER_WITHIN_MS = 14_000;
+    static final long TIMEOUT_MS = 14_000;
 
     private static final short VERSION = 0;
 
-    private UpstreamQuestion() {}
+    private AuthenticationProbe() {}
 
     /**
-     * Sends the question. Called on the connection's event loop.
+     * Sends DescribeCluster. Called on the connection's event loop.
      *
      * @param context the connection's context
      * @param timer ends the wait
      * @return whether the upstream serves the connection and answered in time; completes on any thread
      */
-    static CompletionStage<Boolean> ask(FilterContext context, ScheduledExecutorService timer) {
+    static CompletionStage<Boolean> send(FilterContext context, ScheduledExecutorService timer) {
         CompletableFuture<Boolean> served = new CompletableFuture<>();
         ScheduledFuture<?> deadline =
-                timer.schedule(() -> served.complete(false), ANSWER_WITHIN_MS, TimeUnit.MILLISECONDS);
+                timer.schedule(() -> served.complete(false), TIMEOUT_MS, TimeUnit.MILLISECONDS);
         context.<DescribeClusterResponseData>sendRequest(
                         new RequestHeaderData()
                                 .setRequestApiKey(ApiKeys.DESCRIBE_CLUSTER.id)

@@ -1,0 +1,126 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.benchmarks;
+
+import dev.clienttelemetry.metrics.ExporterMetrics;
+import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.testing.client.RecordedPush;
+import dev.clienttelemetry.testing.receiver.OtlpReceiver;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
+import java.lang.management.ThreadMXBean;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.common.Uuid;
+
+/**
+ * Compares the CPU time of a push with default settings, from {@code exportMetrics} to the socket, with {@link
+ * DecodeAndEncode} in the same run. Counts the calling thread and all threads of the plugin. Neither side includes the
+ * garbage collector or the receiver.
+ *
+ * <p>{@code java -Xms1g -Xmx1g -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.PushCost}
+ */
+public final class PushCost {
+    private static final int CLIENTS = 1000;
+    private static final int PUSHES_PER_ROUND = 10_000;
+    private static final int BASELINES_PER_ROUND = 1000;
+    private static final int WARM_UP_ROUNDS = 8;
+    private static final int ROUNDS = 7;
+    private static final int BURST = 200;
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+    private final RecordedPush recorded;
+    private final LoadedPlugin plugin;
+    private final DecodeAndEncode baseline = new DecodeAndEncode(Host.CLIENT, Uuid.randomUuid().toString(), "1");
+    private final Map<Long, Long> cpuByThread = new HashMap<>();
+    private long offered;
+
+    /** Microseconds of CPU time for one push. */
+    private record Round(double request, double workers, double sending, double baseline) {
+        double ratio() {
+            return (request + workers + sending) / baseline;
+        }
+    }
+
+    private PushCost(String payload, LoadedPlugin plugin) {
+        this.recorded = new RecordedPush(payload);
+        this.plugin = plugin;
+    }
+
+    /** Measures the recorded consumer, or the payload named by the argument. Exits with 1 above a third of the baseline. */
+    public static void main(String[] args) throws IOException {
+        String payload = args.length == 0 ? ConversionBenchmark.CONSUMER : args[0];
+        List<Round> rounds = new ArrayList<>();
+        try (OtlpReceiver receiver = OtlpReceiver.start(request -> {});
+                LoadedPlugin plugin = new LoadedPlugin(Map.of("otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString()))) {
+            PushCost cost = new PushCost(payload, plugin);
+            for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
+                rounds.add(cost.round());
+            }
+        }
+        Round median = rounds.stream().skip(WARM_UP_ROUNDS).sorted(Comparator.comparingDouble(Round::ratio)).toList().get(ROUNDS / 2);
+        System.out.printf("%s: request thread %.1f us, workers %.1f us, sending and timer %.1f us; baseline %.1f us; ratio %.2f%n",
+                payload, median.request(), median.workers(), median.sending(), median.baseline(), median.ratio());
+        System.exit(median.ratio() <= 1 / 3.0 ? 0 : 1);
+    }
+
+    private Round round() throws IOException {
+        long request = 0;
+        for (int burst = 0; burst < PUSHES_PER_ROUND / BURST; burst++) {
+            ByteBuffer payload = ByteBuffer.wrap(recorded.push(offered / CLIENTS));
+            long start = THREADS.getCurrentThreadCpuTime();
+            for (int i = 0; i < BURST; i++) {
+                plugin.push(offered++ % CLIENTS, payload);
+            }
+            request += THREADS.getCurrentThreadCpuTime() - start;
+            awaitPending(CLIENTS - BURST);
+        }
+        awaitPending(0);
+        long workers = cpuSinceLastCall("client-telemetry-worker");
+        long sending = cpuSinceLastCall("client-telemetry") + cpuSinceLastCall("OkHttp") + cpuSinceLastCall("Okio");
+        double nanosPerMicro = 1e3 * PUSHES_PER_ROUND;
+        return new Round(request / nanosPerMicro, workers / nanosPerMicro, sending / nanosPerMicro, baselineMicros());
+    }
+
+    private double baselineMicros() throws IOException {
+        byte[] payload = recorded.push(0);
+        long start = THREADS.getCurrentThreadCpuTime();
+        for (int i = 0; i < BASELINES_PER_ROUND; i++) {
+            if (baseline.convert(payload).length == 0) {
+                throw new IllegalStateException("the baseline has no output");
+            }
+        }
+        return (THREADS.getCurrentThreadCpuTime() - start) / 1e3 / BASELINES_PER_ROUND;
+    }
+
+    private void awaitPending(int max) {
+        ExporterMetrics otlp = plugin.metrics().exporter("otlp");
+        while (offered - otlp.counter(Instrument.PUSHES_DELIVERED).total() > max) {
+            if (otlp.pushesDropped().total() > 0) {
+                throw new IllegalStateException("pushes were dropped; the heap must be at least 1 GiB");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+        }
+    }
+
+    private long cpuSinceLastCall(String threadPrefix) {
+        long nanos = 0;
+        for (ThreadInfo thread : THREADS.dumpAllThreads(false, false, 0)) {
+            long total = THREADS.getThreadCpuTime(thread.getThreadId());
+            if (total > 0 && thread.getThreadName().startsWith(threadPrefix)) {
+                nanos += total - cpuByThread.getOrDefault(thread.getThreadId(), 0L);
+                cpuByThread.put(thread.getThreadId(), total);
+            }
+        }
+        return nanos;
+    }
+}
