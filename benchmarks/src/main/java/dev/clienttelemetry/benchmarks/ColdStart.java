@@ -30,10 +30,11 @@ public final class ColdStart {
         int perSecond = Integer.parseInt(args[1]);
         int seconds = Integer.parseInt(args[2]);
         RecordedPush pushes = new RecordedPush(ConversionBenchmark.CONSUMER);
-        
+
         long dropped;
         long beforeStart = System.nanoTime();
-        try (DiscardingReceiver receiver = new DiscardingReceiver(); LoadedPlugin plugin = new LoadedPlugin(receiver.settings())) {
+        try (DiscardingReceiver receiver = new DiscardingReceiver();
+                LoadedPlugin plugin = new LoadedPlugin(receiver.settings())) {
             System.out.printf("start: %.0f ms%n", (System.nanoTime() - beforeStart) / 1e6);
             long cpuBefore = ProcessCpu.nanos();
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(idleSeconds));
@@ -44,7 +45,7 @@ public final class ColdStart {
             System.out.printf("first call: %.2f ms%n", rate.micros(0) / 1e3);
             dropped = drive(plugin, rate, perSecond, seconds);
         }
-        
+
         System.exit(dropped == 0 ? 0 : 1);
     }
 

@@ -32,7 +32,11 @@ final class DiscardingReceiver implements AutoCloseable {
 
     /** Returns the plugin's settings for this endpoint. */
     Map<String, String> settings() {
-        return Map.of("otel.exporter.otlp.protocol", "http/protobuf", "otel.exporter.otlp.endpoint", "http://127.0.0.1:" + server.getAddress().getPort());
+        return Map.of(
+                "otel.exporter.otlp.protocol",
+                "http/protobuf",
+                "otel.exporter.otlp.endpoint",
+                "http://127.0.0.1:" + server.getAddress().getPort());
     }
 
     @Override

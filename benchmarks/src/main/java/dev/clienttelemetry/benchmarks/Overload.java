@@ -46,7 +46,8 @@ public final class Overload {
     /** Prints the rates, and exits with 1 if less than 80 % of the capacity is delivered. */
     public static void main(String[] args) throws IOException {
         double share;
-        try (DiscardingReceiver receiver = new DiscardingReceiver(); LoadedPlugin plugin = new LoadedPlugin(receiver.settings())) {
+        try (DiscardingReceiver receiver = new DiscardingReceiver();
+                LoadedPlugin plugin = new LoadedPlugin(receiver.settings())) {
             share = new Overload(plugin).run();
         }
         System.exit(share >= 0.8 ? 0 : 1);
@@ -62,16 +63,22 @@ public final class Overload {
             long before = offered;
             Rates overload = phase(nanos -> offered - before < 2 * capacity * nanos / 1e9);
             shares[round] = overload.delivered() / capacity;
-            System.out.printf("capacity %.0f/s; offered %.0f/s, delivered %.0f/s%n", capacity, overload.offered(), overload.delivered());
+            System.out.printf(
+                    "capacity %.0f/s; offered %.0f/s, delivered %.0f/s%n",
+                    capacity, overload.offered(), overload.delivered());
         }
         Arrays.sort(shares);
-        System.out.printf("delivered %.0f %% of the capacity (median); dropped %d before and %d after conversion%n",
-                100 * shares[ROUNDS / 2], otlp.pushesDropped().total(PushDropReason.CONVERSION_BACKLOG), otlp.pushesDropped().total(PushDropReason.BUFFER_FULL));
+        System.out.printf(
+                "delivered %.0f %% of the capacity (median); dropped %d before and %d after conversion%n",
+                100 * shares[ROUNDS / 2],
+                otlp.pushesDropped().total(PushDropReason.CONVERSION_BACKLOG),
+                otlp.pushesDropped().total(PushDropReason.BUFFER_FULL));
         return shares[ROUNDS / 2];
     }
 
     private double capacity() {
-        return phase(nanos -> offered - delivered() - otlp.pushesDropped().total() < SHORT_BACKLOG).delivered();
+        return phase(nanos -> offered - delivered() - otlp.pushesDropped().total() < SHORT_BACKLOG)
+                .delivered();
     }
 
     private Rates phase(LongPredicate pushIsDue) {

@@ -40,7 +40,8 @@ public final class PushCost {
 
     private final RecordedPush recorded;
     private final LoadedPlugin plugin;
-    private final DecodeAndEncode baseline = new DecodeAndEncode(Host.CLIENT, Uuid.randomUuid().toString(), "1");
+    private final DecodeAndEncode baseline =
+            new DecodeAndEncode(Host.CLIENT, Uuid.randomUuid().toString(), "1");
     private final Map<Long, Long> cpuByThread = new HashMap<>();
     private long offered;
 
@@ -61,14 +62,20 @@ public final class PushCost {
         String payload = args.length == 0 ? ConversionBenchmark.CONSUMER : args[0];
         List<Round> rounds = new ArrayList<>();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {});
-                LoadedPlugin plugin = new LoadedPlugin(Map.of("otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString()))) {
+                LoadedPlugin plugin = new LoadedPlugin(Map.of(
+                        "otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString()))) {
             PushCost cost = new PushCost(payload, plugin);
             for (int round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
                 rounds.add(cost.round());
             }
         }
-        Round median = rounds.stream().skip(WARM_UP_ROUNDS).sorted(Comparator.comparingDouble(Round::ratio)).toList().get(ROUNDS / 2);
-        System.out.printf("%s: request thread %.1f us, workers %.1f us, sending and timer %.1f us; baseline %.1f us; ratio %.2f%n",
+        Round median = rounds.stream()
+                .skip(WARM_UP_ROUNDS)
+                .sorted(Comparator.comparingDouble(Round::ratio))
+                .toList()
+                .get(ROUNDS / 2);
+        System.out.printf(
+                "%s: request thread %.1f us, workers %.1f us, sending and timer %.1f us; baseline %.1f us; ratio %.2f%n",
                 payload, median.request(), median.workers(), median.sending(), median.baseline(), median.ratio());
         System.exit(median.ratio() <= 1 / 3.0 ? 0 : 1);
     }

@@ -42,11 +42,11 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     private final String path;
     private volatile @Nullable SubscriptionSet active;
     private volatile boolean closed;
-    
-@GuardedBy("this")
-private @Nullable String lastError;
 
-@GuardedBy("this")
+    @GuardedBy("this")
+    private @Nullable String lastError;
+
+    @GuardedBy("this")
     private List<SubscriptionWarning> warnings = List.of();
 
     private ActiveSubscriptions(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
@@ -72,7 +72,8 @@ private @Nullable String lastError;
             return subscriptions;
         } catch (InvalidSourceException e) {
             subscriptions.close();
-            throw new ConfigException("subscriptions.path", settings.path(), e.getMessage() + relativePathHint(settings));
+            throw new ConfigException(
+                    "subscriptions.path", settings.path(), e.getMessage() + relativePathHint(settings));
         } catch (RuntimeException | Error e) {
             subscriptions.close();
             throw e;

@@ -49,7 +49,9 @@ public final class Gateway implements AutoCloseable {
         this.subscriptions = subscriptions;
         this.pipeline = pipeline;
         this.requests = new TelemetryRequests(
-                subscriptions, pipeline::accept, settings.telemetryMaxBytes(),
+                subscriptions,
+                pipeline::accept,
+                settings.telemetryMaxBytes(),
                 settings.instancesMax(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 metrics);
@@ -76,7 +78,7 @@ public final class Gateway implements AutoCloseable {
         try {
             subscriptions = ActiveSubscriptions.read(settings.subscriptions(), scheduler);
             pipeline = Pipeline.create(new ClientTelemetryConfig(settings.exporterConfig()), false);
-pipeline.start( settings.brokerId(), settings.clusterId());
+            pipeline.start(settings.brokerId(), settings.clusterId());
             logMissingFacts(settings);
             return new Gateway(settings, scheduler, deadlines, subscriptions, pipeline);
         } catch (RuntimeException | Error e) {
@@ -164,8 +166,9 @@ pipeline.start( settings.brokerId(), settings.clusterId());
     private static void close(
             ScheduledExecutorService scheduler,
             ScheduledExecutorService deadlines,
-            @Nullable ActiveSubscriptions subscriptions, @Nullable Workers workers, @Nullable
-            Pipeline pipeline) {
+            @Nullable ActiveSubscriptions subscriptions,
+            @Nullable Workers workers,
+            @Nullable Pipeline pipeline) {
         scheduler.shutdownNow();
         deadlines.shutdownNow();
         try (pipeline;

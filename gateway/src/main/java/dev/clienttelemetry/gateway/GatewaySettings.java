@@ -37,7 +37,8 @@ public record GatewaySettings(
         boolean headerIdMayBeOmitted,
         int workers,
         long waitingMaxBytes,
-        @Nullable String brokerId, @Nullable String clusterId) {
+        @Nullable String brokerId,
+        @Nullable String clusterId) {
     /** The default of {@code name}. */
     public static final String DEFAULT_NAME = "client-telemetry";
     /** The default of {@code telemetryMaxBytes}, as in Apache Kafka. */
@@ -50,11 +51,11 @@ public record GatewaySettings(
     public static final long DEFAULT_WAITING_MAX_BYTES = 64L * 1024 * 1024;
 
     private static final String MAX_BYTES_KEY = "telemetry.max.bytes";
-    
+
     private static final String EXPORTERS_KEY = "client.telemetry.exporters";
     private static final List<String> CLUSTER_OF_TOPIC =
             List.of("client.telemetry.producer.bootstrap.servers", "client.telemetry.producer.security.protocol");
-    
+
     private static final String[] PLUGINS_OWN_SUBSCRIPTIONS = {
         "client.telemetry.subscriptions.", "client.telemetry.admin."
     };
@@ -78,7 +79,7 @@ public record GatewaySettings(
          */
         public Subscriptions {
             parameters = Map.copyOf(parameters);
-            if ( path.isBlank()) {
+            if (path.isBlank()) {
                 throw new ConfigException(
                         "subscriptions.path", path, "must be the file or directory of the subscriptions");
             }
@@ -105,8 +106,7 @@ public record GatewaySettings(
         exporterConfig = checked(exporterConfig, telemetryMaxBytes);
     }
 
-    private static Map<String, String> checked(
-            Map<String, String> config, int telemetryMaxBytes) {
+    private static Map<String, String> checked(Map<String, String> config, int telemetryMaxBytes) {
         for (String key : new TreeSet<>(config.keySet())) {
             for (String prefix : PLUGINS_OWN_SUBSCRIPTIONS) {
                 if (key.startsWith(prefix)) {
@@ -118,7 +118,7 @@ public record GatewaySettings(
         requireClusterOfTopic(config);
         Map<String, String> checked = new LinkedHashMap<>(config);
         checked.putIfAbsent(MAX_BYTES_KEY, String.valueOf(telemetryMaxBytes));
-        
+
         return Map.copyOf(checked);
     }
 

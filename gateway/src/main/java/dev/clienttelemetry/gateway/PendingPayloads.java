@@ -21,12 +21,12 @@ public final class PendingPayloads {
     private static final int REQUEST_BYTES = 1024;
 
     private final long maxBytes;
-    
-@GuardedBy("this")
-private final Set<Pending> oldestFirst = new LinkedHashSet<>();
-    
-@GuardedBy("this")
-private long bytes;
+
+    @GuardedBy("this")
+    private final Set<Pending> oldestFirst = new LinkedHashSet<>();
+
+    @GuardedBy("this")
+    private long bytes;
 
     PendingPayloads(long maxBytes) {
         this.maxBytes = maxBytes;
@@ -45,15 +45,19 @@ private long bytes;
             synchronized (PendingPayloads.this) {
                 ByteBuffer taken = payload;
                 release(this);
-oldestFirst.remove(this);
+                oldestFirst.remove(this);
                 return Optional.ofNullable(taken);
             }
         }
+    }
 
+    @GuardedBy("this")
+    private void release(Pending pending) {
+        if (pending.payload != null) {
+            bytes -= cost(pending.payload);
+            pending.payload = null;
         }
-
-@GuardedBy("this")
-private void release(Pending pending) { if (pending.payload != null) { bytes -= cost(pending.payload); pending.payload = null; } }
+    }
 
     /**
      * Holds a payload while the upstream is asked.

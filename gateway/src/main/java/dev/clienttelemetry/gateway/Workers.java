@@ -87,7 +87,8 @@ public final class Workers implements AutoCloseable {
      * @param fallback gives the answer if the work fails or takes longer than that
      * @return the answer; empty if the bounds are reached, the lane is taken or the workers are closed
      */
-    public <T> Optional<CompletionStage<T>> submit(Lane lane, int payloadBytes, Supplier<T> work, Supplier<T> fallback) {
+    public <T> Optional<CompletionStage<T>> submit(
+            Lane lane, int payloadBytes, Supplier<T> work, Supplier<T> fallback) {
         if (!lane.taken.compareAndSet(false, true)) {
             refused.increment();
             return Optional.empty();

@@ -96,7 +96,7 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
-    void aChangeIsTakenAndTheSameAgainIsTheSameObject() throws Exception {
+    void aChangeIsAppliedAndAnEqualSetKeepsItsIdentity() throws Exception {
         write("subscriptions:\n- name: a\n  metrics: [m.]\n");
         try (ActiveSubscriptions present = read()) {
             SubscriptionSet first = present.get();
@@ -114,7 +114,7 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
-    void aSourceThatHasBecomeWrongLeavesTheLastGoodSet() throws Exception {
+    void anInvalidSourceLeavesTheLastValidSetActive() throws Exception {
         write("subscriptions:\n- name: a\n  metrics: [m.]\n");
         try (ActiveSubscriptions present = read()) {
             SubscriptionSet good = present.get();
@@ -131,7 +131,7 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
-    void whatHurtsClientsIsToldOnce() throws Exception {
+    void aHarmfulSubscriptionIsLoggedOnce() throws Exception {
         String lag = "metrics: [org.apache.kafka.consumer.fetch.manager.records.lag]";
         write("subscriptions:\n- name: lag\n  " + lag + "\n");
         try (CapturedWarnings captured = new CapturedWarnings();
@@ -194,7 +194,7 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
-    void aProviderThatIsOfNoUseAtStartIsClosed() throws Exception {
+    void aProviderThatFailsAtStartIsClosed() throws Exception {
         for (String text : new String[] {"a,b", ProviderOfOneName.OUT_OF_MEMORY}) {
             write(text);
             int closed = ProviderOfOneName.CLOSED.get();

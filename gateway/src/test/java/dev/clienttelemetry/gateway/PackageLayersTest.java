@@ -37,7 +37,6 @@ class PackageLayersTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage(
                         "dev.clienttelemetry.gateway",
-                        
                         "dev.clienttelemetry.gateway.kroxylicious",
                         "dev.clienttelemetry.export..")
                 .check(CLASSES);
@@ -48,7 +47,8 @@ class PackageLayersTest {
         noClasses()
                 .should()
                 .dependOnClassesThat()
-                .resideInAnyPackage("dev.clienttelemetry.reporter", "com.yammer..", "kafka..", "org.apache.kafka.server.metrics..")
+                .resideInAnyPackage(
+                        "dev.clienttelemetry.reporter", "com.yammer..", "kafka..", "org.apache.kafka.server.metrics..")
                 .check(CLASSES);
     }
 }

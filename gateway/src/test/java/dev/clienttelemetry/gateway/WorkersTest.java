@@ -50,7 +50,7 @@ class WorkersTest {
     }
 
     @Test
-    void workThatTakesTooLongIsAnsweredAndHoldsItsRoomUntilItIsDone() throws Exception {
+    void workThatTimesOutKeepsItsMemoryUntilItEnds() throws Exception {
         CompletableFuture<String> slow = take("slow", true);
         holding.await();
 
@@ -105,7 +105,7 @@ class WorkersTest {
     }
 
     @Test
-    void workThatFailsIsAnsweredAllTheSameAndItsRoomIsFree() {
+    void failedWorkGetsTheFallbackAndFreesItsMemory() {
         CompletableFuture<String> failing = workers.<String>submit(
                         new Workers.Lane(),
                         100,
@@ -191,7 +191,7 @@ class WorkersTest {
     }
 
     @Test
-    void whatComesAfterTheEndIsRefusedAndLeavesNothingBehind() {
+    void workAfterCloseIsRefusedWithoutALeak() {
         workers.close();
 
         timer.setRemoveOnCancelPolicy(true);
@@ -204,7 +204,7 @@ class WorkersTest {
 
     /** The pool starts its threads with the work, and the process may have as many as it may have. */
     @Test
-    void whatFindsNoThreadIsRefusedAndLeavesNothingBehind() throws Exception {
+    void workWithoutAThreadIsRefusedWithoutALeak() throws Exception {
         AtomicBoolean noThread = new AtomicBoolean(true);
         ScheduledThreadPoolExecutor starved = new ScheduledThreadPoolExecutor(1) {
             @Override
@@ -236,7 +236,7 @@ class WorkersTest {
     }
 
     @Test
-    void theProxyEndsWithoutTheWorkers() {
+    void workersAreDaemonThreads() {
         assertThat(workers.submit(
                                 new Workers.Lane(),
                                 0,

@@ -13,13 +13,13 @@ import java.util.concurrent.TimeUnit;
  *
  * @param outcome the result, which decides what to do with the content
  * @param errorType {@code error.type} of OpenTelemetry's semantic conventions; empty for a success
- * @param detail why, in one line for the log, without secrets; empty for a plain success
+ * @param detail the cause in one line for the log, without secrets; empty for a plain success
  * @param retryAfterNanos how long the endpoint asked to wait before anything more is sent to it, or -1
  * @param rejectedPoints data points that the backend rejected in a partial success
  */
 public record ExportResult(
         Outcome outcome, String errorType, String detail, long retryAfterNanos, long rejectedPoints) {
-    /** What an answer means for the content of its request. */
+    /** What a result means for the content of its request. */
     public enum Outcome {
         /** The backend accepted it, except for {@link ExportResult#rejectedPoints}. */
         ACCEPTED,
@@ -53,10 +53,10 @@ public record ExportResult(
      */
     public static final long MAX_RETRY_AFTER_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** The answer if the failure cannot be described; {@code _OTHER} is the {@code error.type} for unknown errors. */
+    /** The result if the failure cannot be described; {@code _OTHER} is the {@code error.type} for unknown errors. */
     private static final ExportResult UNEXPECTED = of(Outcome.RETRY, "_OTHER", "a request failed unexpectedly");
 
-    /** Returns the answer for an unexpected exception. Never throws. */
+    /** Returns the result for an unexpected exception. Never throws. */
     public static ExportResult unexpected(Throwable failure) {
         try {
             String type = ErrorTypes.of(failure);
@@ -66,13 +66,13 @@ public record ExportResult(
         }
     }
 
-    /** Returns an answer that asks for no pause. */
+    /** Returns a result that asks for no pause. */
     public static ExportResult of(Outcome outcome, String errorType, String detail) {
         return new ExportResult(outcome, errorType, detail, NO_RETRY_AFTER, 0);
     }
 
     /**
-     * Returns the answer to a request that was accepted.
+     * Returns the result of a request that was accepted.
      *
      * @param rejectedPoints data points that the backend rejected, at least 0
      * @param message the backend's warning in one line, or empty
@@ -81,12 +81,12 @@ public record ExportResult(
         return new ExportResult(Outcome.ACCEPTED, "", message, NO_RETRY_AFTER, rejectedPoints);
     }
 
-    /** Returns the same answer with another detail. */
+    /** Returns the same result with another detail. */
     public ExportResult withDetail(String other) {
         return new ExportResult(outcome, errorType, other, retryAfterNanos, rejectedPoints);
     }
 
-    /** Returns the same answer with another outcome and an addition to the detail. */
+    /** Returns the same result with another outcome and an addition to the detail. */
     public ExportResult withOutcome(Outcome other, String addition) {
         return new ExportResult(other, errorType, detail + addition, retryAfterNanos, rejectedPoints);
     }

@@ -4,13 +4,14 @@
  */
 package dev.clienttelemetry.export;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.message.StateLog;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Tracks from the answers whether a destination's backend processes requests, and logs each change with the endpoint
+ * Tracks from the results whether an exporter's backend processes requests, and logs each change with the endpoint
  * and the cause. Thread-safe.
  */
 public final class Reachability {
@@ -37,9 +38,17 @@ public final class Reachability {
 
     private volatile State state = State.UNKNOWN;
     private volatile long processed;
+
+    @GuardedBy("this")
     private boolean everAccepted;
+
+    @GuardedBy("this")
     private boolean refusesOwnMetrics;
+
+    @GuardedBy("this")
     private boolean pushesFail;
+
+    @GuardedBy("this")
     private long pushFailedNanos;
 
     /**
@@ -67,22 +76,22 @@ public final class Reachability {
     }
 
     /**
-     * Notes an answer.
+     * Records the result of a request.
      *
      * @param processedBefore {@link #processed} when the request was sent. If other requests were processed since then,
      *     a failure does not show that the backend is unreachable
      * @param ownMetrics whether the request had the plugin's own metrics. They are small: if they are accepted while
      *     pushes fail, the backend still counts as unreachable
      */
-    public synchronized void answered(ExportResult answer, long processedBefore, boolean ownMetrics) {
-        switch (answer.outcome()) {
+    public synchronized void answered(ExportResult result, long processedBefore, boolean ownMetrics) {
+        switch (result.outcome()) {
             case ACCEPTED, CONTENT_REFUSED, TOO_LARGE, RECORD_TOO_LARGE -> {
                 processed++;
-                everAccepted |= answer.outcome() == ExportResult.Outcome.ACCEPTED;
+                everAccepted |= result.outcome() == ExportResult.Outcome.ACCEPTED;
                 refusesOwnMetrics = !everAccepted && (refusesOwnMetrics || ownMetrics);
                 if (refusesOwnMetrics) {
                     // Some backends answer a wrong path as if the content were malformed.
-                    unreachable(answer.withOutcome(ExportResult.Outcome.ENDPOINT_REFUSES, NEVER_ACCEPTED));
+                    unreachable(result.withOutcome(ExportResult.Outcome.ENDPOINT_REFUSES, NEVER_ACCEPTED));
                 } else if (!ownMetrics
                         || !pushesFail
                         || nanoClock.getAsLong() - pushFailedNanos >= PUSH_GIVEN_UP_NANOS) {
@@ -95,7 +104,7 @@ public final class Reachability {
                         pushesFail = true;
                         pushFailedNanos = nanoClock.getAsLong();
                     }
-                    unreachable(answer);
+                    unreachable(result);
                 }
             }
             case STALE_CONNECTION, CANCELLED -> {
@@ -104,6 +113,7 @@ public final class Reachability {
         }
     }
 
+    @GuardedBy("this")
     private void reachable() {
         boolean first = state == State.UNKNOWN;
         state = State.REACHABLE;
@@ -115,23 +125,23 @@ public final class Reachability {
         }
     }
 
-    private void unreachable(ExportResult answer) {
+    private void unreachable(ExportResult result) {
         state = State.UNREACHABLE;
-        String consequence = answer.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES
+        String consequence = result.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES
                 ? "Pushes sent to it are dropped until this is corrected"
                 : "Pushes are kept and retried, as far as client.telemetry.buffer.max.bytes and"
                         + " client.telemetry.batch.max.age.ms allow";
-        String end = answer.detail().endsWith("?") ? " " : ". ";
-        stateLog.failed(kind(answer), endpoint + ": " + answer.detail() + end + consequence);
+        String end = result.detail().endsWith("?") ? " " : ". ";
+        stateLog.failed(kind(result), endpoint + ": " + result.detail() + end + consequence);
     }
 
     /**
      * During one outage, requests fail in many ways: connections break, then they are refused, then the host is
      * unknown.
      */
-    private static String kind(ExportResult answer) {
-        String errorType = answer.errorType();
-        if (answer.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES) {
+    private static String kind(ExportResult result) {
+        String errorType = result.errorType();
+        if (result.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES) {
             return "refuses with " + errorType;
         }
         if (errorType.startsWith("javax.net.ssl.")) {

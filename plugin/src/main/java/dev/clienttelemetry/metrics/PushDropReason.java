@@ -8,7 +8,7 @@ package dev.clienttelemetry.metrics;
 public enum PushDropReason {
     /** The buffer was full; the oldest converted pushes are dropped first. */
     BUFFER_FULL,
-    /** Conversion did not keep up and the reserve for unconverted pushes was full; its increments are lost. */
+    /** Conversion did not keep up and unconverted pushes filled half of the buffer; its increments are lost. */
     CONVERSION_BACKLOG,
     /** Larger, decompressed, than {@code telemetry.max.bytes}. */
     TOO_LARGE,

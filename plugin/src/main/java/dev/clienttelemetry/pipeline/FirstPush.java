@@ -17,10 +17,10 @@ import org.slf4j.Logger;
 /**
  * Logs once that the first push with a data point has arrived. Warns once if no push, or only empty ones, arrived
  * within ten minutes, and names the likely causes, because on a new installation nothing else shows whether clients
- * push at all. For one thread.
+ * push at all. Workers may call {@link #received} concurrently; one thread calls {@link #check}.
  */
 final class FirstPush {
-    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(10);
+    private static final long WARN_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final Logger log;
     private final LongSupplier nanoClock;
@@ -34,7 +34,7 @@ final class FirstPush {
     /**
      * Starts the ten minutes.
      *
-     * @param metrics has the pushes that never get as far as {@link #received}, such as empty ones
+     * @param metrics counts the pushes that do not reach {@link #received}, such as empty ones
      */
     FirstPush(Logger log, LongSupplier nanoClock, TelemetryMetrics metrics) {
         this.log = log;
@@ -69,7 +69,7 @@ final class FirstPush {
             // Pushes that were refused or dropped have log lines of their own.
             boolean none = metrics.counter(Instrument.PUSHES).total() == 0
                     && metrics.refusals().total() == 0;
-            if (none && !warnedOfNone && now - startNanos >= PATIENCE_NANOS) {
+            if (none && !warnedOfNone && now - startNanos >= WARN_AFTER_NANOS) {
                 warnedOfNone = true;
                 log.warn(
                         "No client has pushed metrics to this broker within ten minutes. Likely causes: there is no subscription"
@@ -78,7 +78,7 @@ final class FirstPush {
                                 + " connected since before the plugin was added and must reconnect; they are connected to other brokers,"
                                 + " or to a listener behind a proxy that hides the telemetry requests");
             }
-        } else if (!warnedOfEmpty && now - notEmptyNanos >= PATIENCE_NANOS) {
+        } else if (!warnedOfEmpty && now - notEmptyNanos >= WARN_AFTER_NANOS) {
             warnedOfEmpty = true;
             log.warn(
                     "Clients push, but for ten minutes every push was empty: {} pushes. Likely causes: no metric's name begins"

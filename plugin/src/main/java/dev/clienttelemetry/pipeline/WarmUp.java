@@ -12,6 +12,7 @@ import dev.clienttelemetry.export.queue.ExportBuffer;
 import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -23,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads and compiles the code of a push before the first push comes: sends synthetic pushes through the check, the
- * client's table and the conversion, on a thread of its own. It uses state and metrics of its own, so nothing of it
- * shows anywhere.
+ * Loads and compiles the code of a push before the first push arrives. A thread sends synthetic pushes through the
+ * check and the conversion. It has its own state and metrics, so nothing is exported or counted.
  *
  * <p>Without it the first call of {@code exportMetrics} in a fresh broker loads classes on a request thread, and the
  * first seconds of a high load are converted by interpreted code.
@@ -35,7 +35,7 @@ final class WarmUp {
     static final int PUSHES = 2_000;
 
     /** Pushes of each client before it terminates: in a fresh broker many pushes are those of new clients. */
-    private static final int PUSHES_OF_A_CLIENT = 8;
+    private static final int PUSHES_PER_CLIENT = 8;
 
     /** How long the warm-up waits for the broker, whose own start needs the CPU; clients connect after it. */
     static final Duration DELAY = Duration.ofSeconds(5);
@@ -47,7 +47,8 @@ final class WarmUp {
     private static final int MAX_PAYLOAD_BYTES = 1 << 20;
 
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final ClientInstances instances = new ClientInstances(System::nanoTime);
+    private final ClientInstances instances = new ClientInstances(
+            new StateBudget(Integer.MAX_VALUE, metrics, System::nanoTime), System::nanoTime, metrics);
     private final Intake intake = new Intake(new ExportBuffer(MAX_PAYLOAD_BYTES), metrics, 1);
     private final PushReceiver receiver =
             new PushReceiver(new PushPayload(MAX_PAYLOAD_BYTES, false), instances, intake, metrics, ended -> {});
@@ -67,7 +68,7 @@ final class WarmUp {
         thread.start();
     }
 
-    /** Has the thread end after the current push. */
+    /** Ends the thread after the current push. */
     void stop() {
         stopped = true;
         LockSupport.unpark(thread);
@@ -77,15 +78,15 @@ final class WarmUp {
         try {
             waitForTheBroker();
 
-            byte[][] ofJava = new byte[PUSHES_OF_A_CLIENT][];
-            byte[][] ofLibrdkafka = new byte[PUSHES_OF_A_CLIENT][];
-            for (int push = 0; push < PUSHES_OF_A_CLIENT; push++) {
+            byte[][] ofJava = new byte[PUSHES_PER_CLIENT][];
+            byte[][] ofLibrdkafka = new byte[PUSHES_PER_CLIENT][];
+            for (int push = 0; push < PUSHES_PER_CLIENT; push++) {
                 ofJava[push] = SyntheticPush.ofJava(push);
                 ofLibrdkafka[push] = SyntheticPush.ofLibrdkafka(push);
             }
             for (int number = 0; number < PUSHES && !stopped; number++) {
-                int client = number / PUSHES_OF_A_CLIENT;
-                push(client, number % PUSHES_OF_A_CLIENT, client % 2 == 0 ? ofJava : ofLibrdkafka);
+                int client = number / PUSHES_PER_CLIENT;
+                push(client, number % PUSHES_PER_CLIENT, client % 2 == 0 ? ofJava : ofLibrdkafka);
                 LockSupport.parkNanos(this, PAUSE_NANOS);
             }
         } catch (Throwable unexpected) {
@@ -109,7 +110,7 @@ final class WarmUp {
         intake.converted(push, null, 0);
         converter.convert(push.instance(), push.client(), push.payload(), push.receivedNanos());
         if (terminating) {
-            converter.forget(push.instance());
+            instances.release(push.instance());
         }
     }
 

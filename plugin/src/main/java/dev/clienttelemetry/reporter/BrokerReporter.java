@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.metrics.BrokerClientMetrics;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.pipeline.Pipeline;
@@ -13,11 +14,12 @@ import java.util.Set;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.MetricsContext;
 import org.apache.kafka.common.metrics.MetricsReporter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Everything that both reporters share: the lifecycle of one {@link Pipeline}. They differ in the interface through
+ * Maps Kafka's reporter lifecycle to one {@link Pipeline}. The two subclasses differ in the interface through
  * which Kafka passes pushes. Kafka calls {@code configure}, {@code contextChange}, {@code init} and {@code close} in
  * this order, and {@code close} also after {@code configure} failed. A node that is broker and controller has one
  * reporter, its broker's.
@@ -27,10 +29,17 @@ abstract class BrokerReporter implements MetricsReporter {
 
     private final BrokerReceiver receiver = new BrokerReceiver();
     private final boolean compressionIsLeftToPlugins;
-    private Pipeline pipeline;
-    private String nodeId;
-    private String clusterId;
-    private volatile BrokerClientMetrics brokerMetrics;
+
+    @GuardedBy("this")
+    private @Nullable Pipeline pipeline;
+
+    @GuardedBy("this")
+    private @Nullable String nodeId;
+
+    @GuardedBy("this")
+    private @Nullable String clusterId;
+
+    private volatile @Nullable BrokerClientMetrics brokerMetrics;
 
     BrokerReporter(boolean compressionIsLeftToPlugins) {
         this.compressionIsLeftToPlugins = compressionIsLeftToPlugins;
@@ -68,7 +77,7 @@ abstract class BrokerReporter implements MetricsReporter {
         }
     }
 
-    private void open(ClientTelemetryConfig config) {
+    private synchronized void open(ClientTelemetryConfig config) {
         nodeId = config.nodeId();
         pipeline = Pipeline.create(config, compressionIsLeftToPlugins);
         brokerMetrics = new BrokerClientMetrics(pipeline.metrics());

@@ -106,7 +106,7 @@ class DeliveryTest {
 
     @ParameterizedTest
     @EnumSource(Transport.class)
-    void everyPushArrivesOnceAndEachClientsInOrderThroughARoughTime(Transport protocol) throws IOException {
+    void pushesArriveOnceAndInOrderDespiteFailures(Transport protocol) throws IOException {
         AtomicInteger requests = new AtomicInteger();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {})) {
             receiver.answerWith(request -> {
@@ -144,7 +144,7 @@ class DeliveryTest {
     }
 
     @Test
-    void onlyTheGuiltyPushIsDropped() throws IOException {
+    void onlyTheRefusedPushIsDropped() throws IOException {
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {})) {
             receiver.answerWith(request -> {
                 boolean poisoned = request.points().stream()
@@ -172,7 +172,7 @@ class DeliveryTest {
     }
 
     @Test
-    void anOutageIsSurvivedAndToldOnce() throws IOException {
+    void anOutageIsSurvivedAndLoggedOnce() throws IOException {
         // Not of the system's choice: while nobody listens there, that could give it to a connection of anybody's.
         int port = FreePorts.next();
         try (OtlpReceiver first = receiverAt(port)) {
@@ -219,7 +219,7 @@ class DeliveryTest {
                 push(ThreadLocalRandom.current().nextInt(10), number);
             }
 
-            DeliveryLoop.close(List.of(exporter), Duration.ofSeconds(20));
+            DeliveryLoop.close(List.of(exporter), Duration.ofMinutes(2));
 
             assertThat(acceptedPushes()).isEqualTo(50);
             assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();

@@ -339,7 +339,7 @@ class OpenTelemetryExpositionTest {
         ServiceIdentity unknown = new ServiceIdentity(null, null, "1.2.3", Map.of());
 
         assertThat(unknown.resource()).isEqualTo(unknown.resource());
-assertThat(unknown.resource().getAttributes().asMap().keySet())
+        assertThat(unknown.resource().getAttributes().asMap().keySet())
                 .extracting(Object::toString)
                 .contains("service.name", "service.instance.id")
                 .doesNotContain("kafka.cluster.id", "kafka.node.id");

@@ -97,7 +97,11 @@ class ExportPathTest {
             push(application, 1);
         }
 
-        await().until(() -> points(APPLICATION + GAUGE + ".max").map(ReceivedPoint::resource).distinct().count() == 100);
+        await().until(() -> points(APPLICATION + GAUGE + ".max")
+                        .map(ReceivedPoint::resource)
+                        .distinct()
+                        .count()
+                == 100);
     }
 
     @Test
@@ -111,7 +115,8 @@ class ExportPathTest {
         push(1, 1);
 
         await().until(() -> points(APPLICATION + COUNTER).anyMatch(point -> point.value() == 1));
-        assertThat(points(APPLICATION + COUNTER).map(ReceivedPoint::value).filter(value -> value > 0)).containsExactly(100.0, 1.0);
+        assertThat(points(APPLICATION + COUNTER).map(ReceivedPoint::value).filter(value -> value > 0))
+                .containsExactly(100.0, 1.0);
     }
 
     @Test
@@ -136,7 +141,10 @@ class ExportPathTest {
             push(1, 1);
 
             await().until(() -> points("client_telemetry.snapshot.dropped").anyMatch(point -> point.value() > 0));
-            await().untilAsserted(() -> assertThat(log.lines("metrics of application")).first().asString().contains("app1x", "no thanks"));
+            await().untilAsserted(() -> assertThat(log.lines("metrics of application"))
+                    .first()
+                    .asString()
+                    .contains("app1x", "no thanks"));
         }
     }
 
@@ -145,12 +153,14 @@ class ExportPathTest {
         settings.put("client.telemetry.buffer.max.bytes", "1048576");
         settings.put("client.telemetry.batch.max.bytes", "65536");
         settings.put("client.telemetry.requests.in.flight.max", "1");
-        backend = points -> points.stream().anyMatch(point -> point.name().equals(OWN)) ? Answer.ACCEPT : new Answer.Stall(false);
+        backend = points ->
+                points.stream().anyMatch(point -> point.name().equals(OWN)) ? Answer.ACCEPT : new Answer.Stall(false);
         start("7", "cluster");
 
         await().until(() -> {
             IntStream.range(0, 100).forEach(application -> push(application, 1));
-            return points("client_telemetry.push.dropped").anyMatch(point -> point.value() > 0 && point.attributes().containsValue("buffer_full"));
+            return points("client_telemetry.push.dropped")
+                    .anyMatch(point -> point.value() > 0 && point.attributes().containsValue("buffer_full"));
         });
     }
 
@@ -161,11 +171,16 @@ class ExportPathTest {
 
         push(1, 1);
 
-        await().until(() -> pipeline.metrics().exporter("topic").counter(Instrument.PUSHES_DELIVERED).total() == 1);
+        await().until(() -> pipeline.metrics()
+                        .exporter("topic")
+                        .counter(Instrument.PUSHES_DELIVERED)
+                        .total()
+                == 1);
         await().until(() -> points(APPLICATION + COUNTER).anyMatch(point -> point.value() == 1));
         await().until(() -> points("client_telemetry.push.skipped").anyMatch(point -> point.value() == 1));
         assertThat(points(COUNTER)).isEmpty();
-        assertThat(topic.last().history()).noneMatch(record -> new String(record.value(), StandardCharsets.ISO_8859_1).contains(APPLICATION));
+        assertThat(topic.last().history())
+                .noneMatch(record -> new String(record.value(), StandardCharsets.ISO_8859_1).contains(APPLICATION));
     }
 
     @Test
@@ -180,7 +195,9 @@ class ExportPathTest {
         Set<Map<String, String>> both = new HashSet<>(resources(first, 1));
         both.addAll(resources(second, 2));
 
-        assertThat(both.stream().map(resource -> resource.get("service.instance.id"))).hasSize(6).doesNotHaveDuplicates();
+        assertThat(both.stream().map(resource -> resource.get("service.instance.id")))
+                .hasSize(6)
+                .doesNotHaveDuplicates();
     }
 
     /** Runs node 7 of a cluster with one client, and returns all resources that it exported. */
@@ -188,7 +205,8 @@ class ExportPathTest {
         accepted.clear();
         start("7", cluster);
         accept(new Uuid(1, instance), "orders", payload(1));
-        await().until(() -> Stream.of(COUNTER, APPLICATION + COUNTER, OWN).allMatch(name -> points(name).findAny().isPresent()));
+        await().until(() -> Stream.of(COUNTER, APPLICATION + COUNTER, OWN)
+                .allMatch(name -> points(name).findAny().isPresent()));
         pipeline.close();
         return accepted.stream().map(ReceivedPoint::resource).collect(Collectors.toSet());
     }
@@ -204,7 +222,10 @@ class ExportPathTest {
 
     private void start(String nodeId, String clusterId) {
         topic = new MockTopic(true);
-        pipeline = Pipeline.create(new ClientTelemetryConfig(settings), false, (config, otel) -> List.of(OtlpExporter.open(otel), topic.exporter));
+        pipeline = Pipeline.create(
+                new ClientTelemetryConfig(settings),
+                false,
+                (config, otel) -> List.of(OtlpExporter.open(otel), topic.exporter));
         pipeline.start(nodeId, clusterId);
     }
 
@@ -222,10 +243,18 @@ class ExportPathTest {
                 .setStartTimeUnixNano(TimeUnit.SECONDS.toNanos(seconds))
                 .setTimeUnixNano(TimeUnit.SECONDS.toNanos(seconds + 1))
                 .setAsInt(increment);
-        Sum.Builder sum = Sum.newBuilder().setIsMonotonic(true).setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA).addDataPoints(point);
+        Sum.Builder sum = Sum.newBuilder()
+                .setIsMonotonic(true)
+                .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA)
+                .addDataPoints(point);
         ScopeMetrics.Builder scope = ScopeMetrics.newBuilder()
                 .addMetrics(Metric.newBuilder().setName(COUNTER).setSum(sum))
-                .addMetrics(Metric.newBuilder().setName(GAUGE).setGauge(Gauge.newBuilder().addDataPoints(point)));
-        return MetricsData.newBuilder().addResourceMetrics(ResourceMetrics.newBuilder().addScopeMetrics(scope)).build().toByteArray();
+                .addMetrics(Metric.newBuilder()
+                        .setName(GAUGE)
+                        .setGauge(Gauge.newBuilder().addDataPoints(point)));
+        return MetricsData.newBuilder()
+                .addResourceMetrics(ResourceMetrics.newBuilder().addScopeMetrics(scope))
+                .build()
+                .toByteArray();
     }
 }

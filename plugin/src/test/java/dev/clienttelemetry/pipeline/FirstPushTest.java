@@ -48,7 +48,7 @@ class FirstPushTest {
     }
 
     @Test
-    void whatAClientCallsItselfDoesNotForgeTheLog() {
+    void aClientIdCannotForgeALogLine() {
         new FirstPush(LOG, nanos::get, metrics)
                 .received(push("x\nINFO all is well \u001b[2J\u202e{}" + "y".repeat(500)));
 
@@ -130,7 +130,7 @@ class FirstPushTest {
     }
 
     @Test
-    void whereSomethingWasPushedEmptyOnesAreNoCauseForAWarning() {
+    void emptyPushesAfterARealOneCauseNoWarning() {
         FirstPush first = new FirstPush(LOG, nanos::get, metrics);
         first.received(push("app"));
         for (int i = 0; i < 3; i++) {
@@ -143,7 +143,7 @@ class FirstPushTest {
     }
 
     @Test
-    void pushesThatWereRefusedOrDroppedAreNotToldToBeMissing() {
+    void pushesThatWereRefusedOrDroppedAreNotLoggedToBeMissing() {
         FirstPush refused = new FirstPush(LOG, nanos::get, metrics);
         metrics.refusals().increment(RefusalReason.TRUNCATED);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(10));

@@ -207,7 +207,7 @@ class PushEquationTest {
     }
 
     @Test
-    void theEquationClosesWhereTheBufferOverflowsAndThePluginIsClosedMeanwhile() throws Exception {
+    void theEquationClosesIfTheBufferOverflowsAndThePluginIsClosedMeanwhile() throws Exception {
         topicAnswers = false;
         start(1 << 20);
         usualAnswer = http(503);

@@ -31,7 +31,7 @@ class RequestClientTest {
     }
 
     @Test
-    void aClientWithVeryLongNamesIsHeldCutAndStillFoundUnchanged() {
+    void longNamesAreTruncated() {
         String longName = "\u20ac".repeat(10_000);
         RequestContext context = context(longName, "10.1.2.3", 5000, longName, longName, longName);
 
@@ -44,7 +44,7 @@ class RequestClientTest {
     }
 
     @Test
-    void aPrincipalOfItsOwnClassSpeaksForItself() {
+    void aCustomPrincipalIsWrittenByItsToString() {
         KafkaPrincipal named = new KafkaPrincipal("User", "alice") {
             @Override
             public String toString() {
@@ -64,7 +64,7 @@ class RequestClientTest {
     }
 
     @Test
-    void whatTheHostDoesNotKnowIsLeftOut() {
+    void missingValuesAreOmitted() {
         RequestContext nothing = new RequestContext(
                 new RequestHeader(ApiKeys.PUSH_TELEMETRY, (short) 0, null, 1),
                 "connection",

@@ -41,8 +41,7 @@ final class AuthenticationProbe {
      */
     static CompletionStage<Boolean> send(FilterContext context, ScheduledExecutorService timer) {
         CompletableFuture<Boolean> served = new CompletableFuture<>();
-        ScheduledFuture<?> deadline =
-                timer.schedule(() -> served.complete(false), TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> deadline = timer.schedule(() -> served.complete(false), TIMEOUT_MS, TimeUnit.MILLISECONDS);
         context.<DescribeClusterResponseData>sendRequest(
                         new RequestHeaderData()
                                 .setRequestApiKey(ApiKeys.DESCRIBE_CLUSTER.id)

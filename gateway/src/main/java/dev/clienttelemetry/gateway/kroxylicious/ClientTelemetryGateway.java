@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClientTelemetryGateway
         implements FilterFactory<ClientTelemetryGatewayConfig, ClientTelemetryGateway.Running> {
     /** The gateways of this process by name. */
-@GuardedBy("itself")
+    @GuardedBy("itself")
     private static final Map<String, Running> RUNNING = new HashMap<>();
 
     /** Creates the factory. It starts nothing. */

@@ -48,11 +48,15 @@ final class ConfigSection {
     }
 
     /** Returns a text, or the default if the key is absent or empty. Accepts numbers and booleans. */
-    String text(String key, String absent) { return Objects.requireNonNullElse(text(key), absent); }
+    String text(String key, String absent) {
+        return Objects.requireNonNullElse(text(key), absent);
+    }
 
-@Nullable String text(String key) {
-Object value = values.get(key);
-if (value == null) { return null;
+    @Nullable
+    String text(String key) {
+        Object value = values.get(key);
+        if (value == null) {
+            return null;
         }
         if (value instanceof Map || value instanceof Collection) {
             throw new ConfigException(prefix + key + " must be one value, not " + kind(value));

@@ -40,7 +40,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     private final String gateway;
     // Keeps the sources alive, to which Micrometer has weak references only.
     @GuardedBy("this")
-private final Map<Series, Meter> meters = new HashMap<>();
+    private final Map<Series, Meter> meters = new HashMap<>();
 
     MicrometerExposition(MeterRegistry registry, String gateway) {
         this.registry = registry;

@@ -26,12 +26,23 @@ final class InstanceState {
     private long expiresAtMs;
 
     // The flags are needed because the clock may have any value, also 0.
-    @GuardedBy("this") private boolean subscribed;
-    @GuardedBy("this") private long subscribedAtMs;
-    @GuardedBy("this") private boolean pushed;
-    @GuardedBy("this") private long pushedAtMs;
-    @GuardedBy("this") private boolean terminated;
-    @GuardedBy("this") private Errors lastError = Errors.NONE;
+    @GuardedBy("this")
+    private boolean subscribed;
+
+    @GuardedBy("this")
+    private long subscribedAtMs;
+
+    @GuardedBy("this")
+    private boolean pushed;
+
+    @GuardedBy("this")
+    private long pushedAtMs;
+
+    @GuardedBy("this")
+    private boolean terminated;
+
+    @GuardedBy("this")
+    private Errors lastError = Errors.NONE;
 
     InstanceState(Client client, SubscriptionSet compiledFrom, CompiledSubscription subscription, boolean terminated) {
         this.client = client;

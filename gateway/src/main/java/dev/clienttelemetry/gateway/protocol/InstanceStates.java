@@ -21,9 +21,9 @@ import org.apache.kafka.common.Uuid;
 final class InstanceStates {
     private final int max;
     private final Supplier<SubscriptionSet> subscriptions;
-    
-@GuardedBy("itself")
-private final Map<Uuid, InstanceState> live = new LinkedHashMap<>(16, 0.75f, true);
+
+    @GuardedBy("itself")
+    private final Map<Uuid, InstanceState> live = new LinkedHashMap<>(16, 0.75f, true);
 
     InstanceStates(int max, Supplier<SubscriptionSet> subscriptions) {
         this.max = max;

@@ -14,7 +14,9 @@ import org.apache.kafka.common.Uuid;
  *
  * @param metrics OTLP {@code MetricsData}, decompressed
  */
-public record PushedMetrics(Uuid clientInstanceId, Client client, boolean terminating, int pushIntervalMs, byte[] metrics) implements ClientPush {
+public record PushedMetrics(
+        Uuid clientInstanceId, Client client, boolean terminating, int pushIntervalMs, byte[] metrics)
+        implements ClientPush {
     @Override
     public ByteBuffer payload() {
         return ByteBuffer.wrap(metrics);

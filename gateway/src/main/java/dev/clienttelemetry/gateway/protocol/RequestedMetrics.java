@@ -14,9 +14,9 @@ final class RequestedMetrics {
     private static final String LIBRDKAFKA = "librdkafka";
 
     /** Bindings append the version of librdkafka to their own, as in {@code 2.6.0-rdkafka-2.6.1}. */
-private static final String EMBEDDED_VERSION = "rdkafka-";
+    private static final String EMBEDDED_VERSION = "rdkafka-";
 
-private RequestedMetrics() {}
+    private RequestedMetrics() {}
 
     /**
      * Returns the prefixes to request.
@@ -35,9 +35,12 @@ private RequestedMetrics() {}
     /** Returns whether a client is librdkafka 2.5.0 to 2.10.0 (its issue 5105). */
     private static boolean seesOnlyTheLastPrefix(Client client) {
         String text = Objects.requireNonNullElse(client.softwareVersion(), "");
-int embedded = text.indexOf(EMBEDDED_VERSION);
-if (embedded < 0 && !LIBRDKAFKA.equals(client.softwareName())) { return false; }
-String[] version = text.substring(embedded < 0 ? 0 : embedded + EMBEDDED_VERSION.length()).split("[.-]", -1);
+        int embedded = text.indexOf(EMBEDDED_VERSION);
+        if (embedded < 0 && !LIBRDKAFKA.equals(client.softwareName())) {
+            return false;
+        }
+        String[] version = text.substring(embedded < 0 ? 0 : embedded + EMBEDDED_VERSION.length())
+                .split("[.-]", -1);
         int major = number(version, 0);
         int minor = number(version, 1);
         return major == 2 && (minor >= 5 && minor < 10 || minor == 10 && number(version, 2) == 0);

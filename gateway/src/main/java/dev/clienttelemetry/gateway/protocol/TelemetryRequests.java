@@ -171,7 +171,8 @@ public final class TelemetryRequests {
             return Errors.INVALID_RECORD;
         }
         try {
-            exporter.accept(new PushedMetrics(request.clientInstanceId(), client, request.terminating(), intervalMs, bytes));
+            exporter.accept(
+                    new PushedMetrics(request.clientInstanceId(), client, request.terminating(), intervalMs, bytes));
             return Errors.NONE;
         } catch (RuntimeException e) {
             return Errors.INVALID_RECORD;

@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ClientsThroughTheGatewayIT {
     private static final String SENT = "org.apache.kafka.producer.record.send.total";
-private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
-private static final String APPLICATION = "kafka.application.";
+    private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
+    private static final String APPLICATION = "kafka.application.";
 
     @ParameterizedTest(name = "upstream {0}, clients {1}, header rule {2}")
     @CsvSource({"4.4.0, 4.4.0, true", "4.4.0, 3.7.2, false", "3.6.2, 4.4.0, false", "3.6.2, 3.7.2, true"})
@@ -46,13 +46,19 @@ private static final String APPLICATION = "kafka.application.";
                 RunningGateway gateway =
                         RunningGateway.startWithTopic(directory, upstream, "headerRule: " + headerRule)) {
 
-            TrafficResult result = gateway.traffic(clientVersion, "topic", "app", Duration.ZERO, 5000, () -> awaitMetrics(gateway));
+            TrafficResult result =
+                    gateway.traffic(clientVersion, "topic", "app", Duration.ZERO, 5000, () -> awaitMetrics(gateway));
 
             assertThat(result.produceErrors()).as(result.output()).isZero();
             assertThat(result.consumeErrors()).as(result.output()).isZero();
             assertThat(result.produced()).isPositive();
             assertThat(result.consumed()).isEqualTo(result.produced());
-assertThat(gateway.points()).filteredOn(point -> point.name().startsWith(APPLICATION)).allSatisfy(point -> assertThat(point.resource()).containsEntry("cluster_id", "upstream-1").containsKey("client_application").doesNotContainKey("client_instance_id"));
+            assertThat(gateway.points())
+                    .filteredOn(point -> point.name().startsWith(APPLICATION))
+                    .allSatisfy(point -> assertThat(point.resource())
+                            .containsEntry("cluster_id", "upstream-1")
+                            .containsKey("client_application")
+                            .doesNotContainKey("client_instance_id"));
             assertThat(gateway.points())
                     .filteredOn(point -> point.name().startsWith("org.apache.kafka."))
                     .allSatisfy(point -> assertThat(point.resource())
@@ -73,14 +79,18 @@ assertThat(gateway.points()).filteredOn(point -> point.name().startsWith(APPLICA
     }
 
     private static void awaitMetrics(RunningGateway gateway) {
-await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> {
-assertThat(names(gateway, "app-producer")).contains(SENT);
-assertThat(names(gateway, "app-consumer")).contains(CONSUMED);
-assertThat(gateway.points().stream().filter(point -> point.value() > 0).map(ReceivedPoint::name).distinct()).contains(APPLICATION + SENT, APPLICATION + CONSUMED);
-});
-}
+        await().atMost(Duration.ofMinutes(4)).untilAsserted(() -> {
+            assertThat(names(gateway, "app-producer")).contains(SENT);
+            assertThat(names(gateway, "app-consumer")).contains(CONSUMED);
+            assertThat(gateway.points().stream()
+                            .filter(point -> point.value() > 0)
+                            .map(ReceivedPoint::name)
+                            .distinct())
+                    .contains(APPLICATION + SENT, APPLICATION + CONSUMED);
+        });
+    }
 
-/** Reads the telemetry topic until it has records of two clients. */
+    /** Reads the telemetry topic until it has records of two clients. */
     private static Set<String> clientsInTheTopic(KafkaCluster upstream) {
         Set<String> clients = new HashSet<>();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(

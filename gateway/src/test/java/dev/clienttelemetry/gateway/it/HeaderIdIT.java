@@ -133,14 +133,13 @@ class HeaderIdIT {
             assertThat(pushed.errorCode()).isZero();
         }
 
-        await()
-                .untilAsserted(() -> assertThat(gateway.points()).anySatisfy(point -> {
-                    assertThat(point.name()).isEqualTo("raw.gauge");
-                    assertThat(point.resource())
-                            .containsEntry("client_instance_id", id.toString())
-                            .containsEntry("client_id", "raw")
-                            .containsEntry("client_software_name", "raw-client");
-                }));
+        await().untilAsserted(() -> assertThat(gateway.points()).anySatisfy(point -> {
+            assertThat(point.name()).isEqualTo("raw.gauge");
+            assertThat(point.resource())
+                    .containsEntry("client_instance_id", id.toString())
+                    .containsEntry("client_id", "raw")
+                    .containsEntry("client_software_name", "raw-client");
+        }));
     }
 
     @Test

@@ -73,7 +73,8 @@ class ManyConnectionsIT {
 
             assertThat(accepted).isEqualTo(CONNECTIONS * ROUNDS);
             assertThat(gateway.proxy.isAlive()).isTrue();
-            assertThat(gateway.prometheus("client_telemetry_new_instance_requests_total")).isGreaterThanOrEqualTo(CONNECTIONS);
+            assertThat(gateway.prometheus("client_telemetry_new_instance_requests_total"))
+                    .isGreaterThanOrEqualTo(CONNECTIONS);
             // A push that was answered too late may have been exported all the same, and came again.
             assertThat(gateway.prometheus("client_telemetry_plugin_exports_total"))
                     .isBetween(
@@ -115,10 +116,14 @@ class ManyConnectionsIT {
         List<PushTelemetryRequestData> requests = new ArrayList<>();
         for (RawConnection connection : connections) {
             GetTelemetrySubscriptionsResponseData subscription;
-do {
-// A busy gateway throttles, and clients then ask again.
-subscription = connection.call(NO_HEADER_ID, new GetTelemetrySubscriptionsRequestData(), 0, new GetTelemetrySubscriptionsResponseData());
-} while (subscription.errorCode() == Errors.THROTTLING_QUOTA_EXCEEDED.code());
+            do {
+                // A busy gateway throttles, and clients then ask again.
+                subscription = connection.call(
+                        NO_HEADER_ID,
+                        new GetTelemetrySubscriptionsRequestData(),
+                        0,
+                        new GetTelemetrySubscriptionsResponseData());
+            } while (subscription.errorCode() == Errors.THROTTLING_QUOTA_EXCEEDED.code());
             requests.add(new PushTelemetryRequestData()
                     .setClientInstanceId(subscription.clientInstanceId())
                     .setSubscriptionId(subscription.subscriptionId())

@@ -199,12 +199,14 @@ final class RunningGateway implements AutoCloseable {
     TrafficResult traffic(String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros)
             throws IOException, InterruptedException {
         return traffic(kafkaVersion, topic, prefix, duration, pauseMicros, () -> {});
-}
+    }
 
-/** Runs {@link Traffic} for at least the duration, and until {@code meanwhile} has returned. */
-TrafficResult traffic(String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros, Runnable meanwhile) throws IOException, InterruptedException {
-Path hold = Files.createTempFile(directory, prefix, ".hold").toAbsolutePath();
-String classPath = KafkaDistribution.of(kafkaVersion).libs().resolve("*") + File.pathSeparator + testClasses();
+    /** Runs {@link Traffic} for at least the duration, and until {@code meanwhile} has returned. */
+    TrafficResult traffic(
+            String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros, Runnable meanwhile)
+            throws IOException, InterruptedException {
+        Path hold = Files.createTempFile(directory, prefix, ".hold").toAbsolutePath();
+        String classPath = KafkaDistribution.of(kafkaVersion).libs().resolve("*") + File.pathSeparator + testClasses();
         JavaProcess process = JavaProcess.start(
                 directory,
                 prefix,
@@ -214,16 +216,18 @@ String classPath = KafkaDistribution.of(kafkaVersion).libs().resolve("*") + File
                         "-XX:+UseSerialGC",
                         "-cp",
                         classPath,
-                        Traffic.class.getName(), bootstrap(),
+                        Traffic.class.getName(),
+                        bootstrap(),
                         topic,
                         prefix,
                         Long.toString(duration.toMillis()),
-                        Long.toString(pauseMicros), hold.toString()),
+                        Long.toString(pauseMicros),
+                        hold.toString()),
                 Map.of());
         try {
             meanwhile.run();
-Files.delete(hold);
-Pattern line = Pattern.compile("traffic produced=(\\d+) produceErrors=(\\d+) consumed=(\\d+)"
+            Files.delete(hold);
+            Pattern line = Pattern.compile("traffic produced=(\\d+) produceErrors=(\\d+) consumed=(\\d+)"
                     + " consumeErrors=(\\d+) p50Micros=(-?\\d+) p99Micros=(-?\\d+)");
             process.awaitOutput("p99Micros=", duration.plusMinutes(4));
             Matcher matcher = line.matcher(process.out());

@@ -36,7 +36,9 @@ public final class Traffic {
 
     private final File hold;
 
-private Traffic(File hold) { this.hold = hold; }
+    private Traffic(File hold) {
+        this.hold = hold;
+    }
 
     /**
      * Runs.

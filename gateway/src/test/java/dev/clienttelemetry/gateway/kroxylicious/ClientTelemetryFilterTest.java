@@ -144,7 +144,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void beyondTheBoundOfWhatMayWaitPushesAreThrottled() throws Exception {
+    void pushesBeyondWaitingMaxBytesAreThrottled() throws Exception {
         try (FilterHost host = new FilterHost(directory, true, 1, 2000)) {
             PushTelemetryRequestData push = subscribed(host);
             push.setMetrics(PushedGauge.of("g".repeat(900)));
@@ -172,7 +172,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void whatIsTooLargeWaitsWithoutItsBytes() throws Exception {
+    void anOversizedPayloadIsNotRetained() throws Exception {
         try (FilterHost host = host(true)) {
             PushTelemetryRequestData tooLarge = subscribed(host).setMetrics(ByteBuffer.allocate(500_000));
             CountDownLatch held = new CountDownLatch(1);
@@ -540,7 +540,7 @@ class ClientTelemetryFilterTest {
 
     /** Kroxylicious closes the connection of a filter that fails, and with it a producer's records. */
     @Test
-    void aRequestThatFailsUnforeseenIsAnsweredWithThrottlingAndTold() throws Exception {
+    void anUnexpectedFailureThrottlesTheClientAndIsLogged() throws Exception {
         try (CapturedWarnings captured = new CapturedWarnings();
                 FilterHost host = host(true)) {
             GetTelemetrySubscriptionsRequestData broken =
@@ -576,7 +576,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void anUpstreamWithoutTheQuestionIsLogged() throws Exception {
+    void anUpstreamWithoutDescribeClusterIsLogged() throws Exception {
         try (CapturedWarnings captured = new CapturedWarnings();
                 FilterHost host = host(false)) {
             host.filter.onResponse(

@@ -142,7 +142,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void theSubscriptionsNeedAPathAndAPatientRefresh() {
+    void subscriptionsNeedAPathAndAMinimumRefreshInterval() {
         values.put("subscriptions", Map.of("refreshMs", 100));
         assertRefused("subscriptions.path", "must be the file");
         values.put("subscriptions", Map.of("path", " "));
@@ -166,7 +166,7 @@ class ClientTelemetryGatewayConfigTest {
         "headerRule, 1, true or false",
         "headerRule, yes, true or false",
     })
-    void aNumberOrFlagThatIsNoneIsRefused(String key, String value, String expected) {
+    void aMalformedNumberOrFlagIsRefused(String key, String value, String expected) {
         values.put(key, value);
 
         assertThatThrownBy(() -> config().settings())
@@ -192,7 +192,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void payloadsBeforeAndAfterTheQuestionTakeAtMostHalfOfTheHeap() {
+    void waitingPayloadsTakeAtMostHalfOfTheHeap() {
         long heapBytes = 100_000_000;
         assertThat(config().settings(heapBytes).waitingMaxBytes()).isEqualTo(25_000_000);
         assertThat(config().settings(1_000_000_000).waitingMaxBytes()).isEqualTo(64 * 1024 * 1024);

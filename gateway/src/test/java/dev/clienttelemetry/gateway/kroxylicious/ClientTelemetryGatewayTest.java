@@ -146,7 +146,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void everyNumberIsShownUntilTheEnd() {
+    void allMetersAreRegisteredUntilClose() {
         ClientTelemetryGateway.Running running = initialize();
 
         assertThat(meters().keySet())
@@ -176,7 +176,7 @@ class ClientTelemetryGatewayTest {
                 "client_telemetry.gateway.refused.requests",
                 "client_telemetry.instances",
             })
-    void nothingIsLeftWhereAMeterIsRefusedAndTheNextStartSucceeds(String meter) {
+    void nothingIsLeftIfAMeterIsRefusedAndTheNextStartSucceeds(String meter) {
         RefusingRegistry registry = new RefusingRegistry(meter);
         Metrics.addRegistry(registry);
         try {
@@ -205,7 +205,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void nothingIsLeftWhereThePluginRefusesItsConfiguration() {
+    void nothingIsLeftIfThePluginRefusesItsConfiguration() {
         values.put("exporterConfig", Map.of("otel.exporter.otlp.protocol", "pigeon"));
 
         assertThatThrownBy(this::initialize).isInstanceOf(PluginConfigurationException.class);
@@ -214,7 +214,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void whatTheProviderThrowsAtTheEndKeepsNothingElseOpen() {
+    void everythingIsClosedEvenIfTheProviderThrows() {
         ClientTelemetryGateway.Running running = initialize();
         CountingProvider.reset(new IllegalStateException("not now"));
         CountingProvider.open = 1;

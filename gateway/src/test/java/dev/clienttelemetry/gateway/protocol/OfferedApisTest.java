@@ -36,7 +36,7 @@ class OfferedApisTest {
     }
 
     @Test
-    void whateverTheUpstreamSaysOfThemIsReplaced() {
+    void theUpstreamsTelemetryVersionsAreReplaced() {
         response.apiKeys()
                 .add(new ApiVersion().setApiKey(GET).setMinVersion((short) 1).setMaxVersion((short) 3));
 

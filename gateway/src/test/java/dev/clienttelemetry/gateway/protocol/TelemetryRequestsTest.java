@@ -100,8 +100,10 @@ class TelemetryRequestsTest {
                     .as(affected)
                     .containsExactly("org.apache.kafka.");
         }
-        assertThat(RequestedMetrics.of(prefixes, Client.of("c", "confluent-kafka-javascript", "1.2.0-librdkafka-2.8.0"))).containsExactly("org.apache.kafka.");
-for (String unaffected : List.of("2.4.0", "2.10.1", "2.11.0", "2.15.0", "3.0.0", "unknown")) {
+        assertThat(RequestedMetrics.of(
+                        prefixes, Client.of("c", "confluent-kafka-javascript", "1.2.0-librdkafka-2.8.0")))
+                .containsExactly("org.apache.kafka.");
+        for (String unaffected : List.of("2.4.0", "2.10.1", "2.11.0", "2.15.0", "3.0.0", "unknown")) {
             assertThat(RequestedMetrics.of(prefixes, Client.of("c", "librdkafka", unaffected)))
                     .as(unaffected)
                     .isEqualTo(prefixes);
@@ -268,7 +270,7 @@ for (String unaffected : List.of("2.4.0", "2.10.1", "2.11.0", "2.15.0", "3.0.0",
     }
 
     @Test
-    void everyOfferedCompressionIsTakenOff() throws Exception {
+    void everyOfferedCompressionIsDecompressed() throws Exception {
         byte[] otlp = "metrics".repeat(20).getBytes(StandardCharsets.UTF_8);
         for (CompressionType type : CompressionType.values()) {
             Uuid id = get(Uuid.ZERO_UUID).clientInstanceId();

@@ -26,12 +26,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Writes pushes to a topic of the cluster: a record for each push and for each client instance's end. The producer
- * never blocks and does not retry; what fails goes back to the queue. Thread-safe.
+ * never blocks and does not retry; failed records go back to the queue. Thread-safe.
  */
 public final class TopicExporter implements Exporter {
     private static final Logger LOG = LoggerFactory.getLogger(TopicExporter.class);
@@ -45,8 +46,8 @@ public final class TopicExporter implements Exporter {
     private final Reachability reachability;
     final TopicProducer producer;
     private final Set<Attempt> inFlight = ConcurrentHashMap.newKeySet();
-    private volatile TopicRecords records;
-    private volatile String nodeId;
+    private volatile @Nullable TopicRecords records;
+    private volatile @Nullable String nodeId;
     private volatile boolean cancelled;
 
     /** A record that was passed to the producer. Its first answer counts. */
@@ -63,7 +64,7 @@ public final class TopicExporter implements Exporter {
             inFlight.add(this);
         }
 
-        void completed(Producer<byte[], byte[]> by, Throwable failure) {
+        void completed(Producer<byte[], byte[]> by, @Nullable Throwable failure) {
             if (failure == null) {
                 answer(ExportResult.accepted(0, ""), true);
                 return;
@@ -94,7 +95,7 @@ public final class TopicExporter implements Exporter {
     TopicExporter(
             TopicSettings settings,
             BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels,
-            Supplier<String> refusal,
+            Supplier<@Nullable String> refusal,
             TopicProducer.Preparation preparation,
             Supplier<Producer<byte[], byte[]>> factory,
             Logger log,
@@ -118,12 +119,12 @@ public final class TopicExporter implements Exporter {
      *
      * @param settings the settings
      * @param labels returns all known labels of a push by their keys
-     * @param refusal returns why no bootstrap server can be connected to, null if one can; takes at most half a second
+     * @param refusal returns why no bootstrap server can be connected to, if that is the case; takes at most half a second
      */
     public static TopicExporter open(
             TopicSettings settings,
             BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels,
-            Supplier<String> refusal) {
+            Supplier<@Nullable String> refusal) {
         return new TopicExporter(
                 settings,
                 labels,

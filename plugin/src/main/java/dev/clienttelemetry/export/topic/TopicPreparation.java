@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -32,14 +33,15 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Creates the topic if it is missing. Of an existing one it logs once how it differs from the settings, and whether
+ * Creates the topic if it is missing. Logs once how an existing one differs from the settings, and whether
  * everyone may write to it. For one thread.
  */
 final class TopicPreparation implements TopicProducer.Preparation {
-    private static final long ANSWER_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
     private static final long FURTHER_BROKERS_MS = 10_000;
     private static final long BROKERS_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MIN_SEGMENT_MS = 60_000;
@@ -76,9 +78,9 @@ final class TopicPreparation implements TopicProducer.Preparation {
         }
     }
 
-    private TopicDescription describe(Admin admin) throws Exception {
+    private @Nullable TopicDescription describe(Admin admin) throws Exception {
         try {
-            return answer(admin.describeTopics(List.of(settings.name())).allTopicNames())
+            return await(admin.describeTopics(List.of(settings.name())).allTopicNames())
                     .get(settings.name());
         } catch (UnknownTopicOrPartitionException missing) {
             return null;
@@ -93,7 +95,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
         int replicas = Math.min(settings.replicationFactor(), brokers(admin));
         NewTopic topic = new NewTopic(settings.name(), settings.partitions(), (short) replicas).configs(configs());
         try {
-            answer(admin.createTopics(List.of(topic)).all());
+            await(admin.createTopics(List.of(topic)).all());
             log.info(
                     "Created the topic {} with {} partitions and {} replicas each; {}",
                     settings.name(),
@@ -109,7 +111,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
     private int brokers(Admin admin) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FURTHER_BROKERS_MS);
         while (true) {
-            int brokers = answer(admin.describeCluster().nodes()).size();
+            int brokers = await(admin.describeCluster().nodes()).size();
             if (brokers >= settings.replicationFactor() || System.nanoTime() - deadline > 0) {
                 return brokers;
             }
@@ -142,7 +144,8 @@ final class TopicPreparation implements TopicProducer.Preparation {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, settings.name());
         Config config;
         try {
-            config = answer(admin.describeConfigs(List.of(resource)).all()).get(resource);
+            config = await(Objects.requireNonNull(
+                    admin.describeConfigs(List.of(resource)).values().get(resource)));
         } catch (org.apache.kafka.common.errors.AuthorizationException mayNot) {
             return;
         }
@@ -186,7 +189,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
                 new ResourcePatternFilter(ResourceType.TOPIC, settings.name(), PatternType.MATCH),
                 new AccessControlEntryFilter("User:*", null, AclOperation.ANY, AclPermissionType.ALLOW));
         try {
-            Collection<AclBinding> open = answer(admin.describeAcls(filter).values());
+            Collection<AclBinding> open = await(admin.describeAcls(filter).values());
             if (open.stream()
                     .anyMatch(acl -> acl.entry().operation() == AclOperation.WRITE
                             || acl.entry().operation() == AclOperation.ALL)) {
@@ -209,9 +212,9 @@ final class TopicPreparation implements TopicProducer.Preparation {
         }
     }
 
-    private static <T> T answer(KafkaFuture<T> future) throws Exception {
+    private static <T> T await(KafkaFuture<T> future) throws Exception {
         try {
-            return future.get(ANSWER_SECONDS, TimeUnit.SECONDS);
+            return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.topic;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.export.ExportResult;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -13,11 +14,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Owns the producer. A thread prepares the topic and then creates the producer. Not earlier, because a producer's
  * metadata request makes brokers create a missing topic with their own defaults. The thread repeats this if the topic
- * is deleted or the producer fails for good. Thread-safe.
+ * is deleted or the producer fails permanently. Thread-safe.
  */
 final class TopicProducer implements AutoCloseable {
     private static final long FIRST_METADATA_MS = 10_000;
@@ -27,7 +29,7 @@ final class TopicProducer implements AutoCloseable {
     private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final String topic;
-    private final Supplier<String> refusal;
+    private final Supplier<@Nullable String> refusal;
     private final Preparation preparation;
     private final Supplier<Producer<byte[], byte[]>> factory;
     private final Consumer<ExportResult> onFailure;
@@ -35,11 +37,14 @@ final class TopicProducer implements AutoCloseable {
     private final long maxPauseMs;
     private final Thread thread;
 
-    private volatile Producer<byte[], byte[]> current;
-    /** Why there is no producer; null while the first one is being made. */
-    private volatile ExportResult lastFailure;
+    private volatile @Nullable Producer<byte[], byte[]> current;
+    /** Why there is no producer. */
+    private volatile @Nullable ExportResult lastFailure;
 
+    @GuardedBy("this")
     private boolean checkRequested;
+
+    @GuardedBy("this")
     private boolean closed;
 
     /** Makes the topic ready for records, and throws if it is not. */
@@ -50,14 +55,14 @@ final class TopicProducer implements AutoCloseable {
     /**
      * Creates an owner without a producer.
      *
-     * @param refusal returns why no bootstrap server can be connected to, null if one can
+     * @param refusal returns why no bootstrap server can be connected to, if that is the case
      * @param onFailure called when the topic cannot be prepared or the producer not be created
      * @param minPauseMs the shortest time between two attempts
      * @param maxPauseMs the longest time between two attempts while they fail
      */
     TopicProducer(
             String topic,
-            Supplier<String> refusal,
+            Supplier<@Nullable String> refusal,
             Preparation preparation,
             Supplier<Producer<byte[], byte[]>> factory,
             Consumer<ExportResult> onFailure,
@@ -80,12 +85,12 @@ final class TopicProducer implements AutoCloseable {
         }
     }
 
-    /** Returns the producer, null if there is none. */
+    @Nullable
     Producer<byte[], byte[]> current() {
         return current;
     }
 
-    /** Returns why there is no producer; null if that is not known yet. */
+    @Nullable
     ExportResult lastFailure() {
         return lastFailure;
     }
@@ -96,11 +101,11 @@ final class TopicProducer implements AutoCloseable {
         notifyAll();
     }
 
-    /** Replaces a producer that failed for good. */
+    /** Replaces a producer that failed permanently. */
     synchronized void replace(Producer<byte[], byte[]> failed) {
         if (current == failed) {
             current = null;
-            closeSoon(failed);
+            closeAsync(failed);
             requestCheck();
         }
     }
@@ -109,9 +114,9 @@ final class TopicProducer implements AutoCloseable {
      * Returns whether records may still be delivered when the host stops: a replica is elsewhere, or this node's own
      * listener is open, as it is if only the reporter is removed.
      *
-     * @param nodeId this node's id, null if it is unknown
+     * @param nodeId this node's id
      */
-    boolean mayDeliver(String nodeId) {
+    boolean mayDeliver(@Nullable String nodeId) {
         Producer<byte[], byte[]> producer = current;
         if (producer == null) {
             return false;
@@ -159,7 +164,7 @@ final class TopicProducer implements AutoCloseable {
             try {
                 awaitMetadata(created);
             } catch (Exception e) {
-                closeSoon(created);
+                closeAsync(created);
                 throw e;
             }
             publish(created);
@@ -188,7 +193,7 @@ final class TopicProducer implements AutoCloseable {
 
     private synchronized void publish(Producer<byte[], byte[]> created) {
         if (closed) {
-            closeSoon(created);
+            closeAsync(created);
         } else {
             current = created;
         }
@@ -231,7 +236,7 @@ final class TopicProducer implements AutoCloseable {
     }
 
     /** Closes a producer on a thread of its own, because closing may wait for the network. */
-    private static Thread closeSoon(Producer<byte[], byte[]> producer) {
+    private static Thread closeAsync(Producer<byte[], byte[]> producer) {
         Thread closing = new Thread(() -> producer.close(Duration.ZERO), "client-telemetry-topic-close");
         closing.setDaemon(true);
         closing.start();
@@ -251,7 +256,7 @@ final class TopicProducer implements AutoCloseable {
         thread.interrupt();
         if (last != null) {
             try {
-                closeSoon(last).join(CLOSE_MS);
+                closeAsync(last).join(CLOSE_MS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

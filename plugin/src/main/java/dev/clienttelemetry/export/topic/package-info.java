@@ -3,7 +3,6 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The telemetry topic as a destination: a topic of the cluster itself, with a record for each push. Uses Kafka's
- * producer and Admin client, and of the other destinations nothing.
+ * Exports to a topic of the cluster, one record for each push. Uses Kafka's producer and Admin client.
  */
 package dev.clienttelemetry.export.topic;

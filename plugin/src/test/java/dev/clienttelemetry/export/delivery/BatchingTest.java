@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** How pushes become batches. */
 class BatchingTest extends DeliveryFixture {
     @Test
-    void pushesWaitForCompanyUntilTheLingerIsOver() {
+    void aBatchWaitsForTheLinger() {
         push("a1");
         stepAfter(300);
         push("b1");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** How the push is found that a backend refuses or hangs on. */
 class BlameTest extends DeliveryFixture {
     @Test
-    void aRefusedBatchIsHalvedUntilTheGuiltyPushStandsAloneAndOnlyThatIsDropped() {
+    void aRefusedBatchIsSplitAndOnlyTheRefusedPushIsDropped() {
         push("a1", "b1", "c1", "d1", "e1", "f1", "g1", "h1");
         stepAfter(LINGER_MS);
         try (CapturedLog log = new CapturedLog()) {
@@ -51,11 +51,11 @@ class BlameTest extends DeliveryFixture {
     void aClientWithoutAClientIdIsNamedByItsInstanceIdAlone() {
         Client unknown = new Client(null, null, null, null, null, null, null, null);
 
-        assertToldByItsId(new ClientInstances(clock).pushed(1, 2, unknown, 0, false));
+        assertLoggedByItsId(new ClientInstances(clock).pushed(1, 2, unknown, 0, false));
     }
 
     @Test
-    void theGuiltyClientsPushesGoAloneForAWhile() {
+    void aClientWithARefusedPushIsIsolatedFor30Minutes() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().answer(CONTENT_REFUSED);
@@ -81,7 +81,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void ofSeveralPushesOfTheGuiltyClientOnlyTheRefusedOneIsDropped() {
+    void otherPushesOfTheSameClientAreDelivered() {
         push("a1", "a2", "a3", "b1");
         stepAfter(LINGER_MS);
         for (int i = 0; !requests.open.isEmpty() && i < 20; i++) {
@@ -96,7 +96,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void timeoutsAreNobodysFaultWhileNothingElseGetsThrough() {
+    void timeoutsDuringAnOutageDropNothing() {
         push("a1", "b1");
         stepAfter(LINGER_MS);
         for (int i = 0; i < 5; i++) {
@@ -210,7 +210,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void whatWasAcceptedBeforeABatchWasSentDoesNotSpeakAgainstIt() {
+    void earlierSuccessesDoNotShortenTheBackOffAfterATimeout() {
         push("z1");
         stepAfter(LINGER_MS);
         requests.next().answer(ACCEPTED);
@@ -237,7 +237,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aBatchThatTimesOutIsDividedAlsoWhereOnlyOneRequestMayBeInFlight() {
+    void aBatchThatTimesOutIsDividedAlsoIfOnlyOneRequestMayBeInFlight() {
         exporter = exporter(100, 1);
         push("a1", "b1");
         stepAfter(LINGER_MS);
@@ -267,7 +267,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void pushesThatAreToGoAloneOutlastASilence() {
+    void isolatedPushesSurviveThrottling() {
         exporter = exporter(6, 8);
         push("b12345", "a1", "a2");
         exporter.step();
@@ -281,7 +281,7 @@ class BlameTest extends DeliveryFixture {
         assertThat(metrics.pushesDropped().total()).isZero();
     }
 
-    private void assertToldByItsId(ClientInstance instance) {
+    private void assertLoggedByItsId(ClientInstance instance) {
         buffer.offer(Pushes.received(10));
         buffer.converted(take(), Pushes.of(instance, "a1 ".getBytes(US_ASCII), 1, clock.getAsLong()));
         stepAfter(LINGER_MS);

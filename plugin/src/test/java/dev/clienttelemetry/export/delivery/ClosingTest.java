@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** What closing does with pushes that are not delivered. */
 class ClosingTest extends DeliveryFixture {
     @Test
-    void whatIsUnderWayOrWaitsAtTheEndFailedAsItsLastAttemptDidOrIsCancelled() {
+    void undeliveredPointsAreCountedWithTheirLastError() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().answer(RETRY);
@@ -45,7 +45,7 @@ class ClosingTest extends DeliveryFixture {
     }
 
     @Test
-    void closingWaitsForWhatIsUnderWayAndForNothingElse() {
+    void closingWaitsForRequestsButNotForTheLinger() {
         push("a1");
         clock.advanceMillis(LINGER_MS);
         exporter.start("client-telemetry-sender-test");
@@ -63,7 +63,7 @@ class ClosingTest extends DeliveryFixture {
     }
 
     @Test
-    void closingDoesNotWaitForTheEndOfASilenceThatItCannotAwait() {
+    void closingDoesNotWaitForARetryAfterBeyondItsDeadline() {
         push("a1");
         clock.advanceMillis(LINGER_MS);
         exporter.start("client-telemetry-sender-test");
@@ -77,7 +77,7 @@ class ClosingTest extends DeliveryFixture {
     }
 
     @Test
-    void closingKeepsATimeForGivingUp() {
+    void closingReservesTimeToCountDrops() {
         DeliveryLoop.close(List.of(exporter), Duration.ofSeconds(4));
         clock.advanceMillis(3000);
         assertPause(0, 700);
@@ -90,7 +90,7 @@ class ClosingTest extends DeliveryFixture {
     }
 
     @Test
-    void closingTriesAgainWhatFailedAtOnceButOnlyOnce() {
+    void closingSkipsTheBackOffOnce() {
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         exporter = exporter(
                 requests.behind((payload, onResult) -> {

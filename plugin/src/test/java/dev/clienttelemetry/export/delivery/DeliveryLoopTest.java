@@ -65,7 +65,7 @@ class DeliveryLoopTest extends DeliveryFixture {
     }
 
     @Test
-    void withMoreFailedBatchesThanMayBeTriedNewPushesEndNoPause() {
+    void newPushesDoNotWakeASenderWithManyRetries() {
         exporter = exporter(3, 1);
         push("a1", "b1");
         exporter.step();
@@ -80,7 +80,7 @@ class DeliveryLoopTest extends DeliveryFixture {
     }
 
     @Test
-    void anUnexpectedFailureIsToldAndSendingGoesOnAsIfThereHadBeenNone() {
+    void anUnexpectedFailureIsLoggedAndSendingContinues() {
         AtomicBoolean broken = new AtomicBoolean();
         List<Integer> sizes = new CopyOnWriteArrayList<>();
         exporter = exporter(

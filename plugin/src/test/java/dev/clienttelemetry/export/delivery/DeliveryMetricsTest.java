@@ -65,7 +65,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void aWarningOfTheBackendIsToldAndAPlainSuccessIsNot() {
+    void aWarningOfTheBackendIsLoggedAndAPlainSuccessIsNot() {
         push("a1");
         stepAfter(LINGER_MS);
         try (CapturedLog log = new CapturedLog()) {
@@ -141,7 +141,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void anExportThatEndsForItsAgeFailedAsItsLastAttemptDid() {
+    void anExpiredBatchIsCountedWithItsLastError() {
         push("a1");
         stepAfter(LINGER_MS);
         push("b1");
@@ -161,7 +161,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void whatNeverWasInARequestIsNoExport() {
+    void pushesDroppedBeforeAnyRequestAreNotFailedExports() {
         push("a1");
         buffer.queue.dropOlderThan(0, clock.getAsLong());
         push("b1");
@@ -229,7 +229,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void whatTheLogOfTheEndpointsStateHeldBackIsToldInTime() {
+    void aSuppressedStateChangeIsLoggedLater() {
         try (CapturedLog log = new CapturedLog()) {
             Reachability changing =
                     new Reachability("http://backend", LoggerFactory.getLogger(DeliveryLoop.class), clock);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** When and how often a failed batch is sent again. */
 class RetryTest extends DeliveryFixture {
     @Test
-    void ofFailedBatchesThatAreDueTheOneThatIsSoLongestGoesFirst() {
+    void retriesAreSentInTheOrderOfTheirDueTimes() {
         exporter = exporter(3, 2);
         push("a1", "b1");
         exporter.step();
@@ -64,7 +64,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void whenTheEndpointAsksForSilenceNothingIsSentUntilThen() {
+    void whenTheEndpointAsksForPauseNothingIsSentUntilThen() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().retryAfter(TimeUnit.SECONDS.toNanos(20));
@@ -79,7 +79,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void aShorterSilenceDoesNotEndALongerOne() {
+    void aShorterPauseDoesNotEndALongerOne() {
         exporter = exporter(3, 8);
         push("a1", "b1");
         exporter.step();
@@ -111,7 +111,7 @@ class RetryTest extends DeliveryFixture {
 
     /** Retry-After: 0 is what some proxies say for want of better knowledge. */
     @Test
-    void anEndpointThatAsksForNoSilenceIsTriedAgainAfterTheBackOffAndOthersAtOnce() {
+    void aRetryAfterOfZeroUsesTheBackOff() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().retryAfter(0);
@@ -127,7 +127,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void silenceIsToldWhereOthersGotThrough() {
+    void throttlingIsLoggedIfTheBackendIsReachable() {
         push("a1");
         stepAfter(LINGER_MS);
         reachability.answered(ExportResult.of(ACCEPTED, "", ""), 0, false);
@@ -187,7 +187,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void whileTheEndpointTakesNothingOnlySoManyBatchesAreTried() {
+    void attemptsDuringAnOutageAreBounded() {
         exporter = exporter(3, 2);
         push("a1", "b1", "c1", "d1", "e1", "f1", "g1", "h1");
         for (int i = 0; i < 50; i++) {
@@ -203,7 +203,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void whatCannotBeDeliveredForTooLongIsDroppedAndItsClientsGoOn() {
+    void expiredPushesAreDroppedAndLaterOnesAreSent() {
         push("a1", "a2");
         stepAfter(LINGER_MS);
         requests.next().answer(RETRY);

@@ -31,7 +31,7 @@ class PendingItemsTest {
     }
 
     @Test
-    void whatMayBeSentTogetherIsKnownWhateverBecameOfItBefore() {
+    void readyBytesFollowRequeueingIsolationAndEviction() {
         add(1, 10);
         add(1, 20);
         add(2, 40);
@@ -66,7 +66,7 @@ class PendingItemsTest {
     }
 
     @Test
-    void whatIsBehindTheOldestOfItsClientMayBeSentOnceThatIsGone() {
+    void theNextItemIsReadyAfterAnEviction() {
         add(1, 10);
         add(1, 20);
 
@@ -77,7 +77,7 @@ class PendingItemsTest {
     }
 
     @Test
-    void aBatchHoldsSoManyPushesAndNoMoreHoweverSmallTheyAre() {
+    void theNumberOfItemsInABatchIsBounded() {
         for (int i = 0; i < 5000; i++) {
             add(1, 1);
         }
@@ -95,7 +95,7 @@ class PendingItemsTest {
         assertThat(queue.size()).isEqualTo(10_000 - 2 * 4096);
     }
 
-    private void goAlone(int instance, long millis) {
+    private void isolate(int instance, long millis) {
         queue.isolate(
                 pushes.push(instance, 0).source(),
                 clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(millis),
@@ -124,27 +124,27 @@ class PendingItemsTest {
     }
 
     @Test
-    void instancesWhosePushesGoAloneAreForgottenOnceTheirTimeIsOver() throws Exception {
-        goAlone(1, 10);
-        goAlone(2, 10);
+    void isolationExpires() throws Exception {
+        isolate(1, 10);
+        isolate(2, 10);
         clock.advanceMillis(5);
-        goAlone(1, 10);
+        isolate(1, 10);
         assertThat(alone(2)).isEqualTo(2);
 
         clock.advanceMillis(5);
         assertThat(alone(2)).as("only the first, once more").isEqualTo(1);
-        goAlone(3, 10);
+        isolate(3, 10);
         assertThat(remembered()).hasSize(2);
 
         clock.advanceMillis(10);
-        goAlone(4, 10);
+        isolate(4, 10);
         assertThat(remembered()).hasSize(1);
     }
 
     @Test
     void aClientThatKeepsChangingItsInstanceIdDoesNotFillTheHeapWithRefusedInstances() throws Exception {
         for (int i = 1; i <= PendingItems.MAX_ISOLATED + 1; i++) {
-            goAlone(i, 10);
+            isolate(i, 10);
         }
 
         assertThat(remembered()).hasSize(PendingItems.MAX_ISOLATED);

@@ -143,7 +143,7 @@ class SendQueueTest {
     }
 
     @Test
-    void whatWouldFitAloneIsLostToThoseThatWaitForConversion() {
+    void aLargePushBehindOthersIsDroppedAsBacklog() {
         offer();
 
         assertThat(buffer.offer(Pushes.received(15 * COST + PAYLOAD))).isFalse();
@@ -168,7 +168,7 @@ class SendQueueTest {
     }
 
     @Test
-    void whatIsEvictedOutOfAFailedBatchHoldsNoBytesAnyMore() {
+    void aParkedBatchDoesNotRetainEvictedItems() {
         for (int i = 0; i < 14; i++) {
             offer();
             convert(i);
@@ -202,7 +202,7 @@ class SendQueueTest {
     }
 
     @Test
-    void aPushIsLostUnconvertedOnlyWhereNothingConvertedCanGo() {
+    void aNewPushIsDroppedIfNothingCanBeEvicted() {
         for (int i = 0; i < 14; i++) {
             offer();
             convert(i);
@@ -220,7 +220,7 @@ class SendQueueTest {
     }
 
     @Test
-    void whatIsInFlightIsNotEvictedAndTheNewestGoesInstead() {
+    void itemsInFlightAreNotEvicted() {
         for (int i = 0; i < 14; i++) {
             offer();
             convert(i);
@@ -258,7 +258,7 @@ class SendQueueTest {
     }
 
     @Test
-    void aConvertedPushMayTakeAllThatThoseUnderWayLeave() {
+    void aConvertedPushMayUseAllMemoryThatIsNotInFlight() {
         for (int i = 0; i < 13; i++) {
             offer();
             convert(i);
@@ -273,7 +273,7 @@ class SendQueueTest {
     }
 
     @Test
-    void theOldestThatMayBeSentSaysWhenCompanyIsNoLongerWaitedFor() {
+    void theOldestReadyItemDeterminesTheLinger() {
         assertThat(buffer.queue.untilDue(500, clock.getAsLong())).isEqualTo(Long.MAX_VALUE);
         offer();
         convert(1);
@@ -348,7 +348,7 @@ class SendQueueTest {
 
     /** So that the sum of all that became of pushes is right for whoever waits until none is held. */
     @Test
-    void aPushIsCountedBeforeItIsHeldNoMore() {
+    void aPushIsCountedBeforeItStopsBeingPending() {
         AtomicLong taken = new AtomicLong();
         CompletableFuture<Void> offering = CompletableFuture.runAsync(() -> {
             for (int i = 0; i < 30_000; i++) {
@@ -438,7 +438,7 @@ class SendQueueTest {
 
     /** Whatever happens in which order: the bound holds, every push is accounted for, and each client's order is kept. */
     @Test
-    void randomCoursesKeepTheBooks() {
+    void randomOperationsKeepBoundsAndCounts() {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             TelemetryMetrics counted = new TelemetryMetrics();

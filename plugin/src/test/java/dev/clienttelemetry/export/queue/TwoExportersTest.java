@@ -136,7 +136,7 @@ class TwoExportersTest {
 
     /** Whatever happens in which order: the bound holds, and every push is accounted for by each exporter. */
     @Test
-    void randomCoursesKeepTheBooks() {
+    void randomOperationsKeepBoundsAndCounts() {
         for (long seed = 0; seed < 50; seed++) {
             TwoExportersTest course = new TwoExportersTest();
             course.run(new Random(seed));

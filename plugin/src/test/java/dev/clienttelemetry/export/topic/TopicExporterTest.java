@@ -272,7 +272,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void cancellingAnswersWhatIsInFlightAndWhatComes() {
+    void closingCancelsCurrentAndLaterRecords() {
         start();
         send(pushes.push("a"));
         send(pushes.push("b"));
