@@ -90,10 +90,10 @@ class PushReaderTest {
     }
 
     @Example
-    void pushesOfJavaAndLibrdkafkaAreReadOnceAndWithoutAllocation() {
+    void realPushesAreReadOnceAndWithoutAllocation() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         for (String name :
-                REAL.stream().filter(real -> !real.startsWith("franz-go")).toList()) {
+                REAL) {
             byte[] payload = Payloads.read(name);
             long least = Long.MAX_VALUE;
             for (int round = 0; round < 20; round++) {

@@ -8,7 +8,7 @@ import java.util.Arrays;
 
 /**
  * Rewrites a push into the one encoding that {@link PushReader} reads: fields in the order of their numbers, the
- * shortest varints, and no default values. Equal messages are then equal bytes. Java and librdkafka write this encoding
+ * shortest varints, and no default values. Equal messages are then equal bytes. Released clients write this encoding
  * already, so their pushes are not rewritten.
  *
  * <p>Unknown fields are kept. No field becomes longer: a negative int32 takes five bytes instead of ten, because parsers

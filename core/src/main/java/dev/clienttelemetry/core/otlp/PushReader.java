@@ -13,7 +13,7 @@ import java.util.List;
  * scopes and metrics, because Java clients repeat them for each point, and {@linkplain Omission omits} invalid and
  * duplicate points. Not thread-safe.
  *
- * <p>It expects the fields that Java clients and librdkafka write, in the order of their numbers. If it finds anything else, it
+ * <p>It expects the fields that Kafka's clients write, in the order of their numbers. If it finds anything else, it
  * reads the {@link CanonicalForm} of the payload instead.
  */
 public final class PushReader {
@@ -336,11 +336,11 @@ public final class PushReader {
         return key.is(PARTITION) ? PushedPoint.BY_PARTITION : 0;
     }
 
-    /** Returns whether an {@code AnyValue} is a string, a number or a boolean in its shortest encoding. */
+    /** Returns whether an {@code AnyValue} is a scalar in its shortest encoding. */
     private boolean isScalar(byte[] b, int start, int end) {
         return start < end
                 && switch (b[start]) {
-                    case Tag.STRING_VALUE -> fieldEnd(b, start) == end;
+                    case Tag.STRING_VALUE, Tag.BYTES_VALUE -> fieldEnd(b, start) == end;
                     case Tag.BOOL_VALUE -> start + 2 == end && (b[start + 1] & ~1) == 0;
                     case Tag.INT_ATTRIBUTE_VALUE -> afterVarint(b, start + 1) == end;
                     case Tag.DOUBLE_ATTRIBUTE_VALUE -> start + FIXED64_FIELD == end;
