@@ -256,19 +256,19 @@ final class SumConverter {
         long time = point.time();
         long flags = rows[row + SeriesTable.FLAGS];
         long sequenceStart = rows[row + SeriesTable.SEQUENCE_START];
-        long zeroTime = 0;
+        
         if ((flags & SeriesTable.ZERO_PENDING) != 0) {
             long sent = rows[row + SeriesTable.LAST_SENT];
             long before = Long.compareUnsigned(sequenceStart, sent) >= 0 ? sequenceStart : sent;
             // Compares the difference, because the sum may overflow.
             if (Long.compareUnsigned(time, before) > 0 && Long.compareUnsigned(time - before, NANOS_PER_MS) > 0) {
-                zeroTime = before + NANOS_PER_MS;
+                point.precedeWithZero(before + NANOS_PER_MS);
             } else {
                 metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).increment();
             }
         }
         point.set(sequenceStart, time, rows[row + SeriesTable.SUM], isDouble(row));
-        point.precedeWithZero(zeroTime);
+        
         rows[row + SeriesTable.LAST_SENT] = time;
         rows[row + SeriesTable.FLAGS] = flags & ~(SeriesTable.IS_HOLDING | SeriesTable.ZERO_PENDING);
     }

@@ -256,7 +256,7 @@ class BoundsTest {
                 .toByteString();
     }
 
-    /** Estimates the size of the arrays and lists that the objects of conversion retain. */
+    /** Estimates the size of the arrays that the objects of conversion retain. */
     private static long heldBytes(Object root) throws IllegalAccessException {
         Set<Object> known = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Object> open = new ArrayDeque<>(List.of(root));
@@ -281,8 +281,8 @@ class BoundsTest {
                         bytes += raw.length;
                     } else if (value instanceof boolean[] booleans) {
                         bytes += booleans.length;
-                    } else if (value instanceof ArrayList<?> list) {
-                        bytes += 100L * list.size();
+                    } else if (value instanceof Object[] objects) {
+                        bytes += 100L * objects.length;
                     } else if (isOfConversion(value)) {
                         open.push(value);
                     }

@@ -55,12 +55,10 @@ public final class AttributeReader {
         byte[] b = push.bytes;
         int field = Wire.content(b, at + 1);
         at = Wire.fieldEnd(b, at + 1);
-        key.set(field, field);
+        key.setToKey(field, at);
         text.set(field, field);
         valueType = ValueType.OTHER;
-        if (field < at && b[field] == Tag.KEY) {
-            key.set(Wire.content(b, field + 1), Wire.fieldEnd(b, field + 1));
-        }
+        
         if (key.end < at && b[key.end] == Tag.VALUE && b[key.end + 1] != 0) {
             readValue(b, Wire.content(b, key.end + 1));
         }

@@ -24,27 +24,27 @@ abstract class Attributed {
 
     /** Removes the attributes whose keys match, and returns their number. */
     public int removeAttributes(Predicate<Utf8> keys) {
-        if (attributesStart == attributesEnd) {
-            return 0;
-        }
-        AttributeReader attributes = push.pointAttributes.of(this);
         int removed = 0;
-        attributesEnd = attributesStart;
-        for (int at = attributesStart; attributes.next(); at = attributes.position()) {
-            if (keys.test(attributes.key())) {
-                removed++;
-                continue;
-            }
-            int length = attributes.position() - at;
-            if (removed > 0) {
-                push.move(at, attributesEnd, length);
-            }
-            attributesEnd += length;
-        }
-        return removed;
+int previousEnd = attributesEnd;
+attributesEnd = attributesStart;
+for (int at = attributesStart; at < previousEnd; ) {
+int next = Wire.fieldEnd(push.bytes, at + 1);
+if (keys.test(push.key.setToKey(Wire.content(push.bytes, at + 1), next))) {
+removed++;
+resized();
+} else {
+push.move(at, attributesEnd, next - at);
+attributesEnd += next - at;
+}
+at = next;
+}
+return removed;
     }
 
-    /** Returns the encoded size, without tag and length. */
+    /** Records that the message no longer has its size in the payload. */
+void resized() {}
+
+/** Returns the encoded size, without tag and length. */
     final int size() {
         return attributesEnd - start + end - tailStart;
     }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import java.util.Arrays;
+
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Objects;
@@ -14,7 +16,7 @@ final class Pool<T> extends AbstractList<T> {
     private static final int RETAINED_ELEMENTS = 2048;
 
     private final Supplier<T> factory;
-    private final ArrayList<T> elements = new ArrayList<>();
+    private Object[] elements = {};
     private int size;
 
     Pool(Supplier<T> factory) {
@@ -23,11 +25,24 @@ final class Pool<T> extends AbstractList<T> {
 
     /** Returns the element after the last one. The caller overwrites its fields, then may call {@link #commit}. */
     T spare() {
-        if (size == elements.size()) {
-            elements.add(factory.get());
-        }
-        return elements.get(size);
-    }
+        if (size == elements.length) {
+grow();
+}
+return at(size);
+}
+
+/** Returns an element like {@link #get}, without the check against the size. */
+@SuppressWarnings("unchecked")
+T at(int position) {
+return (T) elements[position];
+}
+
+private void grow() {
+elements = Arrays.copyOf(elements, size + size / 4 + 2);
+for (int i = size; i < elements.length; i++) {
+elements[i] = factory.get();
+}
+}
 
     /** Appends the spare element and returns its position. */
     int commit() {
@@ -37,15 +52,14 @@ final class Pool<T> extends AbstractList<T> {
     /** Empties the list, and releases memory that only a large push needs. */
     void reset() {
         size = 0;
-        if (elements.size() > RETAINED_ELEMENTS) {
-            elements.clear();
-            elements.trimToSize();
+        if (elements.length > RETAINED_ELEMENTS) {
+            elements = new Object[0];
         }
     }
 
     @Override
     public T get(int index) {
-        return elements.get(Objects.checkIndex(index, size));
+        return at(Objects.checkIndex(index, size));
     }
 
     @Override

@@ -48,7 +48,8 @@ public final class Push implements AutoCloseable {
     final Pool<PushedPoint> points = new Pool<>(() -> new PushedPoint(this));
     final AttributeReader resourceAttributes = new AttributeReader(this);
     final AttributeReader pointAttributes = new AttributeReader(this);
-    private final int[] omitted = new int[Omission.values().length];
+    final Utf8 key = new Utf8(this);
+private final int[] omitted = new int[Omission.values().length];
 
     byte[] bytes = EMPTY;
 
@@ -106,15 +107,20 @@ public final class Push implements AutoCloseable {
 
     /** Removes the attributes whose keys match from all resources, scopes and points, and returns their number. */
     public int removeAttributes(Predicate<Utf8> keys) {
-        return removeAttributes(resources, keys) + removeAttributes(scopes, keys) + removeAttributes(points, keys);
-    }
-
-    private static int removeAttributes(Pool<? extends Attributed> messages, Predicate<Utf8> keys) {
         int removed = 0;
-        for (int i = 0; i < messages.size(); i++) {
-            removed += messages.get(i).removeAttributes(keys);
-        }
-        return removed;
+for (int i = 0; i < resources.size(); i++) {
+removed += resources.at(i).removeAttributes(keys);
+}
+for (int i = 0; i < scopes.size(); i++) {
+removed += scopes.at(i).removeAttributes(keys);
+}
+for (int i = 0; i < points.size(); i++) {
+PushedPoint point = points.at(i);
+if (point.attributesStart != point.attributesEnd) {
+removed += point.removeAttributes(keys);
+}
+}
+return removed;
     }
 
     /** Releases the payload, and the memory that only a large push needs. */
@@ -152,7 +158,7 @@ public final class Push implements AutoCloseable {
     @Nullable
     PushedPoint pointFrom(int first) {
         for (int position = first; position >= 0; ) {
-            PushedPoint point = points.get(position);
+            PushedPoint point = points.at(position);
             if (!point.dropped) {
                 return point;
             }
@@ -167,7 +173,10 @@ public final class Push implements AutoCloseable {
 
     /** Moves bytes, in a copy of the payload that the first call makes. */
     void move(int from, int to, int length) {
-        if (!ownsBytes) {
+        if (from == to) {
+return;
+}
+if (!ownsBytes) {
             bytes = bytes.clone();
             ownsBytes = true;
         }

@@ -22,7 +22,7 @@ public final class PushReader {
     private static final byte[] PARTITION = "partition".getBytes(StandardCharsets.UTF_8);
 
     private final Push push = new Push();
-    private final Utf8 key = new Utf8(push);
+    
     private final TopicTwins twins = new TopicTwins(push);
     private final byte[][] excludedPrefixes;
 
@@ -90,7 +90,7 @@ public final class PushReader {
         Container next = push.resources.spare();
         container(b, next, start, end);
         resource = push.resources.size() - 1;
-        if (resource < 0 || !next.hasSameBytes(push.resources.get(resource))) {
+        if (resource < 0 || !next.hasSameBytes(push.resources.at(resource))) {
             resource++;
             attributes(b, next, next.start, Tag.RESOURCE_ATTRIBUTES);
         }
@@ -105,15 +105,16 @@ public final class PushReader {
         Container next = push.scopes.spare();
         container(b, next, start, end);
         scope = push.scopes.size() - 1;
-        if (resource == push.resources.size() || !next.hasSameBytes(push.scopes.get(scope))) {
+        if (resource == push.resources.size() || !next.hasSameBytes(push.scopes.at(scope))) {
             scope++;
             int afterName = afterString(b, Tag.SCOPE_NAME, next.start, next.end);
             attributes(b, next, afterString(b, Tag.SCOPE_VERSION, afterName, next.end), Tag.SCOPE_ATTRIBUTES);
         }
         for (int at = next.end; at < next.suffixStart; ) {
             int content = Wire.content(b, at + 1);
-            at = fieldEnd(b, at);
-            metric(b, content, at);
+            int field = at;
+at = fieldEnd(b, at);
+metric(b, field, content, at);
         }
     }
 
@@ -127,9 +128,10 @@ public final class PushReader {
         expect(container.suffixStart == end);
     }
 
-    private void metric(byte[] b, int start, int end) {
+    private void metric(byte[] b, int field, int start, int end) {
         PushedMetric metric = push.metrics.spare();
-        metric.start = start;
+        metric.fieldStart = field;
+metric.start = start;
         metric.end = end;
         int nameEnd = afterString(b, Tag.NAME, start, end);
         metric.name.set(nameEnd == start ? start : Wire.content(b, start + 1), nameEnd);
@@ -155,6 +157,7 @@ public final class PushReader {
         int pointsStart = Wire.content(b, at + 1);
         metric.suffixStart = afterAll(b, Tag.DATA_POINTS, pointsStart, metric.dataEnd);
         dataSuffix(b, metric);
+metric.intact = true;
         points(b, metric, pointsStart);
     }
 
@@ -202,6 +205,7 @@ public final class PushReader {
                 push.omit(Omission.UNSPECIFIED_TEMPORALITY);
             } else if (point.time == 0) {
                 push.omit(Omission.NO_TIME);
+metric.intact = false;
             } else {
                 target = target < 0 ? addOrMerge(metric) : target;
                 append(target, point);
@@ -217,36 +221,37 @@ public final class PushReader {
         metric.nameHash = metric.name.hash(0);
         long nameAndKind = metric.nameHash + metric.dataTag + (metric.monotonic ? 1 : 0);
         int latest = latestMetrics.get(nameAndKind);
-        if (latest >= 0 && metric.equalsExceptPoints(push.metrics.get(latest))) {
+        if (latest >= 0 && metric.equalsExceptPoints(push.metrics.at(latest))) {
+push.metrics.at(latest).intact = false;
             return latest;
         }
         int added = push.metrics.commit();
         latestMetrics.put(nameAndKind, added);
-        metric.firstOfName = latest < 0 ? added : push.metrics.get(latest).firstOfName;
+        metric.firstOfName = latest < 0 ? added : push.metrics.at(latest).firstOfName;
         metric.finestForm = 0;
         metric.firstPoint = -1;
         if (resource == push.resources.size()) {
             push.resources.commit();
         }
         if (scope == push.scopes.size()) {
-            push.resources.get(resource).childrenEnd = push.scopes.commit() + 1;
+            push.resources.at(resource).childrenEnd = push.scopes.commit() + 1;
         }
-        push.scopes.get(scope).childrenEnd = added + 1;
+        push.scopes.at(scope).childrenEnd = added + 1;
         return added;
     }
 
     private void append(int target, PushedPoint point) {
-        PushedMetric metric = push.metrics.get(target);
+        PushedMetric metric = push.metrics.at(target);
         int added = push.points.commit();
         point.metric = target;
         if (metric.firstPoint < 0) {
             metric.firstPoint = added;
         } else {
-            push.points.get(metric.lastPoint).next = added;
+            push.points.at(metric.lastPoint).next = added;
         }
         metric.lastPoint = added;
         if (point.form != 0) {
-            PushedMetric first = push.metrics.get(metric.firstOfName);
+            PushedMetric first = push.metrics.at(metric.firstOfName);
             first.finestForm = Math.max(first.finestForm, point.form);
         }
     }
@@ -328,7 +333,7 @@ public final class PushReader {
                 && b[keyEnd] == Tag.VALUE
                 && fieldEnd(b, keyEnd) == end
                 && isScalar(b, Wire.content(b, keyEnd + 1), end));
-        key.set(keyEnd == start ? start : Wire.content(b, start + 1), keyEnd);
+        Utf8 key = push.key.set(keyEnd == start ? start : Wire.content(b, start + 1), keyEnd);
         if (key.is(TopicTwins.TOPIC)) {
             hasDottedTopic = hasDottedTopic || TopicTwins.hasDot(b, keyEnd, end);
             return PushedPoint.BY_TOPIC;

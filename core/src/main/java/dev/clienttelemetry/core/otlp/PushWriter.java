@@ -44,13 +44,13 @@ public final class PushWriter {
         int scopeIndex = 0;
         int metricIndex = 0;
         for (int i = 0; i < push.resources.size(); i++) {
-            Container resource = push.resources.get(i);
+            Container resource = push.resources.at(i);
             int scopesSize = 0;
             while (scopeIndex < resource.childrenEnd) {
-                Container scope = push.scopes.get(scopeIndex++);
+                Container scope = push.scopes.at(scopeIndex++);
                 int metricsSize = 0;
                 while (metricIndex < scope.childrenEnd) {
-                    metricsSize += measureMetric(push.metrics.get(metricIndex++));
+                    metricsSize += measureMetric(push.metrics.at(metricIndex++));
                 }
                 scopesSize += measureContainer(scope, scope.size(), metricsSize);
             }
@@ -66,8 +66,11 @@ public final class PushWriter {
     }
 
     private int measureMetric(PushedMetric metric) {
-        int size = 0;
-        for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+        if (metric.intact) {
+points += metric.lastPoint - metric.firstPoint + 1;
+return metric.end - metric.fieldStart;
+}
+int size = 0; for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
             points++;
             size += fieldSize(pointSize(point));
             if (point.zeroTime != 0) {
@@ -108,13 +111,19 @@ public final class PushWriter {
         int scopeIndex = 0;
         int metricIndex = 0;
         for (int i = 0; i < push.resources.size(); i++) {
-            Container resource = push.resources.get(i);
+            Container resource = push.resources.at(i);
             openContainer(Tag.RESOURCE_METRICS, resource, labels.length);
             while (scopeIndex < resource.childrenEnd) {
-                Container scope = push.scopes.get(scopeIndex++);
+                Container scope = push.scopes.at(scopeIndex++);
                 openContainer(Tag.SCOPE_METRICS, scope, 0);
                 while (metricIndex < scope.childrenEnd) {
-                    writeMetric(push.metrics.get(metricIndex++));
+                    PushedMetric metric = push.metrics.at(metricIndex);
+if (metric.intact) {
+metricIndex = copyIntactMetrics(metricIndex, scope.childrenEnd);
+} else {
+writeMetric(metric);
+metricIndex++;
+}
                 }
                 closeContainer(scope);
             }
@@ -141,7 +150,29 @@ public final class PushWriter {
         }
     }
 
-    private void writeMetric(PushedMetric metric) {
+    /** Copies intact metrics at once, as far as they are adjacent in the payload. Returns the next metric. */
+private int copyIntactMetrics(int first, int limit) {
+int start = push.metrics.at(first).fieldStart;
+int end = start;
+int next = first;
+while (next < limit && push.metrics.at(next).intact && push.metrics.at(next).fieldStart == end) {
+end = push.metrics.at(next++).end;
+}
+int shift = at - start;
+copy(start, end);
+for (int i = first; i != next; i++) {
+PushedMetric metric = push.metrics.at(i);
+if (metric.dataTag == Tag.SUM) {
+for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+patch(point, shift);
+}
+patchTemporality(metric, metric.suffixStart + shift);
+}
+}
+return next;
+}
+
+private void writeMetric(PushedMetric metric) {
         if (metric.pointsSize == 0) {
             return;
         }
@@ -157,10 +188,14 @@ public final class PushWriter {
         int suffix = at;
         copy(metric.suffixStart, metric.end);
         if (metric.dataTag == Tag.SUM) {
-            // The temporality is the first field after the points, and its value is one byte.
-            out[suffix + 1] = metric.temporality;
-        }
-    }
+            patchTemporality(metric, suffix);
+}
+}
+
+/** The temporality of a sum is the first field after its points, and its value is one byte. */
+private void patchTemporality(PushedMetric metric, int suffix) {
+out[suffix + 1] = metric.temporality;
+}
 
     private void writeZero(PushedPoint point) {
         header(Tag.DATA_POINTS, zeroSize(point));
@@ -178,7 +213,12 @@ public final class PushWriter {
         int shift = at - point.start;
         copy(point.start, point.attributesEnd);
         copy(point.tailStart, point.end);
-        if (point.changed) {
+        patch(point, shift);
+}
+
+/** Overwrites the changed fields of a copied point; {@code shift} maps positions in the payload to the output. */
+private void patch(PushedPoint point, int shift) {
+if (point.changed) {
             if (point.startTimeAt >= 0) {
                 putField(point.startTimeAt + shift, Tag.START_TIME, point.startTime);
             }

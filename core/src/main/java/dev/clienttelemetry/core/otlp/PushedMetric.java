@@ -18,8 +18,12 @@ public final class PushedMetric {
     byte temporality;
     boolean monotonic;
 
+/** Whether its bytes can be copied as a whole: no point was added, dropped or resized. */
+boolean intact;
+
     // Positions in the bytes. The suffix is the part of the data after the points.
-    int start;
+    int fieldStart;
+int start;
     int unitStart;
     int unitEnd;
     int dataStart;
@@ -98,7 +102,7 @@ public final class PushedMetric {
 
     /** Returns the resource that contains this metric. */
     public PushedResource resource() {
-        return push.resources.get(resource);
+        return push.resources.at(resource);
     }
 
     /** Returns the position of its resource in {@link Push#resources}. */

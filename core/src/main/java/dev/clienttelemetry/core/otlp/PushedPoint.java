@@ -71,7 +71,7 @@ public final class PushedPoint extends Attributed {
      * without {@code topic} or {@code partition}, for the same records. A total must skip the coarse points.
      */
     public boolean isCoarse() {
-        return form < push.metrics.get(push.metrics.get(metric).firstOfName).finestForm;
+        return form < push.metrics.at(push.metrics.at(metric).firstOfName).finestForm;
     }
 
     /** Returns the start time; 0 if it is absent. */
@@ -117,10 +117,11 @@ public final class PushedPoint extends Attributed {
     /** Removes the point from its metric. {@link #next} still works. */
     public void drop() {
         dropped = true;
+resized();
     }
 
     /**
-     * Changes a point of a gauge or a sum that {@linkplain #hasValue has a value}.
+     * Changes a point of a sum that {@linkplain #hasValue has a value}.
      *
      * @param bits the new value: an integer, or the bits of a double
      */
@@ -130,10 +131,19 @@ public final class PushedPoint extends Attributed {
         value = bits;
         isDouble = bitsOfDouble;
         changed = true;
+if (startTimeAt < 0) {
+resized();
+}
     }
 
     /** Adds a point of value 0 to the output, before this one and with the same start time and attributes. */
     public void precedeWithZero(long timeOfZero) {
         zeroTime = timeOfZero;
-    }
+resized();
+}
+
+@Override
+void resized() {
+push.metrics.at(metric).intact = false;
+}
 }

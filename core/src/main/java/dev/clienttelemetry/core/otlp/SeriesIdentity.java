@@ -32,7 +32,7 @@ public final class SeriesIdentity {
     public void identify(PushedPoint point) {
         if (metric != point.metric) {
             metric = point.metric;
-            identifyMetric(push.metrics.get(metric));
+            identifyMetric(push.metrics.at(metric));
         }
         chain(pointHash, metricHash.high, metricHash.low, point, point.attributesStart, point.tailStart);
     }
@@ -55,7 +55,7 @@ public final class SeriesIdentity {
         }
         if (scope != next.scope) {
             scope = next.scope;
-            Container message = push.scopes.get(scope);
+            Container message = push.scopes.at(scope);
             // The swapped halves distinguish an attribute of the scope from the same attribute of the resource.
             chain(scopeHash, resourceHash.low, resourceHash.high, message, message.start, message.end);
         }

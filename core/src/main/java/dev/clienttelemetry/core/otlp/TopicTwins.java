@@ -56,7 +56,7 @@ final class TopicTwins {
     /** Hashes the name and the attributes of a point, with underscores instead of the dots in its topic. */
     private long underscoredSeries(PushedPoint point) {
         dotted = false;
-        long name = push.metrics.get(point.metric).nameHash;
+        long name = push.metrics.at(point.metric).nameHash;
         long series = name;
         AttributeReader attributes = point.attributes();
         for (int at = point.attributesStart; attributes.next(); at = attributes.position()) {
