@@ -35,7 +35,7 @@ class LayersTest {
             "subscription",
             "application",
             "convert",
-            "otlp",
+            
             "export",
             "instance",
             "memory",

@@ -14,7 +14,9 @@ import java.util.EnumSet;
 
 /** What every benchmark assumes of the host: its default settings and a client as brokers see one. */
 final class Host {
-    static final Client CLIENT = new Client(
+    static final String CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk";
+
+static final Client CLIENT = new Client(
             "orders-service-7",
             "apache-kafka-java",
             "4.4.0",
@@ -25,10 +27,7 @@ final class Host {
             "SASL_SSL");
 
     static final ConversionSettings SETTINGS = new ConversionSettings(
-            EnumSet.range(Label.CLIENT_INSTANCE_ID, Label.BROKER_ID),
-            "client_id",
-            "1",
-            null,
+            EnumSet.complementOf(EnumSet.of(Label.CLIENT_SOURCE_PORT, Label.LISTENER_NAME, Label.SECURITY_PROTOCOL)), "client_application", "1", CLUSTER_ID,
             Temporality.CUMULATIVE,
             true,
             Exclusion.NONE,

@@ -104,19 +104,7 @@ final class Exporters {
     private static Exporter topic(TopicSettings settings) {
         String addresses = ConfigText.of(settings.producer().get("bootstrap.servers"));
         return TopicExporter.open(
-                settings, Exporters::labels, () -> new ListenerProbe(PROBE_TIMEOUT).refusal(addresses));
-    }
-
-    /** Returns all labels of a push, also those that are not configured for the payload. */
-    private static Map<String, String> labels(ServiceIdentity host, OutgoingPush push) {
-        Map<String, String> labels = new LinkedHashMap<>();
-        for (Label label : Label.values()) {
-            String value = Labels.value(label, host.nodeId(), host.clusterId(), push.instance(), push.client());
-            if (value != null && !value.isEmpty()) {
-                labels.put(label.key(), value);
-            }
-        }
-        return labels;
+                settings,  () -> new ListenerProbe(PROBE_TIMEOUT).refusal(addresses));
     }
 
     private void connect(Exporter exporter, DeliverySettings configured, ExporterMetrics metrics) {

@@ -4,10 +4,12 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.core.otlp.RefusalReason;
-import dev.clienttelemetry.reporter.Codec;
+import dev.clienttelemetry.convert.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
@@ -21,7 +23,7 @@ final class PushPayload {
     private final boolean maybeCompressed;
 
     /**
-     * Creates it.
+     * Creates the reader for one host.
      *
      * @param maxBytes the most bytes that a decompressed payload may have: {@code telemetry.max.bytes}
      * @param maybeCompressed whether the host hands payloads over as clients compressed them. If it does not,
@@ -40,7 +42,7 @@ final class PushPayload {
      * @return the payload, or null if it is compressed and larger than the bound
      * @throws MalformedPushException if the bytes are malformed OTLP
      */
-    byte[] read(ByteBuffer data) throws MalformedPushException {
+    byte @Nullable [] read(ByteBuffer data) throws MalformedPushException {
         int start = data.position();
         byte[] bytes = new byte[data.remaining()];
         data.get(start, bytes);
@@ -64,13 +66,13 @@ final class PushPayload {
     /**
      * A raw block of snappy has no magic bytes: malformed bytes are the payload if they decompress to well-formed OTLP.
      */
-    private byte[] readOrDecompressRawSnappy(byte[] bytes) throws MalformedPushException {
+    private byte @Nullable [] readOrDecompressRawSnappy(byte[] bytes) throws MalformedPushException {
         try {
             return checked(bytes);
         } catch (MalformedPushException malformed) {
             byte[] decompressed;
             try {
-                decompressed = Codec.decompressRawSnappy(bytes, maxBytes);
+                decompressed = Codec.SNAPPY.decompress(bytes, maxBytes);
             } catch (IOException notSnappy) {
                 throw malformed;
             }
@@ -78,8 +80,8 @@ final class PushPayload {
         }
     }
 
-    /** Returns well-formed OTLP, or null for null. */
-    private static byte[] checked(byte[] bytes) throws MalformedPushException {
+    
+    private static byte @Nullable [] checked(byte @Nullable [] bytes) throws MalformedPushException {
         if (bytes != null) {
             PushCheck.check(bytes, bytes.length);
         }

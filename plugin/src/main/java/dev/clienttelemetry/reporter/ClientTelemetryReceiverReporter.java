@@ -15,7 +15,7 @@ import org.apache.kafka.server.telemetry.ClientTelemetryReceiver;
 public final class ClientTelemetryReceiverReporter extends BrokerReporter implements ClientTelemetry {
     /** Creates a reporter that waits to be configured. */
     public ClientTelemetryReceiverReporter() {
-        this(Codec.isLeftToPlugins());
+        this(isKafka37());
     }
 
     ClientTelemetryReceiverReporter(boolean compressionIsLeftToPlugins) {
@@ -27,4 +27,14 @@ public final class ClientTelemetryReceiverReporter extends BrokerReporter implem
         BrokerReceiver receiver = receiver();
         return (context, payload) -> receiver.push(context, payload, 0);
     }
+
+/** Detects 3.7, which leaves pushes compressed, by the absence of a class added in 3.8. */
+private static boolean isKafka37() {
+try {
+Class.forName("org.apache.kafka.common.compress.Compression", false, ClientTelemetry.class.getClassLoader());
+return false;
+} catch (ClassNotFoundException e) {
+return true;
+}
+}
 }

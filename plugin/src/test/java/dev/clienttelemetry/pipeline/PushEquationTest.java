@@ -13,7 +13,7 @@ import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.reporter.ClientTelemetryConfig;
-import dev.clienttelemetry.reporter.Codec;
+import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.RefusalReason;
-import dev.clienttelemetry.reporter.Codec;
+import dev.clienttelemetry.convert.Codec;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.io.IOException;
 import java.io.InputStream;
@@ -116,7 +116,7 @@ public class PushPayloadTest {
     void whereTheHostDecompressesCompressedBytesAreUnsound(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
 
-        assertThat(Codec.isLeftToPlugins()).as("on Kafka 4.4").isFalse();
+        
         assertThatThrownBy(() -> new PushPayload(1_048_576, false).read(ByteBuffer.wrap(compressed)))
                 .isInstanceOf(MalformedPushException.class)
                 .hasMessageNotContaining("decompress");
@@ -152,16 +152,7 @@ public class PushPayloadTest {
 
         assertRefused(hugeChunk, RefusalReason.UNDECOMPRESSABLE);
         assertThat(Codec.recognise(hugeResult)).isEqualTo(Codec.SNAPPY);
-        assertThatNothingIsAllocated(hugeResult);
-    }
-
-    private void assertThatNothingIsAllocated(byte[] bytes) {
-        // 2 GiB would not fit into the tests' heap: null says that the declared length was enough to know.
-        try {
-            assertThat(payloads.read(ByteBuffer.wrap(bytes))).isNull();
-        } catch (MalformedPushException e) {
-            throw new AssertionError(e);
-        }
+        assertRefused(hugeResult, RefusalReason.UNDECOMPRESSABLE);
     }
 
     @ParameterizedTest

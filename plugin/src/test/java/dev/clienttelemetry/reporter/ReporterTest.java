@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.convert.Codec;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -405,9 +407,7 @@ class ReporterTest {
                             receiver.grpcEndpoint().toString(),
                             "grpc",
                             "authorization",
-                            "labels: client_instance_id, client_id, client_software_name, client_software_version,"
-                                    + " client_source_address, principal, broker_id",
-                            "service.name: client_id")
+                            "labels: client_instance_id, client_id, client_application, client_software_name, client_software_version," + " client_source_address, principal, broker_id, cluster_id", "service.name: client_application")
                     .doesNotContain("s3cret"));
         }
     }

@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.core.label.ApplicationRules;
+import org.jspecify.annotations.Nullable;
+
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.message.Quoted;
@@ -40,7 +43,7 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true,
         mixinStandardHelpOptions = true,
         description = {
-            "Show which subscriptions match a client, why the others do not, and what the client is asked for.",
+            "Show a client's application name, the subscriptions that match it, and the metrics that they request.",
             "A selector on an attribute that is not given does not match."
         })
 final class MatchCommand implements Callable<Integer> {
@@ -62,7 +65,16 @@ final class MatchCommand implements Callable<Integer> {
     @Option(names = "--client-id", paramLabel = "ID", description = "client.id.")
     private String clientId;
 
-    @Option(names = "--software-name", paramLabel = "NAME", description = "For example apache-kafka-java.")
+    @Option(names = "--group-id", paramLabel = "ID", description = "group.id, for the application name.")
+private @Nullable String groupId;
+
+@Option(names = "--principal", paramLabel = "PRINCIPAL", description = "For example User:alice, for the application name.")
+private @Nullable String principal;
+
+@Option(names = "--application-rules", paramLabel = "RULES", description = "The brokers' " + ApplicationRules.CONFIG_KEY + ".")
+private String applicationRules = "";
+
+@Option(names = "--software-name", paramLabel = "NAME", description = "For example apache-kafka-java.")
     private String softwareName;
 
     @Option(names = "--software-version", paramLabel = "VERSION", description = "For example 4.4.0.")
@@ -87,7 +99,13 @@ final class MatchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidSourceException, ClusterException {
-        if ((path == null) == !cluster.isGiven()) {
+        ApplicationRules.Match application = application();
+PrintWriter out = spec.commandLine().getOut();
+if (path == null && !cluster.isGiven() && (clientId != null || groupId != null || principal != null)) {
+out.println(output.inJson() ? Json.indented(applicationJson(application)) : text(application));
+return ExitCode.OK;
+}
+if ((path == null) == !cluster.isGiven()) {
             throw new ParameterException(
                     spec.commandLine(), "Name the subscriptions by either a PATH or --bootstrap-server");
         }
@@ -103,14 +121,32 @@ final class MatchCommand implements Callable<Integer> {
         }
         CompiledSubscription compiled = set.compile(id, client);
         Integer subscriptionId = path == null || id == null ? null : compiled.subscriptionId(id);
-        PrintWriter out = spec.commandLine().getOut();
         if (output.inJson()) {
-            out.println(Json.indented(json(set, id, client, compiled, subscriptionId)));
-        } else {
-            print(out, set, id, client, compiled, subscriptionId);
-        }
-        return ExitCode.OK;
-    }
+Map<String, Object> json = json(set, id, client, compiled, subscriptionId);
+json.putAll(applicationJson(application));
+out.println(Json.indented(json));
+} else {
+print(out, set, id, client, compiled, subscriptionId);
+out.println(text(application));
+}
+return ExitCode.OK;
+}
+
+private ApplicationRules.Match application() {
+try {
+return ApplicationRules.parse(applicationRules).match(clientId, groupId, principal);
+} catch (IllegalArgumentException e) {
+throw new ParameterException(spec.commandLine(), "--application-rules: " + e.getMessage());
+}
+}
+
+private static String text(ApplicationRules.Match application) {
+return "Application: " + Quoted.text(application.name()) + " (rule: " + Quoted.text(application.rule()) + ")";
+}
+
+private static Map<String, Object> applicationJson(ApplicationRules.Match application) {
+return Map.of("application", application.name(), "rule", application.rule());
+}
 
     private Uuid instanceId() {
         if (instanceId == null) {

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.core.otlp.Push;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -125,6 +127,7 @@ class ClientMetricsTest {
                             org.apache.kafka.consumer.
                         Push interval: 300000 ms
                         SubscriptionId: -134327707
+                        Application: orders (rule: client-id)
                         """);
     }
 
@@ -438,4 +441,11 @@ class ClientMetricsTest {
         int exitCode = command.execute(arguments);
         return new Run(exitCode, out.toString(), err.toString());
     }
+
+@Test
+void matchShowsTheApplicationAndItsRule() {
+assertThat(run("match", "--client-id", "rdkafka", "--group-id", "email-sender").out).isEqualTo("Application: email-sender (rule: group)\n");
+assertThat(run("match", "--principal", "User:a", "--application-rules", "principal=User:(.) => team-$1").out).isEqualTo("Application: team-a (rule: principal=User:(.) => team-$1)\n");
+assertThat(run("match", "--client-id", "a", "--application-rules", "a").err).contains("must end with =>");
+}
 }

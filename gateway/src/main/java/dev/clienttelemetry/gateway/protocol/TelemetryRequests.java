@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
+import dev.clienttelemetry.convert.Codec;
+import java.util.List;
+
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.subscription.CompiledSubscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
@@ -26,6 +29,9 @@ import org.apache.kafka.common.protocol.Errors;
  * <p>Thread-safe. Calls the exporter on the calling thread, which may therefore block.
  */
 public final class TelemetryRequests {
+/** zstd, lz4, gzip and snappy, in Apache Kafka's order. Type 0, no compression, is always accepted. */
+private static final List<Byte> OFFERED_COMPRESSION_TYPES = List.of((byte) 4, (byte) 3, (byte) 1, (byte) 2);
+
     private final InstanceStates instances;
     private final Consumer<PushedMetrics> exporter;
     private final int maxBytes;
@@ -90,7 +96,7 @@ public final class TelemetryRequests {
                 .setClientInstanceId(Uuid.ZERO_UUID.equals(headerId) ? id : Uuid.ZERO_UUID)
                 .setSubscriptionId(subscription.subscriptionId(id))
                 .setRequestedMetrics(RequestedMetrics.of(subscription.metrics(), client))
-                .setAcceptedCompressionTypes(PushCompression.OFFERED)
+                .setAcceptedCompressionTypes(OFFERED_COMPRESSION_TYPES)
                 .setPushIntervalMs(subscription.intervalMs())
                 .setTelemetryMaxBytes(maxBytes)
                 .setDeltaTemporality(true);
@@ -142,7 +148,7 @@ public final class TelemetryRequests {
             metrics.unknownSubscriptions().increment();
             return Errors.UNKNOWN_SUBSCRIPTION_ID;
         }
-        if (PushCompression.of(request.compressionType()) == null) {
+        if (request.compressionType() != 0 && Codec.of(request.compressionType()) == null) {
             metrics.unsupportedCompressions().increment();
             return Errors.UNSUPPORTED_COMPRESSION_TYPE;
         }
@@ -162,14 +168,16 @@ public final class TelemetryRequests {
         payload.duplicate().get(pushed);
         byte[] bytes;
         try {
-            bytes = DecompressedMetrics.of(pushed, PushCompression.of(request.compressionType()), maxBytes);
-        } catch (DecompressedMetrics.TooLargeException e) {
-            metrics.tooLarge().increment();
-            return Errors.TELEMETRY_TOO_LARGE;
-        } catch (IOException e) {
-            metrics.undecompressable().increment();
-            return Errors.INVALID_RECORD;
-        }
+            Codec codec = Codec.of(request.compressionType());
+bytes = codec == null ? pushed : codec.decompress(pushed, maxBytes);
+} catch (IOException | LinkageError e) {
+metrics.undecompressable().increment();
+return Errors.INVALID_RECORD;
+}
+if (bytes == null) {
+metrics.tooLarge().increment();
+return Errors.TELEMETRY_TOO_LARGE;
+}
         try {
             exporter.accept(
                     new PushedMetrics(request.clientInstanceId(), client, request.terminating(), intervalMs, bytes));

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
+import dev.clienttelemetry.convert.Codec;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -52,42 +54,43 @@ class DecompressionCost {
                 ByteBuffer sample = CompressedSample.of(text, type);
                 byte[] compressed = new byte[sample.remaining()];
                 sample.get(compressed);
-                measure("text", PushCompression.of(type.id), compressed, BYTES);
+                measure("text", Codec.of(type.id), compressed, BYTES);
             }
         }
         int mostZstd = BLOCKS - 2; // with the head's and the end
         measure(
                 "new tables",
-                PushCompression.ZSTD,
+                Codec.ZSTD,
                 joined(ZSTD_HEAD, ZSTD_BLOCK, mostZstd, ZSTD_END),
                 8 + 3 * mostZstd);
-        measure("new tables, 1 MiB", PushCompression.ZSTD, filled(ZSTD_HEAD, ZSTD_BLOCK, ZSTD_END), -1);
-        measure("new tables, 1 MiB", PushCompression.GZIP, deflateTables(Integer.MAX_VALUE), -1);
-        measure("new tables and none", PushCompression.GZIP, deflateTables(BLOCKS), 0);
+        measure("new tables, 1 MiB", Codec.ZSTD, filled(ZSTD_HEAD, ZSTD_BLOCK, ZSTD_END), -1);
+        measure("new tables, 1 MiB", Codec.GZIP, deflateTables(Integer.MAX_VALUE), -1);
+        measure("new tables and none", Codec.GZIP, deflateTables(BLOCKS), 0);
         byte[] member = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0};
-        measure("members, 1 MiB", PushCompression.GZIP, filled(member, member, member), -1);
+        measure("members, 1 MiB", Codec.GZIP, filled(member, member, member), -1);
         ByteArrayOutputStream lz4 = new ByteArrayOutputStream();
         new LZ4FrameOutputStream(lz4).close();
         byte[] lz4Head = Arrays.copyOf(lz4.toByteArray(), 7);
         byte[] lz4Block = {1, 0, 0, 0, 0};
-        measure("empty blocks", PushCompression.LZ4, joined(lz4Head, lz4Block, BLOCKS, new byte[4]), 0);
-        measure("empty blocks, 1 MiB", PushCompression.LZ4, filled(lz4Head, lz4Block, new byte[4]), -1);
+        measure("empty blocks", Codec.LZ4, joined(lz4Head, lz4Block, BLOCKS, new byte[4]), 0);
+        measure("empty blocks, 1 MiB", Codec.LZ4, filled(lz4Head, lz4Block, new byte[4]), -1);
         byte[] snappyHead = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0, 0, 0, 0, 1, 0, 0, 0, 1};
         byte[] snappyBlock = {0, 0, 0, 1, 0};
-        measure("empty chunks", PushCompression.SNAPPY, joined(snappyHead, snappyBlock, BLOCKS, new byte[0]), 0);
-        measure("empty chunks, 1 MiB", PushCompression.SNAPPY, filled(snappyHead, snappyBlock, new byte[0]), -1);
+        measure("empty chunks", Codec.SNAPPY, joined(snappyHead, snappyBlock, BLOCKS, new byte[0]), 0);
+        measure("empty chunks, 1 MiB", Codec.SNAPPY, filled(snappyHead, snappyBlock, new byte[0]), -1);
     }
 
     /** Prints the least CPU time of several rounds. The expected length is negative where the input is refused. */
-    private static void measure(String what, PushCompression compression, byte[] input, int expected) {
+    private static void measure(String what, Codec compression, byte[] input, int expected) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long least = Long.MAX_VALUE;
         int length = -1;
         for (int round = 0; round < ROUNDS; round++) {
             long start = threads.getCurrentThreadCpuTime();
             try {
-                length = DecompressedMetrics.of(input, compression, BYTES).length;
-            } catch (IOException | DecompressedMetrics.TooLargeException refused) {
+                byte[] output = compression.decompress(input, BYTES);
+length = output == null ? -1 : output.length;
+            } catch (IOException refused) {
                 length = -1;
             }
             least = Math.min(least, threads.getCurrentThreadCpuTime() - start);

@@ -41,7 +41,6 @@ public final class TopicExporter implements Exporter {
     private static final long MAX_PAUSE_MS = 10_000;
 
     private final TopicSettings settings;
-    private final BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels;
 
     private final Reachability reachability;
     final TopicProducer producer;
@@ -94,14 +93,12 @@ public final class TopicExporter implements Exporter {
 
     TopicExporter(
             TopicSettings settings,
-            BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels,
             Supplier<@Nullable String> refusal,
             TopicProducer.Preparation preparation,
             Supplier<Producer<byte[], byte[]>> factory,
             Logger log,
             long minPauseMs) {
         this.settings = settings;
-        this.labels = labels;
 
         this.reachability = new Reachability("Topic " + settings.name(), log, System::nanoTime);
         this.producer = new TopicProducer(
@@ -118,16 +115,13 @@ public final class TopicExporter implements Exporter {
      * Creates the exporter; connects to nothing.
      *
      * @param settings the settings
-     * @param labels returns all known labels of a push by their keys
      * @param refusal returns why no bootstrap server can be connected to, if that is the case; takes at most half a second
      */
     public static TopicExporter open(
             TopicSettings settings,
-            BiFunction<ServiceIdentity, OutgoingPush, Map<String, String>> labels,
             Supplier<@Nullable String> refusal) {
         return new TopicExporter(
                 settings,
-                labels,
                 refusal,
                 new TopicPreparation(settings, () -> Admin.create(settings.admin()), LOG),
                 () -> new KafkaProducer<>(settings.producer(), new ByteArraySerializer(), new ByteArraySerializer()),
@@ -153,7 +147,7 @@ public final class TopicExporter implements Exporter {
     @Override
     public void start(ServiceIdentity identity) {
         nodeId = identity.nodeId();
-        records = new TopicRecords(settings.name(), labels, identity);
+        records = new TopicRecords(settings.name(), identity);
         producer.start();
     }
 

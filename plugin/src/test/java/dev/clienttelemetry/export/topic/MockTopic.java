@@ -42,10 +42,7 @@ public final class MockTopic {
                 new TopicSettings(NAME, true, 6, 3, 21_600_000, 1L << 30, TopicSettings.producer(Map.of(), 1 << 20));
         exporter = new TopicExporter(
                 settings,
-                (host, push) -> Map.of(
-                        "client_instance_id", push.instance().idText(),
-                        "client_id", String.valueOf(push.client().clientId()),
-                        "broker_id", host.nodeId()),
+                
                 () -> obstacle,
                 this::prepare,
                 this::producer,

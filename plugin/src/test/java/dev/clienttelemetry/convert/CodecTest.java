@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.gateway.protocol;
+package dev.clienttelemetry.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,16 +22,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.xerial.snappy.Snappy;
 import org.xerial.snappy.SnappyOutputStream;
 
-class DecompressedMetricsTest {
+class CodecTest {
     private static final int LIMIT = 1_000_000;
 
     @Test
     void exactlyTheLimitIsAllowedAndOneMoreIsNot() throws Exception {
-        assertThat(DecompressedMetrics.of(gzip(new byte[LIMIT]), PushCompression.GZIP, LIMIT))
+        assertThat(Codec.GZIP.decompress(gzip(new byte[LIMIT]), LIMIT))
                 .hasSize(LIMIT);
         byte[] bomb = gzip(new byte[LIMIT + 1]);
-        assertThatThrownBy(() -> DecompressedMetrics.of(bomb, PushCompression.GZIP, LIMIT))
-                .isInstanceOf(DecompressedMetrics.TooLargeException.class);
+        assertThat(Codec.GZIP.decompress(bomb, LIMIT)).isNull();
     }
 
     @Test
@@ -41,19 +40,16 @@ class DecompressedMetricsTest {
         while (members.hasRemaining()) {
             members.put(member);
         }
-        assertThatThrownBy(() -> DecompressedMetrics.of(members.array(), PushCompression.GZIP, LIMIT))
+        assertThatThrownBy(() -> Codec.GZIP.decompress(members.array(), LIMIT))
                 .isInstanceOf(IOException.class);
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = PushCompression.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE"})
-    void aClientThatFlushesEveryKilobyteIsRead(PushCompression compression) throws Exception {
+    @EnumSource
+    void aClientThatFlushesEveryKilobyteIsRead(Codec compression) throws Exception {
         byte[] bytes = random(LIMIT);
 
-        assertThat(DecompressedMetrics.of(compress(compression, bytes, 1024), compression, LIMIT))
+        assertThat(compression.decompress(compress(compression, bytes, 1024), LIMIT))
                 .isEqualTo(bytes);
     }
 
@@ -61,26 +57,25 @@ class DecompressedMetricsTest {
     void theWindowOfAZstdFrameIsBounded() throws Exception {
         // Empty, RFC 8878, 3.1.1.1.2: a window of 2 to the power of 10 and the upper five bits.
         byte[] frame = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0, 13 << 3, 1, 0, 0};
-        assertThat(DecompressedMetrics.of(frame, PushCompression.ZSTD, LIMIT)).isEmpty();
+        assertThat(Codec.ZSTD.decompress(frame, LIMIT)).isEmpty();
 
         frame[5] = 14 << 3;
-        assertThatThrownBy(() -> DecompressedMetrics.of(frame, PushCompression.ZSTD, LIMIT))
+        assertThatThrownBy(() -> Codec.ZSTD.decompress(frame, LIMIT))
                 .isInstanceOf(IOException.class);
     }
 
     @Test
     void theChunksOfASnappyStreamAreBoundedTogether() throws Exception {
-        byte[] stream = compress(PushCompression.SNAPPY, new byte[LIMIT + 1], LIMIT + 1);
+        byte[] stream = compress(Codec.SNAPPY, new byte[LIMIT + 1], LIMIT + 1);
 
-        assertThatThrownBy(() -> DecompressedMetrics.of(stream, PushCompression.SNAPPY, LIMIT))
-                .isInstanceOf(DecompressedMetrics.TooLargeException.class);
+        assertThat(Codec.SNAPPY.decompress(stream, LIMIT)).isNull();
     }
 
     @Test
     void aRawSnappyBlockIsReadToo() throws Exception {
         byte[] bytes = random(5_000);
 
-        assertThat(DecompressedMetrics.of(Snappy.compress(bytes), PushCompression.SNAPPY, LIMIT))
+        assertThat(Codec.SNAPPY.decompress(Snappy.compress(bytes), LIMIT))
                 .isEqualTo(bytes);
     }
 
@@ -95,7 +90,7 @@ class DecompressedMetricsTest {
             }
         }
 
-        byte[] read = DecompressedMetrics.of(joined.toByteArray(), PushCompression.SNAPPY, LIMIT);
+        byte[] read = Codec.SNAPPY.decompress(joined.toByteArray(), LIMIT);
 
         assertThat(Arrays.copyOf(read, first.length)).isEqualTo(first);
         assertThat(Arrays.copyOfRange(read, first.length, read.length)).isEqualTo(second);
@@ -111,18 +106,15 @@ class DecompressedMetricsTest {
                 .put(block)
                 .array();
 
-        assertThatThrownBy(() -> DecompressedMetrics.of(block, PushCompression.SNAPPY, LIMIT))
-                .isInstanceOf(DecompressedMetrics.TooLargeException.class);
-        assertThatThrownBy(() -> DecompressedMetrics.of(stream, PushCompression.SNAPPY, LIMIT))
-                .isInstanceOf(DecompressedMetrics.TooLargeException.class);
+        assertThatThrownBy(() -> Codec.SNAPPY.decompress(block, LIMIT))
+                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Codec.SNAPPY.decompress(stream, LIMIT))
+                .isInstanceOf(IOException.class);
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = PushCompression.class,
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"NONE"})
-    void whatIsNoSuchCompressionIsAnIoExceptionAndNothingElse(PushCompression compression) {
+    @EnumSource
+    void whatIsNoSuchCompressionIsAnIoExceptionAndNothingElse(Codec compression) {
         Random random = new Random(7);
         byte[][] heads = {
             {},
@@ -139,8 +131,8 @@ class DecompressedMetricsTest {
                 bytes[j] = (byte) random.nextInt();
             }
             try {
-                DecompressedMetrics.of(bytes, compression, LIMIT);
-            } catch (IOException | DecompressedMetrics.TooLargeException expected) {
+                compression.decompress(bytes, LIMIT);
+            } catch (IOException expected) {
                 refused++;
             }
         }
@@ -155,7 +147,7 @@ class DecompressedMetricsTest {
         return out.toByteArray();
     }
 
-    private static byte[] compress(PushCompression compression, byte[] bytes, int flushEvery) throws IOException {
+    private static byte[] compress(Codec compression, byte[] bytes, int flushEvery) throws IOException {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (OutputStream out =
                 switch (compression) {
