@@ -35,7 +35,6 @@ class LayersTest {
             "subscription",
             "application",
             "convert",
-            
             "export",
             "instance",
             "memory",

@@ -25,13 +25,13 @@ final class DecodeAndEncode {
                 attribute("client_instance_id", instanceId),
                 attribute("client_id", client.clientId()),
                 attribute("client_application", "orders-service"),
-attribute("client_software_name", client.softwareName()),
+                attribute("client_software_name", client.softwareName()),
                 attribute("client_software_version", client.softwareVersion()),
                 attribute("client_source_address", client.sourceAddress()),
                 attribute("principal", client.principal()),
                 attribute("broker_id", brokerId),
                 attribute("cluster_id", Host.CLUSTER_ID),
-attribute("service.name", "orders-service"),
+                attribute("service.name", "orders-service"),
                 attribute("service.instance.id", instanceId));
     }
 

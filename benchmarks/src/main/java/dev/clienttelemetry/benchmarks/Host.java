@@ -16,7 +16,7 @@ import java.util.EnumSet;
 final class Host {
     static final String CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk";
 
-static final Client CLIENT = new Client(
+    static final Client CLIENT = new Client(
             "orders-service-7",
             "apache-kafka-java",
             "4.4.0",
@@ -27,7 +27,10 @@ static final Client CLIENT = new Client(
             "SASL_SSL");
 
     static final ConversionSettings SETTINGS = new ConversionSettings(
-            EnumSet.complementOf(EnumSet.of(Label.CLIENT_SOURCE_PORT, Label.LISTENER_NAME, Label.SECURITY_PROTOCOL)), "client_application", "1", CLUSTER_ID,
+            EnumSet.complementOf(EnumSet.of(Label.CLIENT_SOURCE_PORT, Label.LISTENER_NAME, Label.SECURITY_PROTOCOL)),
+            "client_application",
+            "1",
+            CLUSTER_ID,
             Temporality.CUMULATIVE,
             true,
             Exclusion.NONE,

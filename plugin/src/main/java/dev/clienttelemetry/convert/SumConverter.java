@@ -256,7 +256,7 @@ final class SumConverter {
         long time = point.time();
         long flags = rows[row + SeriesTable.FLAGS];
         long sequenceStart = rows[row + SeriesTable.SEQUENCE_START];
-        
+
         if ((flags & SeriesTable.ZERO_PENDING) != 0) {
             long sent = rows[row + SeriesTable.LAST_SENT];
             long before = Long.compareUnsigned(sequenceStart, sent) >= 0 ? sequenceStart : sent;
@@ -268,7 +268,7 @@ final class SumConverter {
             }
         }
         point.set(sequenceStart, time, rows[row + SeriesTable.SUM], isDouble(row));
-        
+
         rows[row + SeriesTable.LAST_SENT] = time;
         rows[row + SeriesTable.FLAGS] = flags & ~(SeriesTable.IS_HOLDING | SeriesTable.ZERO_PENDING);
     }

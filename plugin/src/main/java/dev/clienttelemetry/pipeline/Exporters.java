@@ -6,7 +6,6 @@ package dev.clienttelemetry.pipeline;
 
 import dev.clienttelemetry.connection.ConfigText;
 import dev.clienttelemetry.core.connection.ListenerProbe;
-import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.delivery.DeliveryLoop;
 import dev.clienttelemetry.export.delivery.DeliverySettings;
@@ -15,11 +14,9 @@ import dev.clienttelemetry.export.otlp.OtelProperties;
 import dev.clienttelemetry.export.otlp.OtlpExporter;
 import dev.clienttelemetry.export.queue.ExportBuffer;
 import dev.clienttelemetry.export.queue.Intake;
-import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.export.queue.SendQueue;
 import dev.clienttelemetry.export.topic.TopicExporter;
 import dev.clienttelemetry.export.topic.TopicSettings;
-import dev.clienttelemetry.instance.Labels;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
@@ -29,9 +26,7 @@ import dev.clienttelemetry.reporter.ClientTelemetryConfig;
 import dev.clienttelemetry.reporter.ExporterKeys;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,8 +98,7 @@ final class Exporters {
 
     private static Exporter topic(TopicSettings settings) {
         String addresses = ConfigText.of(settings.producer().get("bootstrap.servers"));
-        return TopicExporter.open(
-                settings,  () -> new ListenerProbe(PROBE_TIMEOUT).refusal(addresses));
+        return TopicExporter.open(settings, () -> new ListenerProbe(PROBE_TIMEOUT).refusal(addresses));
     }
 
     private void connect(Exporter exporter, DeliverySettings configured, ExporterMetrics metrics) {

@@ -4,15 +4,14 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import org.jspecify.annotations.Nullable;
-
+import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.core.otlp.RefusalReason;
-import dev.clienttelemetry.convert.Codec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Copies a push's payload out of the host's buffer, decompresses it if necessary and checks it. Stateless and
@@ -80,7 +79,6 @@ final class PushPayload {
         }
     }
 
-    
     private static byte @Nullable [] checked(byte @Nullable [] bytes) throws MalformedPushException {
         if (bytes != null) {
             PushCheck.check(bytes, bytes.length);

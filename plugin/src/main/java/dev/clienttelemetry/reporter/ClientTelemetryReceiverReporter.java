@@ -28,13 +28,14 @@ public final class ClientTelemetryReceiverReporter extends BrokerReporter implem
         return (context, payload) -> receiver.push(context, payload, 0);
     }
 
-/** Detects 3.7, which leaves pushes compressed, by the absence of a class added in 3.8. */
-private static boolean isKafka37() {
-try {
-Class.forName("org.apache.kafka.common.compress.Compression", false, ClientTelemetry.class.getClassLoader());
-return false;
-} catch (ClassNotFoundException e) {
-return true;
-}
-}
+    /** Detects 3.7, which leaves pushes compressed, by the absence of a class added in 3.8. */
+    private static boolean isKafka37() {
+        try {
+            Class.forName(
+                    "org.apache.kafka.common.compress.Compression", false, ClientTelemetry.class.getClassLoader());
+            return false;
+        } catch (ClassNotFoundException e) {
+            return true;
+        }
+    }
 }

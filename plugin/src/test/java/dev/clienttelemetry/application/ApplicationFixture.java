@@ -43,6 +43,7 @@ final class ApplicationFixture {
     List<String> attributes = List.of("group_id", "topic");
     List<String> histograms = List.of();
     List<String> excluded = List.of();
+    List<String> excludedAttributes = List.of();
     long maxBytes = 128 << 20;
     boolean delta;
     long nanos = TimeUnit.HOURS.toNanos(1);
@@ -87,7 +88,7 @@ final class ApplicationFixture {
                 "cluster-1",
                 delta ? Temporality.DELTA : Temporality.CUMULATIVE,
                 true,
-                new Exclusion(excluded, List.of()),
+                new Exclusion(excluded, excludedAttributes),
                 ApplicationRules.BUILT_IN);
     }
 

@@ -4,71 +4,85 @@
  */
 package dev.clienttelemetry.convert;
 
-import dev.clienttelemetry.core.client.Client;
-import java.util.List;
-import dev.clienttelemetry.metrics.PointDropReason;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.counter;
 import static dev.clienttelemetry.convert.ConverterFixture.delta;
 import static dev.clienttelemetry.convert.ConverterFixture.gauge;
+import static dev.clienttelemetry.convert.ConverterFixture.metrics;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
 import static dev.clienttelemetry.convert.ConverterFixture.resource;
 import static dev.clienttelemetry.convert.ConverterFixture.sums;
-import static dev.clienttelemetry.convert.ConverterFixture.metrics;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.metrics.PointDropReason;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
-import io.opentelemetry.proto.metrics.v1.Metric;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class ClientPushReaderTest {
-private final ConverterFixture fixture = new ConverterFixture();
+    private final ConverterFixture fixture = new ConverterFixture();
 
-@Test
-void anUnderscorePointIsDroppedBeforeOrAfterItsDottedTwin() {
-MetricsData push = push(counter("records", point("a_b_v1", 0), point("a_b.v1", 0)), gauge("lag", point("a_b.v1", 0))).toBuilder()
-.mergeFrom(push(resource(attribute("group_id", "g")), gauge("lag", point("a_b_v1", 0)))).build();
+    @Test
+    void anUnderscorePointIsDroppedBeforeOrAfterItsDottedTwin() {
+        MetricsData push = push(
+                        counter("records", point("a_b_v1", 0), point("a_b.v1", 0)), gauge("lag", point("a_b.v1", 0)))
+                .toBuilder()
+                .mergeFrom(push(resource(attribute("group_id", "g")), gauge("lag", point("a_b_v1", 0))))
+                .build();
 
-MetricsData converted = fixture.convert(push);
+        MetricsData converted = fixture.convert(push);
 
-assertThat(converted.toString()).contains("a_b.v1").doesNotContain("a_b_v1");
-assertThat(sums(converted)).containsExactly("1000-1001:0", "1000-2000:1000");
-assertThat(fixture.metrics.pointsDropped().total(PointDropReason.TOPIC_TWIN)).isEqualTo(2);
-}
+        assertThat(converted.toString()).contains("a_b.v1").doesNotContain("a_b_v1");
+        assertThat(sums(converted)).containsExactly("1000-1001:0", "1000-2000:1000");
+        assertThat(fixture.metrics.pointsDropped().total(PointDropReason.TOPIC_TWIN))
+                .isEqualTo(2);
+    }
 
-@Test
-void anUnderscorePointWithoutTwinIsKept() {
-fixture.convert(push(gauge("lag", point("old.v1", 0))));
-MetricsData push = push(gauge("lag", point("a.b", 0), point("a_b", 1), point("old_v1", 0), point("x.".repeat(200), 0)), gauge("lead", point("a_b", 0)));
+    @Test
+    void anUnderscorePointWithoutTwinIsKept() {
+        fixture.convert(push(gauge("lag", point("old.v1", 0))));
+        MetricsData push = push(
+                gauge("lag", point("a.b", 0), point("a_b", 1), point("old_v1", 0), point("x.".repeat(200), 0)),
+                gauge("lead", point("a_b", 0)));
 
-assertThat(metrics(fixture.convert(push))).isEqualTo(metrics(push));
-}
+        assertThat(metrics(fixture.convert(push))).isEqualTo(metrics(push));
+    }
 
-@Test
-void excludingTheTopicCountsRecordsOnce() {
-fixture.exclusion = new Exclusion(List.of(), List.of("topic", "partition"));
+    @Test
+    void excludingTheTopicCountsRecordsOnce() {
+        fixture.exclusion = new Exclusion(List.of(), List.of("topic", "partition"));
 
-MetricsData converted = fixture.convert(push(counter("records", delta(1000, 2000, 2000L), point("a.b", 0), point("a_b", 0), point("c", 0))));
+        MetricsData converted = fixture.convert(
+                push(counter("records", delta(1000, 2000, 2000L), point("a.b", 0), point("a_b", 0), point("c", 0))));
 
-assertThat(sums(converted)).endsWith("1000-2000:2000").hasSize(2);
-}
+        assertThat(sums(converted)).endsWith("1000-2000:2000").hasSize(2);
+    }
 
-@Test
-void theFirstPushWithPointsNamesTheApplicationForGood() {
-fixture.serviceName = "client_application";
-fixture.exclusion = new Exclusion(List.of(), List.of("group_id"));
-Client client = Client.of("rdkafka", "librdkafka", "2.14.1");
-fixture.convert(fixture.instance, client, push().toByteArray());
+    @Test
+    void theFirstPushWithPointsNamesTheApplicationForGood() {
+        fixture.serviceName = "client_application";
+        fixture.exclusion = new Exclusion(List.of(), List.of("group_id"));
+        Client client = Client.of("rdkafka", "librdkafka", "2.14.1");
+        fixture.convert(fixture.instance, client, push().toByteArray());
 
-for (String group : List.of("billing", "other")) {
-byte[] payload = push(resource(attribute("group_id", group)), gauge("g", delta(1, 2, 1L))).toByteArray();
+        for (String group : List.of("billing", "other")) {
+            byte[] payload = push(resource(attribute("group_id", group)), gauge("g", delta(1, 2, 1L)))
+                    .toByteArray();
 
-assertThat(fixture.convert(fixture.instance, client, payload).getResourceMetrics(0).getResource().getAttributesList()).contains(attribute("service.name", "billing"));
-}
-}
+            assertThat(fixture.convert(fixture.instance, client, payload)
+                            .getResourceMetrics(0)
+                            .getResource()
+                            .getAttributesList())
+                    .contains(attribute("service.name", "billing"));
+        }
+    }
 
-private static NumberDataPoint point(String topic, int partition) {
-return delta(1000, 2000, 1000L).toBuilder().addAttributes(attribute("topic", topic)).addAttributes(attribute("partition", String.valueOf(partition))).build();
-}
+    private static NumberDataPoint point(String topic, int partition) {
+        return delta(1000, 2000, 1000L).toBuilder()
+                .addAttributes(attribute("topic", topic))
+                .addAttributes(attribute("partition", String.valueOf(partition)))
+                .build();
+    }
 }

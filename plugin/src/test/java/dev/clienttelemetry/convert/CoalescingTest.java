@@ -206,7 +206,6 @@ class CoalescingTest {
                         .setSchemaUrl("u")),
                 difference("unknown field of ScopeMetrics", rm -> rm.getScopeMetricsBuilder(0)
                         .setUnknownFields(UNKNOWN)),
-                
                 difference("description", rm -> metric(rm).setDescription("d")),
                 difference("metadata", rm -> metric(rm).addMetadata(attribute("a", "1"))),
                 difference("unknown field of the metric", rm -> metric(rm).setUnknownFields(UNKNOWN)),

@@ -27,8 +27,7 @@ class CodecTest {
 
     @Test
     void exactlyTheLimitIsAllowedAndOneMoreIsNot() throws Exception {
-        assertThat(Codec.GZIP.decompress(gzip(new byte[LIMIT]), LIMIT))
-                .hasSize(LIMIT);
+        assertThat(Codec.GZIP.decompress(gzip(new byte[LIMIT]), LIMIT)).hasSize(LIMIT);
         byte[] bomb = gzip(new byte[LIMIT + 1]);
         assertThat(Codec.GZIP.decompress(bomb, LIMIT)).isNull();
     }
@@ -40,8 +39,7 @@ class CodecTest {
         while (members.hasRemaining()) {
             members.put(member);
         }
-        assertThatThrownBy(() -> Codec.GZIP.decompress(members.array(), LIMIT))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Codec.GZIP.decompress(members.array(), LIMIT)).isInstanceOf(IOException.class);
     }
 
     @ParameterizedTest
@@ -60,8 +58,7 @@ class CodecTest {
         assertThat(Codec.ZSTD.decompress(frame, LIMIT)).isEmpty();
 
         frame[5] = 14 << 3;
-        assertThatThrownBy(() -> Codec.ZSTD.decompress(frame, LIMIT))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Codec.ZSTD.decompress(frame, LIMIT)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -75,8 +72,7 @@ class CodecTest {
     void aRawSnappyBlockIsReadToo() throws Exception {
         byte[] bytes = random(5_000);
 
-        assertThat(Codec.SNAPPY.decompress(Snappy.compress(bytes), LIMIT))
-                .isEqualTo(bytes);
+        assertThat(Codec.SNAPPY.decompress(Snappy.compress(bytes), LIMIT)).isEqualTo(bytes);
     }
 
     @Test
@@ -106,10 +102,8 @@ class CodecTest {
                 .put(block)
                 .array();
 
-        assertThatThrownBy(() -> Codec.SNAPPY.decompress(block, LIMIT))
-                .isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> Codec.SNAPPY.decompress(stream, LIMIT))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Codec.SNAPPY.decompress(block, LIMIT)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> Codec.SNAPPY.decompress(stream, LIMIT)).isInstanceOf(IOException.class);
     }
 
     @ParameterizedTest

@@ -104,10 +104,11 @@ class ExclusionTest {
         return values;
     }
 
-@Test
-void mergedDeltasNeverBecomeInfinite() throws Exception {
-byte[] push = push(counter("c", with("1", delta(1, 2, 1e308)), with("2", delta(1, 2, 1e308)))).toByteArray();
+    @Test
+    void mergedDeltasNeverBecomeInfinite() throws Exception {
+        byte[] push = push(counter("c", with("1", delta(1, 2, 1e308)), with("2", delta(1, 2, 1e308))))
+                .toByteArray();
 
-assertThat(metrics(apply(List.of(), List.of("thread"), push))).isEmpty();
-}
+        assertThat(metrics(apply(List.of(), List.of("thread"), push))).isEmpty();
+    }
 }

@@ -92,8 +92,7 @@ class PushReaderTest {
     @Example
     void realPushesAreReadOnceAndWithoutAllocation() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        for (String name :
-                REAL) {
+        for (String name : REAL) {
             byte[] payload = Payloads.read(name);
             long least = Long.MAX_VALUE;
             for (int round = 0; round < 20; round++) {

@@ -7,9 +7,9 @@ package dev.clienttelemetry.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.RefusalReason;
-import dev.clienttelemetry.convert.Codec;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.io.IOException;
 import java.io.InputStream;
@@ -116,7 +116,6 @@ public class PushPayloadTest {
     void whereTheHostDecompressesCompressedBytesAreUnsound(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
 
-        
         assertThatThrownBy(() -> new PushPayload(1_048_576, false).read(ByteBuffer.wrap(compressed)))
                 .isInstanceOf(MalformedPushException.class)
                 .hasMessageNotContaining("decompress");

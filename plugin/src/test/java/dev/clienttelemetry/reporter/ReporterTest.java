@@ -4,14 +4,13 @@
  */
 package dev.clienttelemetry.reporter;
 
-import dev.clienttelemetry.convert.Codec;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.management.ThreadMXBean;
+import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.pipeline.PushPayloadTest;
 import dev.clienttelemetry.testing.junit.CapturedLog;
@@ -407,7 +406,9 @@ class ReporterTest {
                             receiver.grpcEndpoint().toString(),
                             "grpc",
                             "authorization",
-                            "labels: client_instance_id, client_id, client_application, client_software_name, client_software_version," + " client_source_address, principal, broker_id, cluster_id", "service.name: client_application")
+                            "labels: client_instance_id, client_id, client_application, client_software_name, client_software_version,"
+                                    + " client_source_address, principal, broker_id, cluster_id",
+                            "service.name: client_application")
                     .doesNotContain("s3cret"));
         }
     }

@@ -4,11 +4,9 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.core.label.ApplicationRules;
-import org.jspecify.annotations.Nullable;
-
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.ClusterException;
@@ -28,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -66,15 +65,21 @@ final class MatchCommand implements Callable<Integer> {
     private String clientId;
 
     @Option(names = "--group-id", paramLabel = "ID", description = "group.id, for the application name.")
-private @Nullable String groupId;
+    private @Nullable String groupId;
 
-@Option(names = "--principal", paramLabel = "PRINCIPAL", description = "For example User:alice, for the application name.")
-private @Nullable String principal;
+    @Option(
+            names = "--principal",
+            paramLabel = "PRINCIPAL",
+            description = "For example User:alice, for the application name.")
+    private @Nullable String principal;
 
-@Option(names = "--application-rules", paramLabel = "RULES", description = "The brokers' " + ApplicationRules.CONFIG_KEY + ".")
-private String applicationRules = "";
+    @Option(
+            names = "--application-rules",
+            paramLabel = "RULES",
+            description = "The brokers' " + ApplicationRules.CONFIG_KEY + ".")
+    private String applicationRules = "";
 
-@Option(names = "--software-name", paramLabel = "NAME", description = "For example apache-kafka-java.")
+    @Option(names = "--software-name", paramLabel = "NAME", description = "For example apache-kafka-java.")
     private String softwareName;
 
     @Option(names = "--software-version", paramLabel = "VERSION", description = "For example 4.4.0.")
@@ -100,12 +105,12 @@ private String applicationRules = "";
     @Override
     public Integer call() throws InvalidSourceException, ClusterException {
         ApplicationRules.Match application = application();
-PrintWriter out = spec.commandLine().getOut();
-if (path == null && !cluster.isGiven() && (clientId != null || groupId != null || principal != null)) {
-out.println(output.inJson() ? Json.indented(applicationJson(application)) : text(application));
-return ExitCode.OK;
-}
-if ((path == null) == !cluster.isGiven()) {
+        PrintWriter out = spec.commandLine().getOut();
+        if (path == null && !cluster.isGiven() && (clientId != null || groupId != null || principal != null)) {
+            out.println(output.inJson() ? Json.indented(applicationJson(application)) : text(application));
+            return ExitCode.OK;
+        }
+        if ((path == null) == !cluster.isGiven()) {
             throw new ParameterException(
                     spec.commandLine(), "Name the subscriptions by either a PATH or --bootstrap-server");
         }
@@ -122,31 +127,31 @@ if ((path == null) == !cluster.isGiven()) {
         CompiledSubscription compiled = set.compile(id, client);
         Integer subscriptionId = path == null || id == null ? null : compiled.subscriptionId(id);
         if (output.inJson()) {
-Map<String, Object> json = json(set, id, client, compiled, subscriptionId);
-json.putAll(applicationJson(application));
-out.println(Json.indented(json));
-} else {
-print(out, set, id, client, compiled, subscriptionId);
-out.println(text(application));
-}
-return ExitCode.OK;
-}
+            Map<String, Object> json = json(set, id, client, compiled, subscriptionId);
+            json.putAll(applicationJson(application));
+            out.println(Json.indented(json));
+        } else {
+            print(out, set, id, client, compiled, subscriptionId);
+            out.println(text(application));
+        }
+        return ExitCode.OK;
+    }
 
-private ApplicationRules.Match application() {
-try {
-return ApplicationRules.parse(applicationRules).match(clientId, groupId, principal);
-} catch (IllegalArgumentException e) {
-throw new ParameterException(spec.commandLine(), "--application-rules: " + e.getMessage());
-}
-}
+    private ApplicationRules.Match application() {
+        try {
+            return ApplicationRules.parse(applicationRules).match(clientId, groupId, principal);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "--application-rules: " + e.getMessage());
+        }
+    }
 
-private static String text(ApplicationRules.Match application) {
-return "Application: " + Quoted.text(application.name()) + " (rule: " + Quoted.text(application.rule()) + ")";
-}
+    private static String text(ApplicationRules.Match application) {
+        return "Application: " + Quoted.text(application.name()) + " (rule: " + Quoted.text(application.rule()) + ")";
+    }
 
-private static Map<String, Object> applicationJson(ApplicationRules.Match application) {
-return Map.of("application", application.name(), "rule", application.rule());
-}
+    private static Map<String, Object> applicationJson(ApplicationRules.Match application) {
+        return Map.of("application", application.name(), "rule", application.rule());
+    }
 
     private Uuid instanceId() {
         if (instanceId == null) {

@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.core.otlp.Push;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -442,10 +440,13 @@ class ClientMetricsTest {
         return new Run(exitCode, out.toString(), err.toString());
     }
 
-@Test
-void matchShowsTheApplicationAndItsRule() {
-assertThat(run("match", "--client-id", "rdkafka", "--group-id", "email-sender").out).isEqualTo("Application: email-sender (rule: group)\n");
-assertThat(run("match", "--principal", "User:a", "--application-rules", "principal=User:(.) => team-$1").out).isEqualTo("Application: team-a (rule: principal=User:(.) => team-$1)\n");
-assertThat(run("match", "--client-id", "a", "--application-rules", "a").err).contains("must end with =>");
-}
+    @Test
+    void matchShowsTheApplicationAndItsRule() {
+        assertThat(run("match", "--client-id", "rdkafka", "--group-id", "email-sender").out)
+                .isEqualTo("Application: email-sender (rule: group)\n");
+        assertThat(run("match", "--principal", "User:a", "--application-rules", "principal=User:(.) => team-$1").out)
+                .isEqualTo("Application: team-a (rule: principal=User:(.) => team-$1)\n");
+        assertThat(run("match", "--client-id", "a", "--application-rules", "a").err)
+                .contains("must end with =>");
+    }
 }

@@ -58,7 +58,7 @@ public final class AttributeReader {
         key.setToKey(field, at);
         text.set(field, field);
         valueType = ValueType.OTHER;
-        
+
         if (key.end < at && b[key.end] == Tag.VALUE && b[key.end + 1] != 0) {
             readValue(b, Wire.content(b, key.end + 1));
         }

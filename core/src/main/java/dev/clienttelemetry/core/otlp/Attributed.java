@@ -25,26 +25,26 @@ abstract class Attributed {
     /** Removes the attributes whose keys match, and returns their number. */
     public int removeAttributes(Predicate<Utf8> keys) {
         int removed = 0;
-int previousEnd = attributesEnd;
-attributesEnd = attributesStart;
-for (int at = attributesStart; at < previousEnd; ) {
-int next = Wire.fieldEnd(push.bytes, at + 1);
-if (keys.test(push.key.setToKey(Wire.content(push.bytes, at + 1), next))) {
-removed++;
-resized();
-} else {
-push.move(at, attributesEnd, next - at);
-attributesEnd += next - at;
-}
-at = next;
-}
-return removed;
+        int previousEnd = attributesEnd;
+        attributesEnd = attributesStart;
+        for (int at = attributesStart; at < previousEnd; ) {
+            int next = Wire.fieldEnd(push.bytes, at + 1);
+            if (keys.test(push.key.setToKey(Wire.content(push.bytes, at + 1), next))) {
+                removed++;
+                resized();
+            } else {
+                push.move(at, attributesEnd, next - at);
+                attributesEnd += next - at;
+            }
+            at = next;
+        }
+        return removed;
     }
 
     /** Records that the message no longer has its size in the payload. */
-void resized() {}
+    void resized() {}
 
-/** Returns the encoded size, without tag and length. */
+    /** Returns the encoded size, without tag and length. */
     final int size() {
         return attributesEnd - start + end - tailStart;
     }

@@ -4,10 +4,8 @@
  */
 package dev.clienttelemetry.core.otlp;
 
-import java.util.Arrays;
-
 import java.util.AbstractList;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -26,23 +24,23 @@ final class Pool<T> extends AbstractList<T> {
     /** Returns the element after the last one. The caller overwrites its fields, then may call {@link #commit}. */
     T spare() {
         if (size == elements.length) {
-grow();
-}
-return at(size);
-}
+            grow();
+        }
+        return at(size);
+    }
 
-/** Returns an element like {@link #get}, without the check against the size. */
-@SuppressWarnings("unchecked")
-T at(int position) {
-return (T) elements[position];
-}
+    /** Returns an element like {@link #get}, without the check against the size. */
+    @SuppressWarnings("unchecked")
+    T at(int position) {
+        return (T) elements[position];
+    }
 
-private void grow() {
-elements = Arrays.copyOf(elements, size + size / 4 + 2);
-for (int i = size; i < elements.length; i++) {
-elements[i] = factory.get();
-}
-}
+    private void grow() {
+        elements = Arrays.copyOf(elements, size + size / 4 + 2);
+        for (int i = size; i < elements.length; i++) {
+            elements[i] = factory.get();
+        }
+    }
 
     /** Appends the spare element and returns its position. */
     int commit() {

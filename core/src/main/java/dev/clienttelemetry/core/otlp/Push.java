@@ -49,7 +49,7 @@ public final class Push implements AutoCloseable {
     final AttributeReader resourceAttributes = new AttributeReader(this);
     final AttributeReader pointAttributes = new AttributeReader(this);
     final Utf8 key = new Utf8(this);
-private final int[] omitted = new int[Omission.values().length];
+    private final int[] omitted = new int[Omission.values().length];
 
     byte[] bytes = EMPTY;
 
@@ -108,19 +108,19 @@ private final int[] omitted = new int[Omission.values().length];
     /** Removes the attributes whose keys match from all resources, scopes and points, and returns their number. */
     public int removeAttributes(Predicate<Utf8> keys) {
         int removed = 0;
-for (int i = 0; i < resources.size(); i++) {
-removed += resources.at(i).removeAttributes(keys);
-}
-for (int i = 0; i < scopes.size(); i++) {
-removed += scopes.at(i).removeAttributes(keys);
-}
-for (int i = 0; i < points.size(); i++) {
-PushedPoint point = points.at(i);
-if (point.attributesStart != point.attributesEnd) {
-removed += point.removeAttributes(keys);
-}
-}
-return removed;
+        for (int i = 0; i < resources.size(); i++) {
+            removed += resources.at(i).removeAttributes(keys);
+        }
+        for (int i = 0; i < scopes.size(); i++) {
+            removed += scopes.at(i).removeAttributes(keys);
+        }
+        for (int i = 0; i < points.size(); i++) {
+            PushedPoint point = points.at(i);
+            if (point.attributesStart != point.attributesEnd) {
+                removed += point.removeAttributes(keys);
+            }
+        }
+        return removed;
     }
 
     /** Releases the payload, and the memory that only a large push needs. */
@@ -174,9 +174,9 @@ return removed;
     /** Moves bytes, in a copy of the payload that the first call makes. */
     void move(int from, int to, int length) {
         if (from == to) {
-return;
-}
-if (!ownsBytes) {
+            return;
+        }
+        if (!ownsBytes) {
             bytes = bytes.clone();
             ownsBytes = true;
         }

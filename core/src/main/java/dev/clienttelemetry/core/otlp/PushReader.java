@@ -22,7 +22,7 @@ public final class PushReader {
     private static final byte[] PARTITION = "partition".getBytes(StandardCharsets.UTF_8);
 
     private final Push push = new Push();
-    
+
     private final TopicTwins twins = new TopicTwins(push);
     private final byte[][] excludedPrefixes;
 
@@ -113,8 +113,8 @@ public final class PushReader {
         for (int at = next.end; at < next.suffixStart; ) {
             int content = Wire.content(b, at + 1);
             int field = at;
-at = fieldEnd(b, at);
-metric(b, field, content, at);
+            at = fieldEnd(b, at);
+            metric(b, field, content, at);
         }
     }
 
@@ -131,7 +131,7 @@ metric(b, field, content, at);
     private void metric(byte[] b, int field, int start, int end) {
         PushedMetric metric = push.metrics.spare();
         metric.fieldStart = field;
-metric.start = start;
+        metric.start = start;
         metric.end = end;
         int nameEnd = afterString(b, Tag.NAME, start, end);
         metric.name.set(nameEnd == start ? start : Wire.content(b, start + 1), nameEnd);
@@ -157,7 +157,7 @@ metric.start = start;
         int pointsStart = Wire.content(b, at + 1);
         metric.suffixStart = afterAll(b, Tag.DATA_POINTS, pointsStart, metric.dataEnd);
         dataSuffix(b, metric);
-metric.intact = true;
+        metric.intact = true;
         points(b, metric, pointsStart);
     }
 
@@ -205,7 +205,7 @@ metric.intact = true;
                 push.omit(Omission.UNSPECIFIED_TEMPORALITY);
             } else if (point.time == 0) {
                 push.omit(Omission.NO_TIME);
-metric.intact = false;
+                metric.intact = false;
             } else {
                 target = target < 0 ? addOrMerge(metric) : target;
                 append(target, point);
@@ -222,7 +222,7 @@ metric.intact = false;
         long nameAndKind = metric.nameHash + metric.dataTag + (metric.monotonic ? 1 : 0);
         int latest = latestMetrics.get(nameAndKind);
         if (latest >= 0 && metric.equalsExceptPoints(push.metrics.at(latest))) {
-push.metrics.at(latest).intact = false;
+            push.metrics.at(latest).intact = false;
             return latest;
         }
         int added = push.metrics.commit();

@@ -67,10 +67,11 @@ public final class PushWriter {
 
     private int measureMetric(PushedMetric metric) {
         if (metric.intact) {
-points += metric.lastPoint - metric.firstPoint + 1;
-return metric.end - metric.fieldStart;
-}
-int size = 0; for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+            points += metric.lastPoint - metric.firstPoint + 1;
+            return metric.end - metric.fieldStart;
+        }
+        int size = 0;
+        for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
             points++;
             size += fieldSize(pointSize(point));
             if (point.zeroTime != 0) {
@@ -118,12 +119,12 @@ int size = 0; for (PushedPoint point = metric.firstPoint(); point != null; point
                 openContainer(Tag.SCOPE_METRICS, scope, 0);
                 while (metricIndex < scope.childrenEnd) {
                     PushedMetric metric = push.metrics.at(metricIndex);
-if (metric.intact) {
-metricIndex = copyIntactMetrics(metricIndex, scope.childrenEnd);
-} else {
-writeMetric(metric);
-metricIndex++;
-}
+                    if (metric.intact) {
+                        metricIndex = copyIntactMetrics(metricIndex, scope.childrenEnd);
+                    } else {
+                        writeMetric(metric);
+                        metricIndex++;
+                    }
                 }
                 closeContainer(scope);
             }
@@ -151,28 +152,28 @@ metricIndex++;
     }
 
     /** Copies intact metrics at once, as far as they are adjacent in the payload. Returns the next metric. */
-private int copyIntactMetrics(int first, int limit) {
-int start = push.metrics.at(first).fieldStart;
-int end = start;
-int next = first;
-while (next < limit && push.metrics.at(next).intact && push.metrics.at(next).fieldStart == end) {
-end = push.metrics.at(next++).end;
-}
-int shift = at - start;
-copy(start, end);
-for (int i = first; i != next; i++) {
-PushedMetric metric = push.metrics.at(i);
-if (metric.dataTag == Tag.SUM) {
-for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
-patch(point, shift);
-}
-patchTemporality(metric, metric.suffixStart + shift);
-}
-}
-return next;
-}
+    private int copyIntactMetrics(int first, int limit) {
+        int start = push.metrics.at(first).fieldStart;
+        int end = start;
+        int next = first;
+        while (next < limit && push.metrics.at(next).intact && push.metrics.at(next).fieldStart == end) {
+            end = push.metrics.at(next++).end;
+        }
+        int shift = at - start;
+        copy(start, end);
+        for (int i = first; i != next; i++) {
+            PushedMetric metric = push.metrics.at(i);
+            if (metric.dataTag == Tag.SUM) {
+                for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                    patch(point, shift);
+                }
+                patchTemporality(metric, metric.suffixStart + shift);
+            }
+        }
+        return next;
+    }
 
-private void writeMetric(PushedMetric metric) {
+    private void writeMetric(PushedMetric metric) {
         if (metric.pointsSize == 0) {
             return;
         }
@@ -189,13 +190,13 @@ private void writeMetric(PushedMetric metric) {
         copy(metric.suffixStart, metric.end);
         if (metric.dataTag == Tag.SUM) {
             patchTemporality(metric, suffix);
-}
-}
+        }
+    }
 
-/** The temporality of a sum is the first field after its points, and its value is one byte. */
-private void patchTemporality(PushedMetric metric, int suffix) {
-out[suffix + 1] = metric.temporality;
-}
+    /** The temporality of a sum is the first field after its points, and its value is one byte. */
+    private void patchTemporality(PushedMetric metric, int suffix) {
+        out[suffix + 1] = metric.temporality;
+    }
 
     private void writeZero(PushedPoint point) {
         header(Tag.DATA_POINTS, zeroSize(point));
@@ -214,11 +215,11 @@ out[suffix + 1] = metric.temporality;
         copy(point.start, point.attributesEnd);
         copy(point.tailStart, point.end);
         patch(point, shift);
-}
+    }
 
-/** Overwrites the changed fields of a copied point; {@code shift} maps positions in the payload to the output. */
-private void patch(PushedPoint point, int shift) {
-if (point.changed) {
+    /** Overwrites the changed fields of a copied point; {@code shift} maps positions in the payload to the output. */
+    private void patch(PushedPoint point, int shift) {
+        if (point.changed) {
             if (point.startTimeAt >= 0) {
                 putField(point.startTimeAt + shift, Tag.START_TIME, point.startTime);
             }

@@ -18,12 +18,12 @@ public final class PushedMetric {
     byte temporality;
     boolean monotonic;
 
-/** Whether its bytes can be copied as a whole: no point was added, dropped or resized. */
-boolean intact;
+    /** Whether its bytes can be copied as a whole: no point was added, dropped or resized. */
+    boolean intact;
 
     // Positions in the bytes. The suffix is the part of the data after the points.
     int fieldStart;
-int start;
+    int start;
     int unitStart;
     int unitEnd;
     int dataStart;

@@ -117,7 +117,7 @@ public final class PushedPoint extends Attributed {
     /** Removes the point from its metric. {@link #next} still works. */
     public void drop() {
         dropped = true;
-resized();
+        resized();
     }
 
     /**
@@ -131,19 +131,19 @@ resized();
         value = bits;
         isDouble = bitsOfDouble;
         changed = true;
-if (startTimeAt < 0) {
-resized();
-}
+        if (startTimeAt < 0) {
+            resized();
+        }
     }
 
     /** Adds a point of value 0 to the output, before this one and with the same start time and attributes. */
     public void precedeWithZero(long timeOfZero) {
         zeroTime = timeOfZero;
-resized();
-}
+        resized();
+    }
 
-@Override
-void resized() {
-push.metrics.at(metric).intact = false;
-}
+    @Override
+    void resized() {
+        push.metrics.at(metric).intact = false;
+    }
 }

@@ -25,12 +25,14 @@ public final class Utf8 {
     }
 
     /** Refers to the key of the {@code KeyValue} in a range. */
-Utf8 setToKey(int from, int to) {
-byte[] b = bytes();
-return from < to && b[from] == Tag.KEY ? set(Wire.content(b, from + 1), Wire.fieldEnd(b, from + 1)) : set(from, from);
-}
+    Utf8 setToKey(int from, int to) {
+        byte[] b = bytes();
+        return from < to && b[from] == Tag.KEY
+                ? set(Wire.content(b, from + 1), Wire.fieldEnd(b, from + 1))
+                : set(from, from);
+    }
 
-byte[] bytes() {
+    byte[] bytes() {
         return push.bytes;
     }
 

@@ -5,13 +5,12 @@
 package dev.clienttelemetry.gateway.protocol;
 
 import dev.clienttelemetry.convert.Codec;
-import java.util.List;
-
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.subscription.CompiledSubscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -29,8 +28,8 @@ import org.apache.kafka.common.protocol.Errors;
  * <p>Thread-safe. Calls the exporter on the calling thread, which may therefore block.
  */
 public final class TelemetryRequests {
-/** zstd, lz4, gzip and snappy, in Apache Kafka's order. Type 0, no compression, is always accepted. */
-private static final List<Byte> OFFERED_COMPRESSION_TYPES = List.of((byte) 4, (byte) 3, (byte) 1, (byte) 2);
+    /** zstd, lz4, gzip and snappy, in Apache Kafka's order. Type 0, no compression, is always accepted. */
+    private static final List<Byte> OFFERED_COMPRESSION_TYPES = List.of((byte) 4, (byte) 3, (byte) 1, (byte) 2);
 
     private final InstanceStates instances;
     private final Consumer<PushedMetrics> exporter;
@@ -169,15 +168,15 @@ private static final List<Byte> OFFERED_COMPRESSION_TYPES = List.of((byte) 4, (b
         byte[] bytes;
         try {
             Codec codec = Codec.of(request.compressionType());
-bytes = codec == null ? pushed : codec.decompress(pushed, maxBytes);
-} catch (IOException | LinkageError e) {
-metrics.undecompressable().increment();
-return Errors.INVALID_RECORD;
-}
-if (bytes == null) {
-metrics.tooLarge().increment();
-return Errors.TELEMETRY_TOO_LARGE;
-}
+            bytes = codec == null ? pushed : codec.decompress(pushed, maxBytes);
+        } catch (IOException | LinkageError e) {
+            metrics.undecompressable().increment();
+            return Errors.INVALID_RECORD;
+        }
+        if (bytes == null) {
+            metrics.tooLarge().increment();
+            return Errors.TELEMETRY_TOO_LARGE;
+        }
         try {
             exporter.accept(
                     new PushedMetrics(request.clientInstanceId(), client, request.terminating(), intervalMs, bytes));

@@ -4,10 +4,9 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
-import dev.clienttelemetry.convert.Codec;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.convert.Codec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -58,11 +57,7 @@ class DecompressionCost {
             }
         }
         int mostZstd = BLOCKS - 2; // with the head's and the end
-        measure(
-                "new tables",
-                Codec.ZSTD,
-                joined(ZSTD_HEAD, ZSTD_BLOCK, mostZstd, ZSTD_END),
-                8 + 3 * mostZstd);
+        measure("new tables", Codec.ZSTD, joined(ZSTD_HEAD, ZSTD_BLOCK, mostZstd, ZSTD_END), 8 + 3 * mostZstd);
         measure("new tables, 1 MiB", Codec.ZSTD, filled(ZSTD_HEAD, ZSTD_BLOCK, ZSTD_END), -1);
         measure("new tables, 1 MiB", Codec.GZIP, deflateTables(Integer.MAX_VALUE), -1);
         measure("new tables and none", Codec.GZIP, deflateTables(BLOCKS), 0);
@@ -89,7 +84,7 @@ class DecompressionCost {
             long start = threads.getCurrentThreadCpuTime();
             try {
                 byte[] output = compression.decompress(input, BYTES);
-length = output == null ? -1 : output.length;
+                length = output == null ? -1 : output.length;
             } catch (IOException refused) {
                 length = -1;
             }

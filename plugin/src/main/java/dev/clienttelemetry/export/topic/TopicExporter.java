@@ -13,12 +13,10 @@ import dev.clienttelemetry.export.queue.MetricsSnapshot;
 import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ServiceIdentity;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
@@ -117,9 +115,7 @@ public final class TopicExporter implements Exporter {
      * @param settings the settings
      * @param refusal returns why no bootstrap server can be connected to, if that is the case; takes at most half a second
      */
-    public static TopicExporter open(
-            TopicSettings settings,
-            Supplier<@Nullable String> refusal) {
+    public static TopicExporter open(TopicSettings settings, Supplier<@Nullable String> refusal) {
         return new TopicExporter(
                 settings,
                 refusal,

@@ -42,7 +42,6 @@ public final class MockTopic {
                 new TopicSettings(NAME, true, 6, 3, 21_600_000, 1L << 30, TopicSettings.producer(Map.of(), 1 << 20));
         exporter = new TopicExporter(
                 settings,
-                
                 () -> obstacle,
                 this::prepare,
                 this::producer,

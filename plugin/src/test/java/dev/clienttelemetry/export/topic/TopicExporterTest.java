@@ -81,7 +81,8 @@ class TopicExporterTest {
         assertThat(record.value()).isSameAs(push.bytes());
         assertThat(record.timestamp()).isEqualTo(1_700_000_000_000L);
         assertThat(headers(record))
-                .containsAllEntriesOf(Map.of("client_instance_id",
+                .containsAllEntriesOf(Map.of(
+                        "client_instance_id",
                         push.instance().idText(),
                         "client_id",
                         "client-97",
