@@ -32,6 +32,7 @@ class LayersTest {
     private static final List<String> LAYERS = List.of(
             "reporter",
             "pipeline",
+            "config",
             "subscription",
             "application",
             "convert",

@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.gateway;
 
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequestMetrics;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequests;
 import dev.clienttelemetry.pipeline.Pipeline;
-import dev.clienttelemetry.reporter.ClientTelemetryConfig;
 import java.nio.ByteBuffer;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

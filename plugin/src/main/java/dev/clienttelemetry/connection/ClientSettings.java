@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the settings of a Kafka client with which a broker reaches its own cluster: the advertised address and the
@@ -76,7 +77,7 @@ public final class ClientSettings {
      * @param clientId the client id that the client gets
      * @throws ConfigException as of {@link #of}, and if Kafka does not accept a value
      */
-    public static void check(PluginClient kind, Map<String, ?> broker, String clientId) {
+    public static Map<String, Object> check(PluginClient kind, Map<String, ?> broker, String clientId) {
         Map<String, Object> settings = of(kind, broker, clientId);
         refusePemAsPath(kind, settings);
         ConnectionFailure failure = failure(kind, settings);
@@ -91,12 +92,13 @@ public final class ClientSettings {
                 throw new ConfigException(failure.invalidAddress(address));
             }
         }
+        return settings;
     }
 
     /** Refuses a private key in place of its path: Kafka's client would write it to the broker's log. */
     private static void refusePemAsPath(PluginClient kind, Map<String, Object> settings) {
         for (String key : List.of("ssl.keystore.location", "ssl.truststore.location")) {
-            if (String.valueOf(ConfigText.of(settings.get(key))).contains("-----BEGIN")) {
+            if (ConfigText.of(settings.get(key)).contains("-----BEGIN")) {
                 throw new ConfigException(
                         kind.prefix() + key + " must be the path of a file, but contains PEM. Use " + kind.prefix()
                                 + "ssl.keystore.key, ssl.keystore.certificate.chain or ssl.truststore.certificates.");
@@ -113,7 +115,7 @@ public final class ClientSettings {
     public static ConnectionFailure failure(PluginClient kind, Map<String, Object> settings) {
         return new ConnectionFailure(
                 ConfigText.of(settings.get(BOOTSTRAP_SERVERS)),
-                ConfigText.of(settings.get(SECURITY_PROTOCOL)),
+                ConfigText.of(settings.getOrDefault(SECURITY_PROTOCOL, "PLAINTEXT")),
                 key -> kind.prefix() + key,
                 kind.permission(),
                 new ListenerProbe(PROBE_TIMEOUT));
@@ -134,7 +136,7 @@ public final class ClientSettings {
             settings.put(BOOTSTRAP_SERVERS, address(listener));
             settings.put(SECURITY_PROTOCOL, protocol);
         }
-        requireLogin(listener, (String) settings.get(SECURITY_PROTOCOL));
+        requireLogin(listener, ConfigText.of(settings.get(SECURITY_PROTOCOL)));
         if (protocol.endsWith("SSL")) {
             putSsl(settings, listener);
         }
@@ -159,14 +161,14 @@ public final class ClientSettings {
 
     private void requireLogin(String listener, String listenersProtocol) {
         String ownProtocol = ConfigText.of(own.get(SECURITY_PROTOCOL));
-        String protocol = ownProtocol != null ? ownProtocol : listenersProtocol;
+        String protocol = !ownProtocol.isEmpty() ? ownProtocol : listenersProtocol;
         boolean login = own.containsKey("sasl.jaas.config")
                 || own.keySet().stream().anyMatch(key -> key.startsWith("sasl.login."))
                 || own.containsKey("sasl.client.callback.handler.class")
                 // The JVM's login configuration is enough if a mechanism is chosen for this client.
                 || own.containsKey("sasl.mechanism") && System.getProperty("java.security.auth.login.config") != null;
-        if (protocol != null && protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
-            throw new ConfigException((ownProtocol != null
+        if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
+            throw new ConfigException((!ownProtocol.isEmpty()
                             ? prefix + SECURITY_PROTOCOL + " is " + protocol
                             : "The inter-broker listener " + listener + " uses " + protocol)
                     + ", so " + kind.purpose() + " needs to know how to log in: set " + prefix + "sasl.mechanism and "
@@ -256,9 +258,8 @@ public final class ClientSettings {
         }
     }
 
-    /** Returns a value as text, or null if it is missing or empty. */
-    private String text(String key) {
+    private @Nullable String text(String key) {
         String text = ConfigText.of(broker.get(key));
-        return text == null || text.isEmpty() ? null : text;
+        return text.isEmpty() ? null : text;
     }
 }

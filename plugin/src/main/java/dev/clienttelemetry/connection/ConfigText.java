@@ -8,22 +8,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.types.Password;
+import org.jspecify.annotations.Nullable;
 
-/**
- * The host's settings as an operator would write them. Kafka hands them over as Strings at start, and as the types that
- * it has parsed if a reporter is added to a running broker.
- */
+/** Formats the host's settings. Kafka passes Strings at its start, and parsed values if a reporter is added later. */
 public final class ConfigText {
     private ConfigText() {}
 
-    /**
-     * Returns a value as text, without blanks around it; a password as it is, so the text may be secret.
-     *
-     * @param value of whichever type, or null
-     */
-    public static String of(Object value) {
+    /** Returns a value as trimmed text, which is empty for a missing value. Passwords are not hidden. */
+    public static String of(@Nullable Object value) {
         if (value == null) {
-            return null;
+            return "";
         }
         if (value instanceof Password password) {
             return password.value();
@@ -34,15 +28,8 @@ public final class ConfigText {
         return value.toString().trim();
     }
 
-    /**
-     * Returns the elements of a list, without blanks around them and without empty ones.
-     *
-     * @param value a list or text with commas; null is an empty list
-     */
-    public static List<String> list(Object value) {
-        if (value == null) {
-            return List.of();
-        }
+    /** Returns the trimmed, non-empty elements of a list or of comma-separated text. */
+    public static List<String> list(@Nullable Object value) {
         return Arrays.stream(of(value).split(","))
                 .map(String::trim)
                 .filter(element -> !element.isEmpty())

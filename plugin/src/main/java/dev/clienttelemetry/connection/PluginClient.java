@@ -64,7 +64,8 @@ public enum PluginClient {
         return permission;
     }
 
-    Set<String> configNames() {
+    /** Returns the keys that Kafka defines for this kind of client. */
+    public Set<String> configNames() {
         return definition.names();
     }
 

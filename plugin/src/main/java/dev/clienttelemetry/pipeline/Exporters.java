@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.connection.ConfigText;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.export.Exporter;
@@ -22,8 +23,6 @@ import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.reporter.ClientTelemetryConfig;
-import dev.clienttelemetry.reporter.ExporterKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +69,9 @@ final class Exporters {
         }
         // Unconverted pushes are dropped for all exporters alike.
         ExporterMetrics first = metrics.exporter(
-                routes.isEmpty() ? ExporterKeys.PROMETHEUS : routes.get(0).name());
+                routes.isEmpty()
+                        ? ClientTelemetryConfig.PROMETHEUS
+                        : routes.get(0).name());
         logDrops(
                 "Pushes",
                 () -> first.pushesDropped().total(PushDropReason.CONVERSION_BACKLOG),
@@ -83,9 +84,9 @@ final class Exporters {
         List<Exporter> created = new ArrayList<>();
         try {
             for (String name : config.exporters()) {
-                if (name.equals(ExporterKeys.OTLP)) {
+                if (name.equals(ClientTelemetryConfig.OTLP)) {
                     created.add(OtlpExporter.open(otel));
-                } else if (name.equals(ExporterKeys.TOPIC)) {
+                } else if (name.equals(ClientTelemetryConfig.TOPIC)) {
                     created.add(topic(config.topic()));
                 }
             }

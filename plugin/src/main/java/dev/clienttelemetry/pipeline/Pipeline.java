@@ -8,13 +8,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.application.ApplicationInput;
 import dev.clienttelemetry.application.ApplicationMetrics;
 import dev.clienttelemetry.application.ApplicationSettings;
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.export.Exporter;
-import dev.clienttelemetry.export.delivery.DeliverySettings;
 import dev.clienttelemetry.export.otlp.LibraryLogs;
 import dev.clienttelemetry.export.otlp.OtelProperties;
 import dev.clienttelemetry.export.queue.ExportItem;
@@ -25,7 +25,6 @@ import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.reporter.ClientTelemetryConfig;
 import dev.clienttelemetry.subscription.SubscriptionSynchronizer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,12 +84,7 @@ public final class Pipeline implements AutoCloseable {
         this.synchronizer = synchronizer;
         StateBudget state = new StateBudget(config.stateMaxBytes(), metrics, System::nanoTime);
         this.instances = new ClientInstances(state, System::nanoTime, metrics);
-        DeliverySettings delivery = new DeliverySettings(
-                config.batchMaxBytes(),
-                config.integer(ClientTelemetryConfig.BATCH_LINGER_MS),
-                config.batchMaxAgeMs(),
-                config.integer(ClientTelemetryConfig.REQUESTS_IN_FLIGHT_MAX));
-        this.exporters = new Exporters(created, delivery, config.bufferMaxBytes(), WORKERS, metrics);
+        this.exporters = new Exporters(created, config.delivery(), config.bufferMaxBytes(), WORKERS, metrics);
         this.receiver = new PushReceiver(
                 new PushPayload(config.telemetryMaxBytes(), compressed),
                 instances,
@@ -136,15 +130,10 @@ public final class Pipeline implements AutoCloseable {
             return;
         }
         ServiceIdentity identity = new ServiceIdentity(clusterId, nodeId, version(), otel.resourceAttributes());
-        ConversionSettings conversion = new ConversionSettings(
-                config.labels(),
-                config.serviceName(),
+        ConversionSettings conversion = config.conversion(
                 nodeId,
                 clusterId,
-                Temporality.valueOf(otel.temporalityPreference().toUpperCase(Locale.ROOT)),
-                config.dropNanGauges(),
-                config.applications().exclusion(),
-                config.applicationRules());
+                Temporality.valueOf(otel.temporalityPreference().toUpperCase(Locale.ROOT)));
         exporters.start(identity);
         ApplicationMetrics started = startApplications(conversion, identity);
         startWorkers(conversion, started);
@@ -212,7 +201,7 @@ public final class Pipeline implements AutoCloseable {
     }
 
     private ApplicationMetrics startApplications(ConversionSettings conversion, ServiceIdentity identity) {
-        ApplicationSettings settings = config.applications().applications();
+        ApplicationSettings settings = config.applications();
         ApplicationMetrics created = new ApplicationMetrics(
                 settings,
                 conversion,
@@ -259,7 +248,7 @@ public final class Pipeline implements AutoCloseable {
                     new ApplicationInput(applications),
                     new ClientPushReader(conversion, metrics),
                     new PushConverter(conversion, metrics),
-                    config.applications().export()::exports,
+                    config.exportedInstances(),
                     exporters.buffer);
             created.add(new Worker(
                     number, exporters.intake, exporters.buffer, processor::process, processor::forget, firstPush));

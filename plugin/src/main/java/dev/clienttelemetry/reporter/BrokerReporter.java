@@ -5,6 +5,7 @@
 package dev.clienttelemetry.reporter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.metrics.BrokerClientMetrics;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.pipeline.Pipeline;

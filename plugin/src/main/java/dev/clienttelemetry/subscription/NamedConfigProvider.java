@@ -47,7 +47,7 @@ public final class NamedConfigProvider {
         }
         String classKey = CONFIG_PROVIDERS + "." + name + ".class";
         String className = ConfigText.of(configs.get(classKey));
-        if (className == null) {
+        if (className.isEmpty()) {
             throw new ConfigException(key, name, "The provider's class must be set: " + classKey + ".");
         }
         return ofClass(classKey, className, params(CONFIG_PROVIDERS + "." + name + ".param.", configs));

@@ -7,10 +7,10 @@ package dev.clienttelemetry.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.export.otlp.OtlpExporter;
 import dev.clienttelemetry.export.topic.MockTopic;
 import dev.clienttelemetry.metrics.Instrument;
-import dev.clienttelemetry.reporter.ClientTelemetryConfig;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;

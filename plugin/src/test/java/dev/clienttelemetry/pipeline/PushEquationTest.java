@@ -7,13 +7,13 @@ package dev.clienttelemetry.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.export.otlp.OtlpExporter;
 import dev.clienttelemetry.export.topic.MockTopic;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.ShownValues;
-import dev.clienttelemetry.reporter.ClientTelemetryConfig;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.pipeline.Pipeline;
@@ -152,9 +153,8 @@ class ScrapesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "client.telemetry.exporters=                       | must be a list of otlp, topic, prometheus",
-                "client.telemetry.exporters=otlp,otlp              | must be a list of otlp, topic, prometheus",
-                "client.telemetry.exporters=jaeger                 | must be a list of otlp, topic, prometheus",
+                "client.telemetry.exporters=                       | must be one or more of otlp, topic, prometheus",
+                "client.telemetry.exporters=jaeger                 | must be one or more of otlp, topic, prometheus",
                 "client.telemetry.prometheus.port=9464             | add prometheus to client.telemetry.exporters",
                 "client.telemetry.prometheus.host=localhost        | add prometheus to client.telemetry.exporters",
             })

@@ -2,16 +2,17 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.reporter;
+package dev.clienttelemetry.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.clienttelemetry.application.InstanceExport;
+import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApplicationConfigTest {
     @Test
     void selectedInstancesAreThoseThatMatch() {
-        InstanceExport export = config(Map.of(
+        BiPredicate<ClientInstance, Client> export = config(Map.of(
                         "client.telemetry.instances.export", "selected",
                         "client.telemetry.instances.match", "client_id=orders-.*,client_software_version=4\\..*"))
-                .export();
+                .exportedInstances();
 
         assertThat(exports(export, "orders-1", "4.4.0")).isTrue();
         assertThat(exports(export, "orders-1", "3.9.0")).isFalse();
@@ -32,13 +33,16 @@ class ApplicationConfigTest {
 
     @Test
     void anExcludedAttributeIsNotKept() {
-        ApplicationConfig config = config(Map.of(
+        ClientTelemetryConfig config = config(Map.of(
                 "client.telemetry.applications.attributes", "group_id,topic,topic",
                 "client.telemetry.attributes.exclude", "group_id",
                 "client.telemetry.metrics.exclude", "org.apache.kafka.producer."));
 
         assertThat(config.applications().attributes()).containsExactly("topic");
-        assertThat(config.exclusion().metrics()).containsExactly("org.apache.kafka.producer.");
+        assertThat(config.conversion(null, null, Temporality.CUMULATIVE)
+                        .exclusion()
+                        .metrics())
+                .containsExactly("org.apache.kafka.producer.");
     }
 
     @Test
@@ -49,23 +53,32 @@ class ApplicationConfigTest {
                 .isFalse();
     }
 
+    @Test
+    void theTopicAloneIsEnoughToExportClientMetrics() {
+        Map<String, String> settings =
+                Map.of(Keys.EXPORTERS, "otlp,topic", Keys.INSTANCES_EXPORT, "none", Keys.APPLICATIONS_LABELS, "");
+
+        assertThat(config(settings).exporters()).containsExactly("otlp", "topic");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "client.telemetry.instances.export=some|must be all, none or selected",
+                "client.telemetry.instances.export=some|must be one of: all, none, selected",
                 "client.telemetry.instances.export=selected|client.telemetry.instances.match must be set",
-                "client.telemetry.instances.match=client_id=a|it must be selected",
+                "client.telemetry.instances.match=client_id=a|instances.export to selected",
                 "client.telemetry.instances.export=selected;client.telemetry.instances.match=client=a"
                         + "|the unknown attribute 'client'",
                 "client.telemetry.instances.export=none;client.telemetry.applications.labels="
-                        + "|nothing would be exported",
-                "client.telemetry.applications.labels=client|is not a label, the nearest is client_id",
-                "client.telemetry.applications.attributes=client_id|must be a list of attributes that are not labels",
+                        + "|No client metric would be exported",
+                "client.telemetry.exporters=prometheus;client.telemetry.applications.labels=|No client metric would be exported",
+                "client.telemetry.applications.labels=client|is not a label; expected 'client_id'",
+                "client.telemetry.applications.attributes=client_id|must be a list of names that are not labels",
                 "client.telemetry.applications.attributes=node_id,node.id|already in use",
-                "client.telemetry.applications.interval.ms=99|must be a whole number from 100",
+                "client.telemetry.applications.interval.ms=99|must be at least 100",
             })
-    void aWrongValueIsRefusedWithWhatWouldBeRight(String settings, String message) {
+    void invalidSettingsAreRefusedWithTheRemedy(String settings, String message) {
         Map<String, String> configuration = new java.util.HashMap<>();
         for (String setting : settings.split(";")) {
             String[] parts = setting.split("=", 2);
@@ -77,13 +90,13 @@ class ApplicationConfigTest {
                 .hasMessageContaining(message);
     }
 
-    private static ApplicationConfig config(Map<String, String> configuration) {
-        return new ClientTelemetryConfig(configuration).applications();
+    private static ClientTelemetryConfig config(Map<String, String> configuration) {
+        return new ClientTelemetryConfig(configuration);
     }
 
-    private static boolean exports(InstanceExport export, String clientId, String version) {
+    private static boolean exports(BiPredicate<ClientInstance, Client> export, String clientId, String version) {
         Client client = new Client(clientId, "apache-kafka-java", version, "192.0.2.7", "1", null, null, null);
         ClientInstance instance = new ClientInstances(System::nanoTime).pushed(1, 2, client, 1000, false);
-        return export.exports(instance, client);
+        return export.test(instance, client);
     }
 }

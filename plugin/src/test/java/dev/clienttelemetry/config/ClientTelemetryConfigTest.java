@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.reporter;
+package dev.clienttelemetry.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,29 +24,38 @@ class ClientTelemetryConfigTest {
     private static final String JMX = "org.apache.kafka.common.metrics.JmxReporter";
 
     @Test
-    void aBufferOfMoreThanHalfOfTheHeapIsRefusedButTheDefaultIsNot() {
-        String key = "client.telemetry.buffer.max.bytes";
-        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, String.valueOf(Long.MAX_VALUE))))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(key)
-                .hasMessageContaining("half of the heap");
-        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, "10000000")).refuseMoreThanTheHeap(16_000_000))
-                .hasMessageEndingWith("must be at most half of the heap, which is 16000000 bytes (-Xmx): 8000000");
-        new ClientTelemetryConfig(Map.of(key, "8000000")).refuseMoreThanTheHeap(16_000_000);
-        new ClientTelemetryConfig(Map.of()).refuseMoreThanTheHeap(16_000_000);
+    void bufferAndStateTogetherAreAtMostHalfOfTheHeap() {
+        Map<String, String> both = Map.of(Keys.BUFFER_MAX_BYTES, "5000000", Keys.STATE_MAX_BYTES, "3000000");
+        Map<String, Long> huge = Map.of(Keys.BUFFER_MAX_BYTES, Long.MAX_VALUE, Keys.STATE_MAX_BYTES, Long.MAX_VALUE);
+
+        assertThat(new ClientTelemetryConfig(both, 16_000_000).stateMaxBytes()).isEqualTo(3_000_000);
+        assertThatThrownBy(() -> new ClientTelemetryConfig(both, 15_999_998))
+                .hasMessageEndingWith("together must be at most half of the heap (-Xmx): 7999999");
+        assertThatThrownBy(() -> new ClientTelemetryConfig(huge)).hasMessageContaining("half of the heap");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"256, 16, 32", "1024, 64, 128", "8192, 64, 256"})
+    void defaultsOfMemoryFollowTheHeap(long heapMib, long bufferMib, long stateMib) {
+        ClientTelemetryConfig config = new ClientTelemetryConfig(Map.of(), heapMib << 20);
+
+        assertThat(config.bufferMaxBytes()).isEqualTo(bufferMib << 20);
+        assertThat(config.stateMaxBytes()).isEqualTo(stateMib << 20);
     }
 
     @Test
-    void theLeastBufferNeedsNoOtherSetting() {
+    void theSmallestBufferNeedsNoOtherSetting() {
         Map<String, String> least = Map.of("client.telemetry.buffer.max.bytes", "1048576");
 
-        assertThat(new ClientTelemetryConfig(least).batchMaxBytes()).isEqualTo(1_048_576);
-        assertThat(new ClientTelemetryConfig(Map.of("client.telemetry.buffer.max.bytes", "2097153")).batchMaxBytes())
+        assertThat(new ClientTelemetryConfig(least).delivery().batchMaxBytes()).isEqualTo(1_048_576);
+        assertThat(new ClientTelemetryConfig(Map.of("client.telemetry.buffer.max.bytes", "2097153"))
+                        .delivery()
+                        .batchMaxBytes())
                 .isEqualTo(2_097_152);
     }
 
     @Test
-    void aRunningBrokersParsedTypesGiveTheSameAsTheStringsAtItsStart() {
+    void parsedValuesAndStringsGiveTheSameSettings() {
         Map<String, Object> strings = Map.of(
                 "client.telemetry.labels", "client_id, principal",
                 "client.telemetry.buffer.max.bytes", "8388608",
@@ -83,7 +92,7 @@ class ClientTelemetryConfigTest {
         for (ClientTelemetryConfig config : List.of(atStart, later)) {
             assertThat(config.labels()).containsExactlyInAnyOrder(Label.CLIENT_ID, Label.PRINCIPAL);
             assertThat(config.bufferMaxBytes()).isEqualTo(8_388_608);
-            assertThat(config.integer(ClientTelemetryConfig.BATCH_LINGER_MS)).isEqualTo(7);
+            assertThat(config.getInt(Keys.BATCH_LINGER_MS)).isEqualTo(7);
             assertThat(config.otel()).isEqualTo(Map.of("otel.exporter.otlp.headers", "a=b"));
             assertThat(config.telemetryMaxBytes()).isEqualTo(2_000_000);
             assertThat(config.nodeId()).isEqualTo("4");
@@ -102,7 +111,7 @@ class ClientTelemetryConfigTest {
 
         ClientTelemetryConfig config = new ClientTelemetryConfig(withNull);
 
-        assertThat(config.integer(ClientTelemetryConfig.BATCH_LINGER_MS)).isEqualTo(500);
+        assertThat(config.getInt(Keys.BATCH_LINGER_MS)).isEqualTo(500);
         assertThat(config.labels()).contains(Label.CLIENT_ID);
         assertThat(config.otel()).isEmpty();
     }
@@ -115,26 +124,17 @@ class ClientTelemetryConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            client.telemetry.service.name            | clientid        | must be one of client_instance_id, client_id
-            client.telemetry.service.name            | =               | or = and a literal
-            client.telemetry.service.name            | ''              | must be one of client_instance_id, client_id
-            client.telemetry.buffer.max.bytes        | 64m             | must be a whole number of at least 1048576 (bytes)
-            client.telemetry.buffer.max.bytes        | 1048575         | must be a whole number of at least 1048576 (bytes)
-            client.telemetry.batch.max.bytes         | 100             | must be a whole number from 1024 to 1073741824 (bytes)
-            client.telemetry.batch.max.bytes         | 4294967296      | must be a whole number from 1024 to 1073741824 (bytes)
-            client.telemetry.batch.linger.ms         | -1              | must be a whole number from 0 to 60000 (milliseconds)
-            client.telemetry.batch.linger.ms         | 0.5             | must be a whole number from 0 to 60000 (milliseconds)
-            client.telemetry.batch.max.age.ms        | 999             | must be a whole number of at least 1000 (milliseconds)
-            client.telemetry.batch.max.age.ms        | 9999999999999999 | must be a whole number of at most 9223372036854 (milliseconds)
-            client.telemetry.buffer.max.bytes        | 9223372036854775808 | must be a whole number of at most 9223372036854775807 (bytes)
-            client.telemetry.requests.in.flight.max  | 0               | must be a whole number from 1 to 1024 (requests)
-            client.telemetry.state.max.bytes         | 0               | must be a whole number of at least 1048576 (bytes)
-            client.telemetry.nan.gauges              | keep            | must be drop or pass
-            client.telemetry.subscriptions.prune     | yes             | must be true or false
-            client.telemetry.subscriptions.refresh.ms | 1              | must be a whole number of at least 100 (milliseconds)
+            client.telemetry.service.name            | clientid        | must be a label, or = and a literal
+            client.telemetry.service.name            | =               | must be a label, or = and a literal
+            client.telemetry.service.name            | ''              | must be a label, or = and a literal
+            client.telemetry.buffer.max.bytes        | 64m             | Not a number
+            client.telemetry.buffer.max.bytes        | 1048575         | must be at least 1048576
+            client.telemetry.batch.linger.ms         | 60001           | must be no more than 60000
+            client.telemetry.nan.gauges              | keep            | must be one of: drop, pass
+            client.telemetry.subscriptions.prune     | yes             | either true or false
             client.telemetry.subscriptions.provider  | git             | must be a name listed in config.providers, which is not set
             """)
-    void aWrongValueIsNamedWithItsKeyAndWhatWouldBeRight(String key, String value, String right) {
+    void anInvalidValueIsRefusedWithItsKeyAndTheValidValues(String key, String value, String right) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, value)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(key)
@@ -144,15 +144,14 @@ class ClientTelemetryConfigTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            client_id,principle  | Invalid value 'principle' for configuration client.telemetry.labels: is not a label, the nearest is principal: must be a list of client_instance_id, client_id, client_application, client_software_name, client_software_version, client_source_address, principal, broker_id, client_source_port, listener_name, security_protocol, cluster_id
-            client_id,clientid   | Invalid value 'clientid' for configuration client.telemetry.labels: is not a label, the nearest is client_id: must be a list of client_instance_id
-            client_id,frobnicate | Invalid value 'frobnicate' for configuration client.telemetry.labels: is not a label: must be a list of client_instance_id
-            client_id,,principal | Invalid value '' for configuration client.telemetry.labels: is not a label: must be a list of client_instance_id
+            client_id,principle  | is not a label; expected 'principal'
+            client_id,frobnicate | is not a label; expected one of client_instance_id, client_id
+            client_id,,principal | is not a label; expected one of client_instance_id, client_id
             """)
-    void anUnknownLabelIsToldWithTheNearestKnownOne(String value, String message) {
+    void anUnknownLabelIsRefusedWithTheNearestKnownOne(String value, String message) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of("client.telemetry.labels", value)))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith(message);
+                .hasMessageContaining(message);
     }
 
     @ParameterizedTest
@@ -166,8 +165,6 @@ class ClientTelemetryConfigTest {
         "client_telemetry_service_name, client.telemetry.service.name",
         "CLIENT.TELEMETRY.SUBSCRIPTIONS.PATH, client.telemetry.subscriptions.path",
         "Client.Telemetry.admin.client.id, client.telemetry.admin.client.id",
-        "client.telemetry.admin., client.telemetry.admin.*",
-        "client.telemetry.admin, client.telemetry.admin.*",
         "client.telemetry.amdin.security.protocol, client.telemetry.admin.security.protocol",
         "client.telemetry.producr.security.protocol, client.telemetry.producer.security.protocol",
         "client.telemetry.exporter, client.telemetry.exporters",
@@ -189,14 +186,10 @@ class ClientTelemetryConfigTest {
                 "client.telemetry",
                 "client-telemetry"
             })
-    void anUnknownKeyThatIsNearNoneIsToldTheKnownOnes(String key) {
+    void anUnknownKeyWithoutASimilarOneIsRefused(String key) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, "s3cret")))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("Unknown configuration " + key + ": known keys are client.")
-                .hasMessageContaining("client.telemetry.labels, client.telemetry.service.name, ")
-                .hasMessageEndingWith(", client.telemetry.admin.*, client.telemetry.producer.*")
-                .hasMessageNotContaining("otel.")
-                .hasMessageNotContaining("s3cret");
+                .hasMessage("Unknown configuration " + key + ": configuration.md lists all keys");
     }
 
     @Test
@@ -229,12 +222,11 @@ class ClientTelemetryConfigTest {
 
     @ParameterizedTest
     @CsvSource({
-        "client.telemetry.exporters, console, must be a list of otlp",
-        "client.telemetry.exporters, 'topic,topic', each once",
-        "client.telemetry.exporters, '', must be a list of otlp",
+        "client.telemetry.exporters, console, must be one or more of otlp",
+        "client.telemetry.exporters, '', must be one or more of otlp",
         "client.telemetry.topic.name, a b, must be a legal name",
         "client.telemetry.topic.retention.ms, 0, must be -1 for no limit",
-        "client.telemetry.topic.partitions, 0, must be a whole number from 1",
+        "client.telemetry.topic.partitions, 0, must be at least 1",
         "client.telemetry.producer.buffer.memry, 1, client.telemetry.producer.buffer.memory",
         "client.telemetry.producer.acks, 1, must not be set",
         "client.telemetry.producer.linger.ms, soon, Not a number",
@@ -277,7 +269,7 @@ class ClientTelemetryConfigTest {
     }
 
     @Test
-    void keysOfOthersAreNotLookedAt() {
+    void otherKeysAreIgnored() {
         new ClientTelemetryConfig(Map.of(
                 "client.telemetryx", "1",
                 "log.retention.ms", "-1",

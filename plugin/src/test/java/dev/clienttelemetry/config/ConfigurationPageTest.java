@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.reporter;
+package dev.clienttelemetry.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.Test;
 
-/** The page that documents the keys says of each what the code says, and documents no other. */
+/** Compares the documented keys with their definition. */
 class ConfigurationPageTest {
     private static final Path PAGE = Path.of("..", "src", "site", "markdown", "configuration.md");
 
@@ -23,7 +23,7 @@ class ConfigurationPageTest {
         List<String> documented = Files.readAllLines(PAGE).stream()
                 .filter(line -> line.startsWith("| `client.telemetry."))
                 .toList();
-        List<String> defined = ClientTelemetryConfig.definition().configKeys().values().stream()
+        List<String> defined = Keys.DEFINITION.configKeys().values().stream()
                 .map(ConfigurationPageTest::row)
                 .toList();
 
@@ -31,8 +31,8 @@ class ConfigurationPageTest {
     }
 
     private static String row(ConfigDef.ConfigKey key) {
-        return "| `" + key.name + "` | " + shown(key.defaultValue) + " | " + key.validator + " | " + key.documentation
-                + " |";
+        return "| `" + key.name + "` | " + shown(key.defaultValue) + " | "
+                + (key.validator == null ? "true, false" : key.validator) + " | " + key.documentation + " |";
     }
 
     private static String shown(Object value) {

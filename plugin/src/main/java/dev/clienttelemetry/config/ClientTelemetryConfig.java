@@ -1,0 +1,316 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.config;
+
+import dev.clienttelemetry.application.ApplicationSettings;
+import dev.clienttelemetry.connection.ClientSettings;
+import dev.clienttelemetry.connection.ConfigText;
+import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.Exclusion;
+import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.subscription.InvalidSubscriptionException;
+import dev.clienttelemetry.core.subscription.Subscription;
+import dev.clienttelemetry.export.delivery.DeliverySettings;
+import dev.clienttelemetry.export.prometheus.PrometheusSettings;
+import dev.clienttelemetry.export.topic.TopicSettings;
+import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.subscription.SynchronizerSettings;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the plugin's keys from the host's configuration, and checks that they fit together. Immutable. */
+public final class ClientTelemetryConfig extends AbstractConfig {
+    public static final String OTLP = "otlp";
+    public static final String TOPIC = "topic";
+    public static final String PROMETHEUS = "prometheus";
+
+    private static final String METRIC_REPORTERS = "metric.reporters";
+    private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
+    private static final String EXPORTER_REPORTER = "dev.clienttelemetry.reporter.ClientTelemetryReporter";
+    private static final String RECEIVER_REPORTER = "dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter";
+    private static final String TOPIC_CLIENT_ID = "client-telemetry-topic";
+    private static final int DEFAULT_TELEMETRY_MAX_BYTES = 1024 * 1024;
+
+    private final Map<String, ?> host;
+    private final long heapBytes;
+    private final BiPredicate<ClientInstance, Client> exportedInstances;
+
+    /**
+     * Reads and checks the plugin's keys.
+     *
+     * @param host the host's whole configuration. Kafka passes Strings at its start, and parsed values if the reporter is
+     *     added later. A null value counts as missing
+     * @throws ConfigException if a value is invalid, a key is unknown or unused, or settings contradict each other
+     */
+    public ClientTelemetryConfig(Map<String, ?> host) {
+        this(host, Runtime.getRuntime().maxMemory());
+    }
+
+    ClientTelemetryConfig(Map<String, ?> host, long heapBytes) {
+        // Only our keys, because AbstractConfig would start the host's config.providers a second time.
+        super(Keys.DEFINITION, texts(host, Keys.DEFINITION.names()::contains), false);
+        this.host = new TreeMap<>(host);
+        this.heapBytes = heapBytes;
+        this.host.keySet().forEach(Keys::requireKnown);
+        this.exportedInstances = selectInstances();
+        checkReporters();
+        checkMemory();
+        checkExporters();
+        checkSubscriptions();
+    }
+
+    public List<String> exporters() {
+        return getList(Keys.EXPORTERS).stream().distinct().toList();
+    }
+
+    /** Returns the settings that begin with {@code otel.}. They may contain secrets. */
+    public Map<String, String> otel() {
+        return texts(host, key -> key.startsWith("otel."));
+    }
+
+    /**
+     * Returns the settings of the exporter {@code topic}.
+     *
+     * @throws ConfigException if a setting of its producer is invalid
+     */
+    public TopicSettings topic() {
+        Map<String, Object> producer = ClientSettings.check(PluginClient.PRODUCER, host, TOPIC_CLIENT_ID);
+        return new TopicSettings(
+                getString(Keys.TOPIC_NAME),
+                getBoolean(Keys.TOPIC_CREATE),
+                getInt(Keys.TOPIC_PARTITIONS),
+                getInt(Keys.TOPIC_REPLICATION_FACTOR),
+                getLong(Keys.TOPIC_RETENTION_MS),
+                getLong(Keys.TOPIC_RETENTION_BYTES),
+                TopicSettings.producer(producer, bufferMaxBytes()));
+    }
+
+    public @Nullable PrometheusSettings prometheus() {
+        return exporters().contains(PROMETHEUS)
+                ? new PrometheusSettings(getString(Keys.PROMETHEUS_HOST), getInt(Keys.PROMETHEUS_PORT))
+                : null;
+    }
+
+    public @Nullable SynchronizerSettings subscriptions() {
+        if (!isSet(Keys.SUBSCRIPTIONS_PROVIDER)) {
+            return null;
+        }
+        return new SynchronizerSettings(
+                getString(Keys.SUBSCRIPTIONS_PROVIDER),
+                getString(Keys.SUBSCRIPTIONS_PATH),
+                getBoolean(Keys.SUBSCRIPTIONS_PRUNE),
+                getInt(Keys.SUBSCRIPTIONS_REFRESH_MS),
+                host);
+    }
+
+    public ConversionSettings conversion(@Nullable String nodeId, @Nullable String clusterId, Temporality temporality) {
+        return new ConversionSettings(
+                labels(),
+                serviceName(),
+                nodeId,
+                clusterId,
+                temporality,
+                getString(Keys.NAN_GAUGES).equals("drop"),
+                new Exclusion(getList(Keys.METRICS_EXCLUDE), getList(Keys.ATTRIBUTES_EXCLUDE)),
+                ApplicationRules.parse(getString(Keys.APPLICATION_RULES)));
+    }
+
+    public ApplicationSettings applications() {
+        List<String> attributes = getList(Keys.APPLICATIONS_ATTRIBUTES).stream()
+                .distinct()
+                .filter(attribute -> !getList(Keys.ATTRIBUTES_EXCLUDE).contains(attribute))
+                .toList();
+        return new ApplicationSettings(
+                getLabels(Keys.APPLICATIONS_LABELS),
+                getList(Keys.APPLICATIONS_METRICS),
+                attributes,
+                getList(Keys.APPLICATIONS_HISTOGRAMS),
+                getInt(Keys.APPLICATIONS_INTERVAL_MS));
+    }
+
+    public DeliverySettings delivery() {
+        return new DeliverySettings(
+                (int) Math.min(getInt(Keys.BATCH_MAX_BYTES), bufferMaxBytes()),
+                getInt(Keys.BATCH_LINGER_MS),
+                getInt(Keys.BATCH_MAX_AGE_MS),
+                getInt(Keys.REQUESTS_IN_FLIGHT_MAX));
+    }
+
+    /** Returns the test for instances that the exporter {@code otlp} sends individually. */
+    public BiPredicate<ClientInstance, Client> exportedInstances() {
+        return exportedInstances;
+    }
+
+    public Set<Label> labels() {
+        return getLabels(Keys.LABELS);
+    }
+
+    /** Returns a label's key, or {@code =} and a literal. */
+    public String serviceName() {
+        return getString(Keys.SERVICE_NAME);
+    }
+
+    public long bufferMaxBytes() {
+        return getMemory(Keys.BUFFER_MAX_BYTES, heapBytes / 16);
+    }
+
+    public long stateMaxBytes() {
+        return getMemory(Keys.STATE_MAX_BYTES, heapBytes / 8);
+    }
+
+    /** Returns the size of the largest payload that the host accepts, after decompression. */
+    public int telemetryMaxBytes() {
+        String text = ConfigText.of(host.get("telemetry.max.bytes"));
+        return text.isEmpty() ? DEFAULT_TELEMETRY_MAX_BYTES : Integer.parseInt(text);
+    }
+
+    public @Nullable String nodeId() {
+        return Stream.of("node.id", "broker.id")
+                .map(key -> ConfigText.of(host.get(key)))
+                .filter(id -> !id.isEmpty() && !id.equals("-1"))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns whether {@code metric.reporters} is set and lacks Kafka's JmxReporter. */
+    public boolean isJmxReporterMissing() {
+        List<String> reporters = ConfigText.list(host.get(METRIC_REPORTERS));
+        return !reporters.isEmpty() && !reporters.contains(JMX_REPORTER);
+    }
+
+    private BiPredicate<ClientInstance, Client> selectInstances() {
+        String export = getString(Keys.INSTANCES_EXPORT);
+        if (!export.equals("selected")) {
+            refuseUnused("set " + Keys.INSTANCES_EXPORT + " to selected", Keys.INSTANCES_MATCH);
+            boolean all = export.equals("all");
+            return (instance, client) -> all;
+        }
+        requireSet(Keys.INSTANCES_MATCH, Keys.INSTANCES_EXPORT);
+        String match = getString(Keys.INSTANCES_MATCH);
+        try {
+            Subscription selectors = Subscription.fromConfig(Keys.INSTANCES_MATCH, Map.of(Subscription.MATCH, match));
+            return (instance, client) -> selectors.matches(
+                    new Uuid(instance.idMostSignificantBits(), instance.idLeastSignificantBits()), client);
+        } catch (InvalidSubscriptionException e) {
+            throw new ConfigException(Keys.INSTANCES_MATCH, match, e.getMessage());
+        }
+    }
+
+    private void checkReporters() {
+        List<String> reporters = ConfigText.list(host.get(METRIC_REPORTERS));
+        Set<String> ours = Set.of(EXPORTER_REPORTER, RECEIVER_REPORTER);
+        if (reporters.stream().filter(ours::contains).count() > 1) {
+            throw new ConfigException(
+                    METRIC_REPORTERS,
+                    String.join(",", reporters),
+                    "must name this plugin once, because each reporter sends every push: keep " + EXPORTER_REPORTER
+                            + " on Kafka 4.2 and later, " + RECEIVER_REPORTER + " before");
+        }
+    }
+
+    private void checkMemory() {
+        if (bufferMaxBytes() > heapBytes / 2 - stateMaxBytes()) {
+            throw new ConfigException(Keys.BUFFER_MAX_BYTES + " (" + bufferMaxBytes() + ") and " + Keys.STATE_MAX_BYTES
+                    + " (" + stateMaxBytes() + ") together must be at most half of the heap (-Xmx): " + heapBytes / 2);
+        }
+        if (isSet(Keys.BATCH_MAX_BYTES) && getInt(Keys.BATCH_MAX_BYTES) > bufferMaxBytes()) {
+            throw new ConfigException(
+                    Keys.BATCH_MAX_BYTES,
+                    getInt(Keys.BATCH_MAX_BYTES),
+                    "must be at most " + Keys.BUFFER_MAX_BYTES + ", which is " + bufferMaxBytes());
+        }
+    }
+
+    private void checkExporters() {
+        List<String> exporters = exporters();
+        if (!exporters.contains(TOPIC)) {
+            refuseUnused("add topic to " + Keys.EXPORTERS, Keys.PREFIX + "topic.", PluginClient.PRODUCER.prefix());
+        }
+        if (!exporters.contains(PROMETHEUS)) {
+            refuseUnused("add prometheus to " + Keys.EXPORTERS, Keys.PREFIX + "prometheus.");
+        }
+        boolean instancesOverOtlp =
+                exporters.contains(OTLP) && !getString(Keys.INSTANCES_EXPORT).equals("none");
+        if (!instancesOverOtlp && !exporters.contains(TOPIC) && !applications().isEnabled()) {
+            throw new ConfigException("No client metric would be exported: " + Keys.APPLICATIONS_LABELS
+                    + " is empty, and no exporter takes client instances. Change that key, " + Keys.EXPORTERS + " or "
+                    + Keys.INSTANCES_EXPORT);
+        }
+    }
+
+    private void checkSubscriptions() {
+        String provider = getString(Keys.SUBSCRIPTIONS_PROVIDER);
+        if (provider == null) {
+            refuseUnused(
+                    "set " + Keys.SUBSCRIPTIONS_PROVIDER + " to a name listed in config.providers",
+                    Keys.SUBSCRIPTIONS_PATH,
+                    PluginClient.ADMIN.prefix());
+            return;
+        }
+        List<String> providers = ConfigText.list(host.get("config.providers"));
+        if (!providers.contains(provider)) {
+            throw new ConfigException(
+                    Keys.SUBSCRIPTIONS_PROVIDER,
+                    provider,
+                    "must be a name listed in config.providers, which "
+                            + (providers.isEmpty() ? "is not set" : "has " + String.join(", ", providers)));
+        }
+        requireSet(Keys.SUBSCRIPTIONS_PATH, Keys.SUBSCRIPTIONS_PROVIDER);
+    }
+
+    private void requireSet(String key, String requiredBy) {
+        if (!isSet(key)) {
+            throw new ConfigException(key + " must be set, because " + requiredBy + " is " + getString(requiredBy));
+        }
+    }
+
+    /** The message omits the value, which may be a password. */
+    private void refuseUnused(String remedy, String... prefixes) {
+        for (String key : host.keySet()) {
+            if (isSet(key) && Stream.of(prefixes).anyMatch(key::startsWith)) {
+                throw new ConfigException(key + " is set, but nothing uses it: " + remedy + ", or remove " + key);
+            }
+        }
+    }
+
+    private boolean isSet(String key) {
+        return host.get(key) != null;
+    }
+
+    private long getMemory(String key, long maxDefault) {
+        return isSet(key) ? getLong(key) : Math.min(getLong(key), maxDefault);
+    }
+
+    private Set<Label> getLabels(String key) {
+        Set<Label> labels = EnumSet.noneOf(Label.class);
+        getList(key).forEach(label -> labels.add(Label.valueOf(label.toUpperCase(Locale.ROOT))));
+        return labels;
+    }
+
+    private static Map<String, String> texts(Map<String, ?> host, Predicate<String> keys) {
+        Map<String, String> texts = new TreeMap<>();
+        host.forEach((key, value) -> {
+            if (value != null && keys.test(key)) {
+                texts.put(key, ConfigText.of(value));
+            }
+        });
+        return texts;
+    }
+}

@@ -1,0 +1,113 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.config;
+
+import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.message.NearestName;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.apache.kafka.common.config.ConfigDef.LambdaValidator;
+import org.apache.kafka.common.config.ConfigDef.Validator;
+import org.apache.kafka.common.config.ConfigException;
+
+/** Creates the validators that Kafka does not provide. */
+final class Validators {
+    private static final List<String> LABELS =
+            Arrays.stream(Label.values()).map(Label::key).toList();
+
+    private Validators() {}
+
+    static Validator exporters() {
+        List<String> known =
+                List.of(ClientTelemetryConfig.OTLP, ClientTelemetryConfig.TOPIC, ClientTelemetryConfig.PROMETHEUS);
+        return that(
+                "one or more of " + String.join(", ", known),
+                value -> value instanceof List<?> names && !names.isEmpty() && known.containsAll(names));
+    }
+
+    static Validator labels() {
+        return LambdaValidator.with(
+                (key, value) -> {
+                    for (String label : strings(value)) {
+                        if (!LABELS.contains(label)) {
+                            throw new ConfigException(
+                                    key,
+                                    value,
+                                    "'" + label + "' is not a label; expected " + NearestName.expected(label, LABELS));
+                        }
+                    }
+                },
+                () -> "a list of labels");
+    }
+
+    static Validator serviceName() {
+        return that(
+                "a label, or = and a literal, for example =kafka-client",
+                value -> value instanceof String name && (LABELS.contains(name) || name.matches("=.+")));
+    }
+
+    static Validator applicationRules() {
+        return LambdaValidator.with(
+                (key, value) -> {
+                    try {
+                        ApplicationRules.parse(value.toString());
+                    } catch (IllegalArgumentException e) {
+                        throw new ConfigException(key, value, e.getMessage());
+                    }
+                },
+                () -> "rules separated by semicolons");
+    }
+
+    static Validator names() {
+        return that("a list of names that are not labels", value -> strings(value).stream()
+                .noneMatch(name -> name.isEmpty() || LABELS.contains(name)));
+    }
+
+    /** Refuses an attribute that becomes the same label as another attribute, or as a label of the plugin. */
+    static Validator distinctInPrometheus() {
+        return LambdaValidator.with(
+                (key, value) -> {
+                    Set<String> taken = new HashSet<>(LABELS);
+                    taken.addAll(List.of("job", "instance", "le", "service_name", "service_instance_id"));
+                    for (String attribute : strings(value)) {
+                        String label = attribute.replaceAll("[^A-Za-z0-9]+", "_");
+                        if (!Character.isLetter(label.charAt(0)) || !taken.add(label)) {
+                            throw new ConfigException(
+                                    key,
+                                    attribute,
+                                    "becomes the label " + label
+                                            + " in Prometheus, which is invalid or already in use");
+                        }
+                    }
+                },
+                () -> "distinct in Prometheus");
+    }
+
+    static Validator topicName() {
+        return that("a legal name of a topic", value -> value.toString().matches("(?!\\.{1,2}$)[a-zA-Z0-9._-]{1,249}"));
+    }
+
+    static Validator unlimitedOrAtLeast(long min) {
+        return that("-1 for no limit, or at least " + min, value -> value instanceof Long n && (n == -1 || n >= min));
+    }
+
+    private static Validator that(String description, Predicate<Object> valid) {
+        return LambdaValidator.with(
+                (key, value) -> {
+                    if (!valid.test(value)) {
+                        throw new ConfigException(key, value, "must be " + description);
+                    }
+                },
+                () -> description);
+    }
+
+    private static List<String> strings(Object list) {
+        return ((List<?>) list).stream().map(String::valueOf).distinct().toList();
+    }
+}
