@@ -162,7 +162,11 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
         List<SubscriptionWarning> found = SubscriptionReview.of(read, 1).stream()
                 .filter(warning -> warning.kind() != SubscriptionWarning.Kind.BROAD)
                 .toList();
-        found.stream().filter(warning -> !warnings.contains(warning)).forEach(warning -> LOG.warn("{}", warning));
+        for (SubscriptionWarning warning : found) {
+            if (!warnings.contains(warning)) {
+                LOG.warn("{}", warning);
+            }
+        }
         warnings = found;
         active = read;
     }

@@ -124,7 +124,7 @@ public record GatewaySettings(
 
     /** The plugin finds its cluster through the inter-broker listener, which a gateway does not have. */
     private static void requireClusterOfTopic(Map<String, String> config) {
-        if (!ConfigText.list(config.get(EXPORTERS_KEY)).contains("topic")) {
+        if (!ConfigText.list(config.getOrDefault(EXPORTERS_KEY, "")).contains("topic")) {
             return;
         }
         for (String key : CLUSTER_OF_TOPIC) {

@@ -147,7 +147,8 @@ class ReporterTest {
                 .containsEntry("broker_id", "7")
                 .containsEntry("service.name", "app")
                 .containsEntry("service.instance.id", id.toString())
-                .doesNotContainKeys("client_source_port", "listener_name", "security_protocol", "cluster_id");
+                .doesNotContainKeys("client_source_port", "listener_name", "security_protocol")
+                .containsEntry("cluster_id", "cluster-1");
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an {@code ExportMetricsServiceResponse} in JSON, which some backends answer to any request. Jackson is on the
@@ -18,11 +19,8 @@ final class JsonPartialSuccess {
 
     private JsonPartialSuccess() {}
 
-    /**
-     * Returns the partial success, or null if the body is not a JSON object. Both spellings of protobuf's JSON are
-     * read.
-     */
-    static PartialSuccess parse(byte[] body) {
+    /** Parses a JSON object, with either spelling of protobuf's field names. */
+    static @Nullable PartialSuccess parse(byte[] body) {
         JsonNode response;
         try {
             response = JSON.readTree(body);

@@ -14,9 +14,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Interprets the answers of OTLP endpoints as the OTLP specification says ("Failures", "Retryable Response Codes",
+ * Interprets the responses of OTLP endpoints as the OTLP specification says ("Failures", "Retryable Response Codes",
  * "OTLP/gRPC Throttling", "OTLP/HTTP Throttling").
  */
 final class OtlpResponses {
@@ -63,15 +64,15 @@ final class OtlpResponses {
     private OtlpResponses() {}
 
     /**
-     * Returns the answer for a response without gRPC status.
+     * Returns the result for a response without gRPC status.
      *
      * @param status the HTTP status
-     * @param retryAfter the Retry-After header, or null
+     * @param retryAfter the Retry-After header
      * @param message the endpoint's message, in one line
      * @param now the wall clock, for a Retry-After that is a date
      */
-    static ExportResult http(int status, String retryAfter, String message, Instant now) {
-        String said = "HTTP " + status + (message.isEmpty() ? "" : ": " + message);
+    static ExportResult http(int status, @Nullable String retryAfter, String message, Instant now) {
+        String summary = "HTTP " + status + (message.isEmpty() ? "" : ": " + message);
         ExportResult.Outcome outcome;
         String remedy = "";
         long retryAfterNanos = ExportResult.NO_RETRY_AFTER;
@@ -96,19 +97,19 @@ final class OtlpResponses {
             }
         }
         return new ExportResult(
-                outcome, Integer.toString(status), said + remedy + askedToWait(retryAfterNanos), retryAfterNanos, 0);
+                outcome, Integer.toString(status), summary + remedy + askedToWait(retryAfterNanos), retryAfterNanos, 0);
     }
 
     /**
-     * Returns the answer for a gRPC status other than OK.
+     * Returns the result for a gRPC status other than OK.
      *
      * @param code the status code
      * @param message {@code grpc-message}, decoded, in one line
-     * @param details {@code grpc-status-details-bin}, or null
+     * @param details {@code grpc-status-details-bin}
      */
-    static ExportResult grpc(int code, String message, String details) {
+    static ExportResult grpc(int code, String message, @Nullable String details) {
         String name = code >= 0 && code < GRPC_NAMES.length ? GRPC_NAMES[code] : "code " + code;
-        String said = "gRPC " + name + (message.isEmpty() ? "" : ": " + message);
+        String summary = "gRPC " + name + (message.isEmpty() ? "" : ": " + message);
         ExportResult.Outcome outcome;
         String remedy = "";
         long retryAfterNanos = ExportResult.NO_RETRY_AFTER;
@@ -141,7 +142,7 @@ final class OtlpResponses {
                 remedy = CHECK_BACKEND;
             }
         }
-        return new ExportResult(outcome, name, said + remedy + askedToWait(retryAfterNanos), retryAfterNanos, 0);
+        return new ExportResult(outcome, name, summary + remedy + askedToWait(retryAfterNanos), retryAfterNanos, 0);
     }
 
     /** Returns how long the endpoint asks to wait, and how much of that the plugin waits. */
@@ -172,7 +173,7 @@ final class OtlpResponses {
     }
 
     /** Decodes {@code grpc-message}: percent-encoded UTF-8. Malformed escapes stay unchanged. */
-    static String grpcMessage(String encoded) {
+    static String grpcMessage(@Nullable String encoded) {
         if (encoded == null) {
             return "";
         }
@@ -195,7 +196,7 @@ final class OtlpResponses {
     }
 
     /** Retry-After (RFC 9110, 10.2.3): seconds or a date; -1 if it is neither. */
-    static long retryAfterNanos(String value, Instant now) {
+    static long retryAfterNanos(@Nullable String value, Instant now) {
         if (value == null) {
             return ExportResult.NO_RETRY_AFTER;
         }
@@ -219,7 +220,7 @@ final class OtlpResponses {
      * of type_url (1) and value (2), the delay (1) is a {@code Duration} of seconds (1) and nanos (2). -1 if there is
      * none.
      */
-    static long retryInfoNanos(String details) {
+    static long retryInfoNanos(@Nullable String details) {
         if (details == null) {
             return ExportResult.NO_RETRY_AFTER;
         }

@@ -6,6 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the small protobuf messages in a backend's answers, field by field. A malformed field ends the message, because
@@ -16,7 +17,7 @@ final class ProtoFields {
     private int position;
     private int field;
     private long number;
-    private byte[] content;
+    private byte @Nullable [] content;
     private boolean broken;
 
     ProtoFields(byte[] bytes) {

@@ -193,6 +193,7 @@ class BlameTest extends DeliveryFixture {
         for (char client = 'a'; client < 'u'; client++) {
             push(client + "!");
         }
+        stepAfter(LINGER_MS);
         int seconds = 1000;
         for (int second = 0; second < seconds; second++) {
             push("z" + second);
