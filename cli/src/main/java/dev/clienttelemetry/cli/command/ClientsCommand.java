@@ -108,7 +108,7 @@ final class ClientsCommand implements Callable<Integer> {
                 .filter(row -> row.membersNotPushing() > 0)
                 .map(row -> new ApplicationId(row.application(), row.principal()))
                 .toList();
-        if (!silent.isEmpty()) {
+        if (!silent.isEmpty() && view.snapshot().coverage().topic().failure() == null) {
             lines.addAll(Paragraph.lines(
                     "- ",
                     "Applications with group members that do not push: " + Tables.names(silent, MAX_NAMES),
@@ -118,7 +118,7 @@ final class ClientsCommand implements Callable<Integer> {
                 .allMatch(broker -> broker.connections().isEmpty())) {
             lines.addAll(Paragraph.lines(
                     "- ",
-                    "Software that does not push is missing, because no broker has reported its connections.",
+                    "Software that does not push cannot be listed, because no broker has reported its connections.",
                     tables.width()));
         }
         return lines;

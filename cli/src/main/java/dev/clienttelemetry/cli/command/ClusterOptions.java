@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -36,7 +37,7 @@ final class ClusterOptions {
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
     /** The process that writes to the pipe may ask the user for a password. */
-    private static final Duration CONFIG_PATIENCE = Duration.ofMinutes(2);
+    private static final Duration CONFIG_TIMEOUT = Duration.ofMinutes(2);
 
     private static final String API_TIMEOUT = "default.api.timeout.ms";
     private static final String REQUEST_TIMEOUT = "request.timeout.ms";
@@ -49,15 +50,15 @@ final class ClusterOptions {
             names = "--bootstrap-server",
             paramLabel = "HOST:PORT",
             description = "Brokers of the cluster, separated by commas.")
-    private String bootstrapServer;
+    private @Nullable String bootstrapServer;
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
             description = "A properties file with settings of the Admin client, such as security.protocol.")
-    private Path commandConfig;
+    private @Nullable Path commandConfig;
 
-    /** The script that starts Java configures the logging accordingly. */
+    /** The main class reads this option before any logger exists. */
     @Option(
             names = "--verbose",
             description = "Show the warnings and errors that Kafka's client logs, on standard error.")
@@ -105,7 +106,7 @@ final class ClusterOptions {
         Map<String, String> given = commandConfig();
         if (!given.containsKey(API_TIMEOUT) && !given.containsKey(REQUEST_TIMEOUT)) {
             settings.put(API_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
-            // May not be longer.
+            // The request timeout must not exceed the API timeout.
             settings.put(REQUEST_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
         }
         settings.putAll(given);
@@ -121,8 +122,8 @@ final class ClusterOptions {
     }
 
     private AdminClientConfig validated(Map<String, Object> settings) {
-        String bootstrap = settings.get(BOOTSTRAP).toString();
-        ConnectionFailure failure = failure(bootstrap, null, "");
+        String bootstrap = String.valueOf(settings.get(BOOTSTRAP));
+        ConnectionFailure failure = failure(bootstrap, "PLAINTEXT", "");
         String withoutPort = ListenerProbe.addressWithoutPort(bootstrap);
         if (withoutPort != null) {
             throw new SettingsException(failure.invalidAddress(withoutPort));
@@ -169,7 +170,7 @@ final class ClusterOptions {
         if (commandConfig == null) {
             return Map.of();
         }
-        Map<String, String> given = new CommandConfig(commandConfig, CONFIG_PATIENCE).read();
+        Map<String, String> given = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
         given.keySet().stream().sorted().forEach(this::refuseMisspelt);
         return given;
     }

@@ -30,18 +30,18 @@ final class CommandConfig {
     private static final int MAX_BYTES = 1 << 20;
 
     private final Path file;
-    private final Duration patience;
+    private final Duration timeout;
     private final String name;
 
     /**
      * Creates a reader; the file is not opened yet.
      *
      * @param file the file
-     * @param patience how long a pipe may take to end
+     * @param timeout how long a pipe may take to end
      */
-    CommandConfig(Path file, Duration patience) {
+    CommandConfig(Path file, Duration timeout) {
         this.file = file;
-        this.patience = patience;
+        this.timeout = timeout;
         this.name = "--command-config " + Quoted.text(file.toString());
     }
 
@@ -88,9 +88,9 @@ final class CommandConfig {
         thread.setDaemon(true);
         thread.start();
         try {
-            return reading.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            return reading.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new SettingsException(name + " is not a regular file, and did not end within " + patience.toMillis()
+            throw new SettingsException(name + " is not a regular file, and did not end within " + timeout.toMillis()
                     + " ms; the process that writes to it must close it");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -4,15 +4,15 @@
  */
 package dev.clienttelemetry.cli.command;
 
-/** How the command ends. */
+/** The exit codes of all commands. */
 final class ExitCode {
-    /** All is well, or equal. */
+    /** Success, or no difference. */
     static final int OK = 0;
-    /** A difference, or input that is wrong. */
+    /** A difference, a finding, or invalid input. */
     static final int DIFFERENT_OR_INVALID = 1;
     /** Wrong arguments. */
     static final int USAGE = 2;
-    /** The cluster does not answer, or does not allow it. */
+    /** The cluster does not answer, or denies access. */
     static final int UNREACHABLE = 3;
 
     private ExitCode() {}

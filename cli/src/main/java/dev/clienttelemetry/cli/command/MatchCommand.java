@@ -56,13 +56,13 @@ final class MatchCommand implements Callable<Integer> {
             paramLabel = "PATH",
             arity = "0..1",
             description = "A YAML file, or a directory of YAML files; instead of a cluster.")
-    private Path path;
+    private @Nullable Path path;
 
     @Mixin
     private ClusterOptions cluster;
 
     @Option(names = "--client-id", paramLabel = "ID", description = "client.id.")
-    private String clientId;
+    private @Nullable String clientId;
 
     @Option(names = "--group-id", paramLabel = "ID", description = "group.id, for the application name.")
     private @Nullable String groupId;
@@ -86,10 +86,10 @@ final class MatchCommand implements Callable<Integer> {
     private String softwareVersion;
 
     @Option(names = "--address", paramLabel = "IP", description = "The client's address.")
-    private String address;
+    private @Nullable String address;
 
     @Option(names = "--port", paramLabel = "PORT", description = "The client's port.")
-    private String port;
+    private @Nullable String port;
 
     @Option(
             names = "--instance-id",
@@ -97,7 +97,7 @@ final class MatchCommand implements Callable<Integer> {
             description = "The client instance id: 22 characters as Kafka writes it, standard Base64 (librdkafka), 32"
                     + " hexadecimal digits (franz-go) or a UUID. With a PATH the SubscriptionId is shown too; brokers compute"
                     + " theirs differently.")
-    private String instanceId;
+    private @Nullable String instanceId;
 
     @Mixin
     private OutputOptions output;
@@ -153,7 +153,7 @@ final class MatchCommand implements Callable<Integer> {
         return Map.of("application", application.name(), "rule", application.rule());
     }
 
-    private Uuid instanceId() {
+    private @Nullable Uuid instanceId() {
         if (instanceId == null) {
             return null;
         }
@@ -161,7 +161,7 @@ final class MatchCommand implements Callable<Integer> {
                 .orElseThrow(() -> wrong("--instance-id", instanceId, InstanceIdText.FORMS));
     }
 
-    private String port() {
+    private @Nullable String port() {
         if (port == null || port.matches("0|[1-9][0-9]{0,4}") && Integer.parseInt(port) <= 65535) {
             return port;
         }
@@ -169,7 +169,7 @@ final class MatchCommand implements Callable<Integer> {
     }
 
     /** Returns the address as brokers write it, because selectors match that text. */
-    private String address() {
+    private @Nullable String address() {
         if (address == null) {
             return null;
         }
@@ -186,7 +186,7 @@ final class MatchCommand implements Callable<Integer> {
                 return InetAddress.getByName(numbers).getHostAddress() + zone;
             }
         } catch (UnknownHostException e) {
-            // As below.
+            // Reported below as an invalid address.
         }
         throw wrong("--address", address, "an IP address such as 10.0.0.7 or 2001:db8::7; host names are not resolved");
     }
@@ -199,10 +199,10 @@ final class MatchCommand implements Callable<Integer> {
     private static void print(
             PrintWriter out,
             SubscriptionSet set,
-            Uuid id,
+            @Nullable Uuid id,
             Client client,
             CompiledSubscription compiled,
-            Integer subscriptionId) {
+            @Nullable Integer subscriptionId) {
         if (set.subscriptions().isEmpty()) {
             out.println("There are no subscriptions");
         }
@@ -224,7 +224,7 @@ final class MatchCommand implements Callable<Integer> {
         }
     }
 
-    private static List<String> misses(Subscription subscription, Uuid id, Client client) {
+    private static List<String> misses(Subscription subscription, @Nullable Uuid id, Client client) {
         List<String> misses = new ArrayList<>();
         for (MatchSelector selector : subscription.match()) {
             String regex = Quoted.text(selector.regex());
@@ -250,7 +250,11 @@ final class MatchCommand implements Callable<Integer> {
     }
 
     private static Map<String, Object> json(
-            SubscriptionSet set, Uuid id, Client client, CompiledSubscription compiled, Integer subscriptionId) {
+            SubscriptionSet set,
+            @Nullable Uuid id,
+            Client client,
+            CompiledSubscription compiled,
+            @Nullable Integer subscriptionId) {
         List<Map<String, Object>> subscriptions = new ArrayList<>();
         for (Subscription subscription : set.subscriptions()) {
             List<String> misses = misses(subscription, id, client);

@@ -40,7 +40,7 @@ final class ReviewOptions {
                     return number;
                 }
             } catch (NumberFormatException e) {
-                // As below.
+                // Reported below as an invalid number.
             }
             throw new TypeConversionException("'" + Quoted.text(value) + "' must be a whole number of at least 1");
         }

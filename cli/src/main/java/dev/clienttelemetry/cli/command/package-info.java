@@ -1,5 +1,4 @@
 /**
- * The command line {@code client-metrics}: its commands, and how they reach a cluster. The code that reads and judges
- * clients is in {@code cli.topic}, {@code cli.live} and {@code cli.doctor}, which do not use this package.
+ * The commands of {@code client-metrics}: options, output and exit codes. Only this package uses picocli.
  */
 package dev.clienttelemetry.cli.command;

@@ -37,7 +37,7 @@ public enum ClientKind {
         throw new IllegalStateException("each name starts with the last prefix");
     }
 
-    /** Returns the kind of a client that pushes metrics of several: the first one of this list. */
+    /** Returns the most specific of several kinds. */
     public static ClientKind of(int bits) {
         for (ClientKind kind : values()) {
             if ((bits & 1 << kind.ordinal()) != 0) {

@@ -116,7 +116,7 @@ final class SignalReader {
         }
         return switch (signal.form()) {
             case PLAIN, COUNTER -> topic.isEmpty() ? SeriesKey.of(signal) : null;
-            case SUM, COUNTER_SUM, THREAD -> SeriesKey.of(signal);
+            case COUNTER_SUM, THREAD -> SeriesKey.of(signal);
             case COUNTER_BY_TOPIC -> topic.isEmpty() ? null : new SeriesKey(signal, topic, -1);
             case BY_PARTITION -> topic.isEmpty() || number < 0 ? null : new SeriesKey(signal, topic, number);
             case BY_NODE -> number < 0 ? null : new SeriesKey(signal, "", number);
@@ -157,7 +157,7 @@ final class SignalReader {
         if (signal == Signal.THREAD_STATE) {
             return earlier == Signal.THREAD_RUNNING ? point.value() : earlier;
         }
-        boolean adds = signal.form() == Signal.Form.SUM || signal.form() == Signal.Form.COUNTER_SUM || point.delta();
+        boolean adds = signal.form() == Signal.Form.COUNTER_SUM || point.delta();
         return adds ? earlier + point.value() : Math.max(earlier, point.value());
     }
 

@@ -5,24 +5,53 @@
 package dev.clienttelemetry.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.cli.command.CommandRun;
+import dev.clienttelemetry.cli.fleet.FleetReader;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.PushBytes;
 import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.fleet.Software;
+import dev.clienttelemetry.cli.source.ClusterSource;
+import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.label.Label;
-import dev.clienttelemetry.testing.broker.KafkaCluster;
-import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
-import dev.clienttelemetry.testing.product.ClientMetricsScript.Run;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -31,207 +60,350 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.streams.KafkaStreams;
+import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.kstream.Consumed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * {@code client-metrics top}, {@code clients} and {@code show} with a principal that has READ on the topic and nothing else, on a
- * topic in which somebody else wrote too.
- */
+/** Runs the commands against real clients, as principals with all, some or none of the documented ACLs. */
 class LiveIT {
-    private static final String TOPIC = "client-telemetry";
-    private static final String INTERVAL = "push_interval_ms";
-    /** The commands read three intervals back: on a slow machine the records of ten seconds ago would be too old. */
-    private static final String LONGEST_INTERVAL = "300000";
-
-    private static final String LOGIN =
-            "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
-                    + " password=\"%s-secret\";";
+    private static final String TELEMETRY = "client-telemetry";
+    private static final String ORDERS = "orders.v1";
+    private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final Map<String, Predicate<AclBinding>> USERS = Map.of(
+            "operator", acl -> true,
+            "reader", acl -> acl.entry().operation() == AclOperation.READ,
+            "describer", acl -> acl.entry().operation() == AclOperation.DESCRIBE,
+            "notopics",
+                    acl -> acl.entry().operation() == AclOperation.READ
+                            || acl.pattern().resourceType() != ResourceType.TOPIC,
+            "guest", acl -> false);
     private static final String HOSTILE_ID = "\u001b[2J\u001b]0;gone\u0007\u009b31m\r\n\u202e" + "x".repeat(32_000);
-
-    private static KafkaDistribution kafka;
+    private static final Deque<AutoCloseable> RESOURCES = new ArrayDeque<>();
 
     @TempDir
     static Path dir;
 
-    private static KafkaCluster cluster;
-    private static KafkaProducer<byte[], byte[]> producer;
+    private static BrokerWithPlugin broker;
+    private static long writtenMs;
 
     @BeforeAll
     static void start() throws Exception {
-        kafka = KafkaDistribution.of("4.4.0");
-        cluster = KafkaCluster.builder(kafka)
-                .listener("PLAINTEXT", "PLAINTEXT")
-                .listener("SECURE", "SASL_PLAINTEXT")
+        broker = closeLater(BrokerWithPlugin.builder()
+                .cluster(cluster -> cluster.listener("PLAINTEXT", "PLAINTEXT").listener("SECURE", "SASL_PLAINTEXT"))
+                .property("client.telemetry.exporters", "topic")
+                .property("client.telemetry.topic.replication.factor", "1")
+                .property("otel.metric.export.interval", "1000")
+                .property("group.consumer.heartbeat.interval.ms", "500")
+                .property("group.consumer.min.heartbeat.interval.ms", "500")
                 .property("listener.name.secure.sasl.enabled.mechanisms", "PLAIN")
                 .property(
                         "listener.name.secure.plain.sasl.jaas.config",
-                        String.format(LOGIN, "admin", "admin")
-                                .replace(";", " user_reader=\"reader-secret\" user_guest=\"guest-secret\";"))
+                        USERS.keySet().stream()
+                                .map(user -> "user_" + user + "=secret")
+                                .collect(Collectors.joining(" ", LOGIN, ";")))
                 .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                .property("group.streams.heartbeat.interval.ms", "500")
+                .property("group.streams.min.heartbeat.interval.ms", "500")
+                .property("group.streams.initial.rebalance.delay.ms", "0")
                 .property("super.users", "User:ANONYMOUS")
-                .start();
-        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrapServers("PLAINTEXT"));
-        try (Admin admin = Admin.create(settings)) {
-            admin.createTopics(List.of(new NewTopic(TOPIC, 3, (short) 1))).all().get();
-            admin.createAcls(List.of(new AclBinding(
-                            new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL),
-                            new AccessControlEntry("User:reader", "*", AclOperation.READ, AclPermissionType.ALLOW))))
+                .start());
+        try (Admin admin = broker.admin()) {
+            for (String user : USERS.keySet()) {
+                admin.createAcls(documentedAcls(user).stream()
+                                .filter(USERS.get(user))
+                                .toList())
+                        .all()
+                        .get();
+                Files.write(
+                        dir.resolve(user),
+                        settings(user).entrySet().stream().map(Object::toString).toList());
+            }
+            admin.createTopics(List.of(new NewTopic(ORDERS, 1, (short) 1), new NewTopic("payments", 1, (short) 1)))
                     .all()
                     .get();
         }
-        for (String user : List.of("reader", "guest")) {
-            Files.writeString(
-                    dir.resolve(user),
-                    "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
-                            + String.format(LOGIN, user, user));
+        startProducers();
+        closeLater(new RawClient(broker.cluster().bootstrapServers(), "old", "apache-kafka-java", "3.6.2"));
+        consume("billing", 100, Map.of("group.protocol", "classic"));
+        consume("shipping", 900, Map.of("group.protocol", "consumer"));
+        consume("legacy-erp", 700, Map.of("enable.metrics.push", "false"));
+        try (FleetReader reader = reader("operator")) {
+            await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).until(() -> isComplete(reader.nextSample()));
         }
-        producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
-        writeClients(System.currentTimeMillis());
-        writeHostileRecords(System.currentTimeMillis());
-        producer.flush();
+        writeHostileRecords();
+    }
+
+    private static boolean isComplete(Snapshot snapshot) {
+        return snapshot.instances().values().stream()
+                                .filter(each -> each.series(Signal.ASSIGNED_PARTITIONS)
+                                                        .last(2)
+                                                        .values()
+                                                        .sum()
+                                                == 2
+                                        || each.byTopic(Signal.TOPIC_RECORDS_SENT).values().stream()
+                                                .anyMatch(series -> series.size() > 1))
+                                .count()
+                        == 4
+                && snapshot.brokers().values().stream()
+                        .anyMatch(each -> each.connections().containsKey(new Software("apache-kafka-java", "3.6.2")));
+    }
+
+    private static <T extends AutoCloseable> T closeLater(T resource) {
+        RESOURCES.push(resource);
+        return resource;
     }
 
     @AfterAll
-    static void stop() {
-        if (producer != null) {
-            producer.close();
-        }
-        if (cluster != null) {
-            cluster.close();
+    static void stop() throws Exception {
+        while (!RESOURCES.isEmpty()) {
+            RESOURCES.pop().close();
         }
     }
 
-    /** Two consumers of one application, a producer, and one that ended. */
-    private static void writeClients(long nowMs) {
-        Records[] clients = {
-            Records.of(1, "orders"), Records.of(2, "orders"), Records.of(3, "billing"), Records.of(4, "gone")
-        };
-        String[] pushes = {"consumer", "consumer", "producer", "producer"};
-        for (int i = 0; i < clients.length; i++) {
-            clients[i]
-                    .with(Label.CLIENT_SOFTWARE_VERSION, i == 2 ? "4.1.1" : "4.4.0")
-                    .with(INTERVAL, LONGEST_INTERVAL);
-            producer.send(clients[i].toTopic(TOPIC, nowMs - 10_000, push(pushes[i], 1)));
-            producer.send(clients[i].toTopic(TOPIC, nowMs, i == 3 ? new byte[0] : push(pushes[i], 2)));
+    private static List<AclBinding> documentedAcls(String user) throws IOException {
+        List<AclBinding> acls = new ArrayList<>();
+        for (String line : Files.readAllLines(Path.of("../src/site/markdown/live.md"))) {
+            String[] words = line.replace("'", "").split(" ");
+            for (int i = 3; line.startsWith("$acl --operation ") && i < words.length; i += 2) {
+                acls.add(new AclBinding(
+                        new ResourcePattern(
+                                ResourceType.fromString(words[i].substring(2).replace('-', '_')),
+                                words[i + 1],
+                                PatternType.LITERAL),
+                        new AccessControlEntry(
+                                "User:" + user, "*", AclOperation.fromString(words[2]), AclPermissionType.ALLOW)));
+            }
+        }
+        return acls;
+    }
+
+    private static Map<String, String> settings(String user) {
+        return Map.of(
+                "bootstrap.servers", broker.cluster().bootstrapServers("SECURE"),
+                "default.api.timeout.ms", "60000",
+                "security.protocol", "SASL_PLAINTEXT",
+                "sasl.mechanism", "PLAIN",
+                "sasl.jaas.config", LOGIN + "username=" + user + " password=secret;");
+    }
+
+    /** Writes one order for each of the last 1,000 seconds, and leaves a transaction open. */
+    private static void startProducers() throws Exception {
+        KafkaProducer<String, String> shop = closeLater(broker.producer("shop-1"));
+        writtenMs = System.currentTimeMillis();
+        for (long age = 1000; age > 0; age--) {
+            shop.send(new ProducerRecord<>(ORDERS, 0, writtenMs - age * 1000, "key", "order"));
+        }
+        shop.flush();
+        KafkaProducer<String, String> payments = closeLater(broker.producer(
+                "checkout", Map.of("transactional.id", "checkout-tx", "transaction.timeout.ms", "900000")));
+        payments.initTransactions();
+        payments.beginTransaction();
+        payments.send(new ProducerRecord<>("payments", "payment")).get();
+    }
+
+    /** Joins a group and commits an offset. The consumer's background thread then keeps it in the group, and pushes. */
+    private static void consume(String group, long offset, Map<String, String> more) {
+        Map<String, String> settings = new HashMap<>(more);
+        settings.putAll(Map.of(
+                "group.id",
+                group,
+                "enable.auto.commit",
+                "false",
+                "auto.offset.reset",
+                "earliest",
+                "max.poll.interval.ms",
+                "900000"));
+        KafkaConsumer<String, String> consumer = closeLater(broker.consumer("consumer-" + group + "-1", settings));
+        consumer.subscribe(List.of(ORDERS));
+        assertThat(consumer.poll(BrokerWithPlugin.ARRIVAL)).isNotEmpty();
+        consumer.commitSync(Map.of(new TopicPartition(ORDERS, 0), new OffsetAndMetadata(offset)));
+    }
+
+    private static void writeHostileRecords() {
+        long nowMs = System.currentTimeMillis();
+        byte[] push = PushBytes.recorded("java-4.4.0-producer-1");
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", broker.cluster().bootstrapServers(), "enable.metrics.push", "false"),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>(TELEMETRY, null, null));
+            producer.send(Records.of(5, "forged")
+                    .with(Label.CLIENT_INSTANCE_ID, Records.id(1))
+                    .toTopic(TELEMETRY, nowMs, push));
+            producer.send(
+                    Records.of(6, "malformed").toTopic(TELEMETRY, nowMs, PushBytes.recorded("franz-go-malformed")));
+            producer.send(Records.of(7, "future").toTopic(TELEMETRY, nowMs + 3_000_000, push));
+            producer.send(
+                    Records.of(8, HOSTILE_ID).with("push_interval_ms", "300000").toTopic(TELEMETRY, nowMs, push));
         }
     }
 
-    private static byte[] push(String kind, int number) {
-        return PushBytes.recorded("java-4.4.0-" + kind + "-" + number);
+    private static FleetReader reader(String user) {
+        Duration window = FleetSettings.DEFAULT_WINDOW;
+        return new FleetReader(
+                ClusterSource.open(settings(user), TELEMETRY, window, Duration.ofMillis(300)),
+                FleetSettings.of(window),
+                Clock.systemUTC());
     }
 
-    private static void writeHostileRecords(long nowMs) {
-        producer.send(new ProducerRecord<>(TOPIC, null, null));
-        producer.send(new ProducerRecord<>(TOPIC, new byte[40], new byte[1_000]));
-        producer.send(Records.of(5, "forged")
-                .with(Label.CLIENT_INSTANCE_ID, Records.id(1))
-                .toTopic(TOPIC, nowMs, push("consumer", 1)));
-        producer.send(Records.of(6, "no-otlp").toTopic(TOPIC, nowMs, "no OTLP at all".getBytes()));
-        producer.send(Records.of(7, "malformed").toTopic(TOPIC, nowMs, PushBytes.recorded("franz-go-malformed")));
-        producer.send(Records.of(8, "future").toTopic(TOPIC, nowMs + 3_600_000, push("consumer", 1)));
-        producer.send(
-                Records.of(9, "interval").with("push_interval_ms", "-1").toTopic(TOPIC, nowMs, push("consumer", 1)));
-        producer.send(
-                Records.of(10, HOSTILE_ID).with(INTERVAL, LONGEST_INTERVAL).toTopic(TOPIC, nowMs, push("consumer", 1)));
-    }
-
-    private static Run run(String user, String... arguments) throws Exception {
-        return ClientMetricsScript.in(dir).run(with(user, arguments));
-    }
-
-    private static String[] with(String user, String... arguments) {
-        List<String> all = new ArrayList<>(List.of(arguments));
-        all.addAll(List.of("--bootstrap-server", cluster.bootstrapServers("SECURE"), "--command-config", user));
-        return all.toArray(String[]::new);
-    }
-
-    private static void assertSafe(String text) {
-        assertThat(text.codePoints().filter(c -> c != '\n').allMatch(c -> c >= ' ' && c < 127))
-                .as(text)
-                .isTrue();
+    private static CommandRun run(String user, String... arguments) {
+        CommandRun run = CommandRun.of(Stream.concat(
+                        Stream.of(arguments),
+                        Stream.of("--command-config", dir.resolve(user).toString()))
+                .toArray(String[]::new));
+        assertThat(run.out() + run.err()).doesNotContainPattern("[^ -~\n]");
+        return run;
     }
 
     @Test
-    void topNeedsReadOnTheTopicOnlyAndPassesOverWhatIsInvalid() throws Exception {
-        Run top = run("reader", "top", "--once", "--sort", "client_id");
-        assertThat(top.exitCode()).as(top.err()).isZero();
-        assertThat(top.err()).isEmpty();
-        assertSafe(top.out());
-        List<String> lines = top.out().lines().toList();
-        assertThat(lines).hasSize(7);
-        assertThat(lines.get(0)).matches("\\S+Z  4 client instances");
-        assertThat(lines.get(1))
-                .startsWith("Skipped 7 records: ")
-                .contains(
-                        "2 with another key than a client instance id",
-                        "2 with invalid headers",
-                        "1 with a timestamp in the future",
-                        "2 with malformed OTLP");
-        assertThat(lines.get(2)).matches("CLIENT ID +INSTANCE +KIND +VERSION +REC/S +BYTES/S +LAG +LAT MS .* +AGE");
-        assertThat(lines.get(3)).startsWith("\\u001b[2J\\u001b]0;gone\\u0007");
-        assertThat(lines.get(4)).matches("billing +" + Records.id(3) + " +producer +4.1.1 +1.4k +29.7k +- .*");
-        assertThat(lines.get(5)).matches("orders +" + Records.id(1) + " +consumer +4.4.0 +1.4k +26.7k +0 .*");
-        assertThat(lines.get(6)).startsWith("orders");
+    void documentedAclsSufficeForTheWholeModel() throws Exception {
+        Snapshot snapshot;
+        try (FleetReader reader = reader("operator")) {
+            snapshot = reader.load((read, remaining) -> {});
+        }
+
+        assertThat(snapshot.coverage().gaps()).extracting(Gap::kind).containsExactly(Gap.Kind.SKIPPED);
+        assertThat(snapshot.coverage().skipped()).isEqualTo(4);
+        assertThat(snapshot.groups().values())
+                .extracting(Group::id, Group::lag)
+                .contains(tuple("billing", 900.0), tuple("shipping", 100.0), tuple("legacy-erp", 300.0));
+        for (String id : List.of("billing", "shipping")) {
+            Group group = snapshot.groups().get(id);
+            Member member = group.members().get(0);
+            assertThat(snapshot.instances().get(member.instanceId()).memberIds())
+                    .contains(member.id());
+        }
+        Group billing = snapshot.groups().get("billing");
+        assertThat(billing.lagSeconds()).isCloseTo(900 + (billing.lastSampleMs() - writtenMs) / 1000.0, within(5.0));
+        assertThat(snapshot.transactions().get("checkout-tx").partitions())
+                .containsExactly(new TopicPartition("payments", 0));
+        assertThat(snapshot.instances().values())
+                .extracting(Instance::transactionalId)
+                .contains("checkout-tx");
+        Partition payments = snapshot.topics().get("payments").partitions().get(0);
+        assertThat(List.of(payments.lastStable().latest(), payments.end().latest()))
+                .containsExactly(0.0, 1.0);
     }
 
     @Test
-    void topEndsWhenItsOutputCannotBeWritten() throws Exception {
-        Process top = ClientMetricsScript.in(dir).start(Path.of("/dev/full"), with("reader", "top"));
+    void readsStreamsAndShareGroups() throws Exception {
+        String bootstrap = broker.cluster().bootstrapServers();
+        StreamsBuilder topology = new StreamsBuilder();
+        topology.stream("payments", Consumed.with(Serdes.String(), Serdes.String()))
+                .foreach((key, value) -> {});
+        StreamsConfig config = new StreamsConfig(Map.of(
+                "bootstrap.servers",
+                bootstrap,
+                "application.id",
+                "stats",
+                "group.protocol",
+                "streams",
+                "commit.interval.ms",
+                100,
+                "state.dir",
+                dir.resolve("state").toString()));
+        try (KafkaStreams streams = new KafkaStreams(topology.build(), config);
+                KafkaShareConsumer<String, String> worker = new KafkaShareConsumer<>(
+                        Map.of("bootstrap.servers", bootstrap, "group.id", "workers"),
+                        new StringDeserializer(),
+                        new StringDeserializer());
+                FleetReader reader = reader("operator")) {
+            streams.start();
+            worker.subscribe(List.of("payments"));
+
+            await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
+                worker.poll(Duration.ofMillis(10));
+                Map<String, Group> groups = reader.nextSample().groups();
+                assertThat(groups.values())
+                        .filteredOn(group -> group.members().stream().anyMatch(member -> member.instanceId() != null))
+                        .extracting(Group::id, Group::type)
+                        .contains(tuple("stats", GroupType.STREAMS), tuple("workers", GroupType.SHARE));
+                assertThat(groups.get("stats").partitions())
+                        .singleElement()
+                        .matches(
+                                each -> each.owner() != null && each.committed().latest() == 1);
+            });
+        }
+    }
+
+    @Test
+    void topShowsApplicationsOrInstances() throws Exception {
+        assertThat(run("operator", "top", "--once").out())
+                .containsPattern("\nbilling .* 900 ")
+                .containsPattern("\nlegacy-erp +0\\+1 .* 300 ");
+        assertThat(run("operator", "top", "--once", "--by", "instance").out())
+                .containsPattern("consumer-legacy-erp-1 +no push ")
+                .contains("\\u001b[2J");
+        String json = run("operator", "top", "--once", "--where", "lag>200", "--sort", "lag", "--format", "json")
+                .out();
+        assertThat(Json.mapper().readTree(json).findValuesAsText("application"))
+                .containsExactly("billing", "legacy-erp");
+    }
+
+    @Test
+    void showFindsApplicationsAndInstances() {
+        assertThat(run("operator", "show", "billing").out()).containsPattern("orders.v1-0 +100 +1000 +900 ");
+        assertThat(run("operator", "show", "shop-1").out())
+                .containsPattern(" 1000 +\\S+ +org.apache.kafka.producer.record.send.total\n");
+        for (String id :
+                List.of("01000000-0000-0000-0000-000000000008", Records.id(8).substring(0, 6))) {
+            assertThat(run("operator", "show", id).out()).contains(Records.id(8), "record.send.total");
+        }
+        assertThat(run("operator", "show", "nobody").exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void topicsNamesWritersAndReaders() {
+        assertThat(run("operator", "topics", ORDERS).out())
+                .contains("written by shop")
+                .containsPattern("read by +billing .* 900 ")
+                .containsPattern("read by +legacy-erp +legacy-erp +0 .* 300 ");
+    }
+
+    @Test
+    void clientsNamesHarmfulSoftwareThatDoesNotPush() {
+        assertThat(run("operator", "clients").out())
+                .containsPattern("3.6.2 .* harmful, not pushing")
+                .contains("too old", "KAFKA-19012", "legacy-erp");
+    }
+
+    @Test
+    void commandsWorkWithTheRestIfAPermissionIsMissing() {
+        assertThat(run("reader", "top", "--once").out())
+                .contains("\nbilling ", "DESCRIBE on groups", "DESCRIBE on transactional ids")
+                .doesNotContain("LAG", "no-commits");
+        assertThat(run("notopics", "top", "--once").out())
+                .contains("\nbilling ", "needs DESCRIBE")
+                .doesNotContain("LAG", "no-commits");
+        assertThat(run("describer", "top", "--once").out())
+                .contains("READ on the topic client-telemetry")
+                .containsPattern("\nbilling +0\\+1 .* 900 ");
+        CommandRun guest = run("guest", "top", "--once");
+        assertThat(guest.exitCode()).isEqualTo(3);
+        assertThat(guest.err()).contains("READ on the topic client-telemetry", "kafka-acls.sh");
+    }
+
+    @Test
+    void missingTopicPointsToTheExporter() {
+        assertThat(run("operator", "clients", "--topic", "other").err())
+                .contains("no topic other", "client.telemetry.exporters");
+    }
+
+    @Test
+    void topEndsIfItsOutputCannotBeWritten() throws Exception {
+        Process top = ClientMetricsScript.in(dir).start(Path.of("/dev/full"), "top", "--command-config", "operator");
         try {
-            assertThat(top.waitFor(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(top.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(top.exitValue()).isZero();
         } finally {
             top.destroyForcibly();
         }
-    }
-
-    @Test
-    void clientsListsTheSoftware() throws Exception {
-        Run clients = run("reader", "clients", "--format", "csv");
-        assertThat(clients.exitCode()).as(clients.err()).isZero();
-        assertThat(clients.out().lines().toList())
-                .hasSize(3)
-                .satisfiesExactly(
-                        header -> assertThat(header).startsWith("software_name,software_version,principal,instances,"),
-                        harmful -> assertThat(harmful)
-                                .startsWith("apache-kafka-java,4.1.1,User:ANONYMOUS,1,1,")
-                                .contains("KAFKA-19012"),
-                        rest -> assertThat(rest).startsWith("apache-kafka-java,4.4.0,User:ANONYMOUS,4,3,"));
-    }
-
-    @Test
-    void showFindsAClientByEachName() throws Exception {
-        Run show = run("reader", "show", "billing");
-        assertThat(show.exitCode()).as(show.err()).isZero();
-        assertSafe(show.out());
-        assertThat(show.out())
-                .contains("client_instance_id        " + Records.id(3) + "\n", "KAFKA-19012")
-                .containsPattern(" 13750 +6.8k  org.apache.kafka.producer.record.send.total\n");
-
-        Run byUuid = run("reader", "show", "01000000-0000-0000-0000-000000000001", "--format", "json");
-        assertThat(byUuid.out()).as(byUuid.err()).contains("\"client_instance_id\":\"" + Records.id(1) + "\"");
-
-        Run ambiguous = run("reader", "show", "orders");
-        assertThat(ambiguous.exitCode()).isEqualTo(1);
-        assertThat(ambiguous.err())
-                .startsWith("2 client instances have the client id 'orders'. Name one of them:\n")
-                .contains(Records.id(1), Records.id(2));
-    }
-
-    @Test
-    void aTopicThatCannotBeReadIsExplained() throws Exception {
-        Run guest = run("guest", "top", "--once");
-        assertThat(guest.exitCode()).isEqualTo(3);
-        assertThat(guest.err())
-                .contains("The cluster does not allow it: ", "The principal needs READ on the topic client-telemetry.")
-                .doesNotContain("\tat ");
-        Run missing = ClientMetricsScript.in(dir)
-                .run("clients", "--topic", "other", "--bootstrap-server", cluster.bootstrapServers("PLAINTEXT"));
-        assertThat(missing.exitCode()).isEqualTo(3);
-        assertThat(missing.err())
-                .contains("There is no topic other", "client.telemetry.exporters")
-                .doesNotContain("\tat ");
     }
 }

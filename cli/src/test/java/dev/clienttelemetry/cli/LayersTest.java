@@ -1,0 +1,64 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class LayersTest {
+    private static final String ROOT = "dev.clienttelemetry.cli";
+    /** A package may use only packages of a lower layer. */
+    private static final Map<String, Integer> LAYERS = Map.of(
+            "", 6, ".command", 5, ".terminal", 4, ".web", 4, ".view", 3, ".doctor", 2, ".fleet", 1, ".source", 0);
+
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .importUrl(ClientMetrics.class.getProtectionDomain().getCodeSource().getLocation());
+
+    @Test
+    void everyPackageHasALayer() {
+        assertThat(CLASSES.stream()
+                        .map(each -> each.getPackageName().substring(ROOT.length()))
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(LAYERS.keySet());
+    }
+
+    @Test
+    void packagesUseOnlyLowerLayers() {
+        LAYERS.forEach((user, userLayer) -> LAYERS.forEach((used, usedLayer) -> {
+            if (!used.equals(user) && usedLayer >= userLayer) {
+                noClasses()
+                        .that()
+                        .resideInAPackage(ROOT + user)
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage(ROOT + used)
+                        .check(CLASSES);
+            }
+        }));
+    }
+
+    @Test
+    void picocliAndJlineStayInTheirPackages() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT, ROOT + ".command")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("picocli..")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".terminal")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage("org.jline..")
+                .check(CLASSES);
+    }
+}

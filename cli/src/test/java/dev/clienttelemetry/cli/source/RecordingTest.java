@@ -1,0 +1,42 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.fleet.PushBytes;
+import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Samples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecordingTest {
+    @Test
+    void replaysWhatWasRecorded(@TempDir Path directory) throws IOException {
+        List<Observation> observations = List.of(
+                Records.of(1, "billing").at(1, PushBytes.recorded("java-4.4.0-consumer-1")),
+                new TopicStatus(2, 3, 4, new Gap(Gap.Kind.DENIED, "denied")),
+                new Samples()
+                        .topic("a-1", "id", 9)
+                        .group("g", "a-1", List.of("m"), 5)
+                        .at(3));
+        Path file = directory.resolve("recording");
+
+        try (Recording recording = new Recording(file)) {
+            for (Observation observation : observations) {
+                recording.add(observation);
+            }
+        }
+
+        assertThat(Recording.read(Files.newInputStream(file)))
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*hash")
+                .isEqualTo(observations);
+    }
+}

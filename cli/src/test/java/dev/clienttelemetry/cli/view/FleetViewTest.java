@@ -1,0 +1,196 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.clienttelemetry.cli.fleet.Fleet;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.MetricValue;
+import dev.clienttelemetry.cli.fleet.PushBytes;
+import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Samples;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.view.TopicRow.Flow;
+import dev.clienttelemetry.core.label.Label;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FleetViewTest {
+    private static final long T = 1_800_000_000_000L;
+
+    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+
+    /** One producer, one consumer before 4.1, and one member that does not push. */
+    private FleetView view() {
+        for (long i = 0; i < 2; i++) {
+            long timeMs = T + i * 10_000;
+            fleet.add(Records.of(1, "shop")
+                    .at(
+                            timeMs,
+                            PushBytes.cumulative(1, timeMs)
+                                    .with(Signal.RECORDS_SENT, 500 * i)
+                                    .with(Signal.TOPIC_RECORDS_SENT, 500 * i, "topic", "orders.v1")
+                                    .bytes()));
+            fleet.add(Records.of(2, "billing-0")
+                    .with(Label.CLIENT_SOFTWARE_VERSION, "3.10.0")
+                    .at(
+                            timeMs,
+                            PushBytes.cumulative(1, timeMs)
+                                    .resource("group_id", "billing")
+                                    .resource("group_member_id", "a")
+                                    .with(Signal.RECORDS_CONSUMED, 200 * i)
+                                    .with(Signal.TOPIC_RECORDS_CONSUMED, 200 * i, "topic", "orders_v1")
+                                    .bytes()));
+            fleet.add(new Samples()
+                    .topic("orders.v1", "id", 250 * i, 250 * i)
+                    .group("billing", "orders.v1", List.of("a", "b"), 190 * i, 100 * i)
+                    .at(timeMs));
+        }
+        return new FleetView(fleet.snapshot(T + 10_000), List.of());
+    }
+
+    @Test
+    void applicationsInstancesAndTopicsAgree() {
+        FleetView view = view();
+
+        assertThat(view.applications().get(0))
+                .extracting(
+                        ApplicationRow::application,
+                        ApplicationRow::instances,
+                        ApplicationRow::membersNotPushing,
+                        ApplicationRow::consumedPerSecond,
+                        ApplicationRow::lag)
+                .containsExactly("billing", 1, 1, 30.0, 210.0);
+        assertThat(view.instances())
+                .extracting(InstanceRow::state, InstanceRow::consumedPerSecond, InstanceRow::lag)
+                .startsWith(tuple("not-pushing", 10.0, 150.0), tuple("active", 20.0, 60.0));
+        assertThat(view.topics()).singleElement().satisfies(topic -> {
+            assertThat(topic.writers())
+                    .extracting(Flow::application, Flow::recordsPerSecond)
+                    .containsExactly(tuple("shop", 50.0));
+            assertThat(topic.readers())
+                    .extracting(Flow::application, Flow::recordsPerSecond, Flow::lag)
+                    .containsExactly(tuple("billing", 30.0, 210.0));
+        });
+        assertThat(Json.line(view.applications().get(0)))
+                .contains("\"lag\":210,", "\"latency_ms\":null", "\"last_push\":\"2027-01-15T08:00:10Z\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "apache-kafka-java,3.6.2,too old,true",
+        "apache-kafka-java,4.3.2,no subscription,false",
+        "confluent-kafka-python,2.5.0-rdkafka-2.5.0,too old,true",
+        "confluent-kafka-go,2.6.0,too old,true",
+        "confluent-kafka-javascript,1.11.1-librdkafka-2.14.1,no subscription,false",
+        "unknown,unknown,no support,false"
+    })
+    void listsConnectedSoftwareThatDoesNotPush(String name, String version, String reason, boolean harmful) {
+        fleet.add(Records.ofBroker(1)
+                .at(
+                        T,
+                        PushBytes.cumulative(1, T)
+                                .gauge(
+                                        "client_telemetry.broker.connections",
+                                        2,
+                                        "client_software_name",
+                                        name,
+                                        "client_software_version",
+                                        version)
+                                .gauge(
+                                        "client_telemetry.broker.connections",
+                                        5,
+                                        "client_software_name",
+                                        "apache-kafka-java",
+                                        "client_software_version",
+                                        "4.4.0")
+                                .bytes()));
+
+        assertThat(view().software())
+                .filteredOn(row -> row.notPushingReason() != null)
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row.notPushingReason()).startsWith(reason);
+                    assertThat(row.harms().isEmpty()).isNotEqualTo(harmful);
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "lag>100|billing",
+                "lag!=1|billing",
+                "client_software_version>3.9 AND client_software_version<4|billing",
+                "application!~bill.*|shop",
+                "kind != \"consumer\"|shop",
+                "group_id!=other|billing",
+                "application~sho|''"
+            })
+    void whereSelectsRows(String condition, String expected) {
+        assertThat(view().applications().stream()
+                        .filter(Where.parse(condition, Fields.APPLICATION))
+                        .map(ApplicationRow::application)
+                        .collect(Collectors.joining()))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "principle=x,principal",
+        "lag>x,is a number",
+        "lag~1,is a number",
+        "kind~(,regular expression",
+        "lag>1 or lag<0,expected 'and'",
+        "lag,expected a condition"
+    })
+    void whereExplainsInvalidConditions(String condition, String message) {
+        assertThatThrownBy(() -> Where.parse(condition, Fields.APPLICATION)).hasMessageContaining(message);
+    }
+
+    @Test
+    void sortsUnknownNumbersLast() {
+        assertThat(view().applications().stream()
+                        .sorted(Field.named("produced_per_second", Fields.APPLICATION)
+                                .order()))
+                .extracting(ApplicationRow::application)
+                .containsExactly("shop", "billing");
+    }
+
+    @Test
+    void everyFieldIsDocumented() throws IOException {
+        Stream<String> json = Stream.of(
+                        ApplicationRow.class,
+                        InstanceRow.class,
+                        GroupRow.class,
+                        GroupRow.PartitionRow.class,
+                        TopicRow.class,
+                        Flow.class,
+                        SoftwareRow.class,
+                        MetricValue.class)
+                .flatMap(type -> Stream.of(type.getRecordComponents()))
+                .map(RecordComponent::getName)
+                .map(name -> name.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT));
+        Stream<String> fields = Stream.concat(Fields.APPLICATION.stream(), Fields.INSTANCE.stream())
+                .map(Field::name);
+
+        assertThat(Files.readString(Path.of("../src/site/markdown/live.md")))
+                .contains(Stream.concat(json, fields)
+                        .map(name -> "`" + name + "`")
+                        .toList());
+    }
+}
