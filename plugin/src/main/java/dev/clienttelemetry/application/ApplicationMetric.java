@@ -26,7 +26,7 @@ record ApplicationMetric(String stem, List<Aggregate> aggregates) implements Com
     /** OpenMetrics names a counter's family by its stem, which therefore must not end like any other name. */
     private static final List<String> RESERVED_ENDINGS = Stream.concat(
                     Stream.of(Aggregate.values()).map(aggregate -> aggregate.suffix),
-                    Stream.of(".created", ".histogram.count", ".histogram.sum", ".histogram.bucket"))
+                    Stream.of(".created", ".histogram.count", ".histogram.sum", ".bucket", ".info"))
             .toList();
 
     /** Returns the counter for a normalized name. */
