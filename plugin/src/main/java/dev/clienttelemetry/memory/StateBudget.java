@@ -34,6 +34,7 @@ public final class StateBudget {
 
     private final long maxBytes;
     private final long reserveBytes;
+    private final long workerLimit;
     private final ReasonCounter<StateDropReason> dropped;
     private final RateLimitedLog log;
     private final Object lock = new Object();
@@ -78,6 +79,7 @@ public final class StateBudget {
     public StateBudget(long maxBytes, TelemetryMetrics metrics, LongSupplier nanoClock) {
         this.maxBytes = maxBytes;
         this.reserveBytes = maxBytes / 8;
+        this.workerLimit = maxBytes - reserveBytes / 4;
         this.dropped = metrics.stateDropped();
         this.log = new RateLimitedLog(LOG, nanoClock);
         metrics.provide(Instrument.STATE_BYTES, usedBytes::get);
@@ -97,6 +99,18 @@ public final class StateBudget {
      * @param evict drops all references to the state. {@link #reclaim} calls it at most once, after it closed the lease
      */
     public @Nullable Lease lease(Owner owner, long bytes, Runnable evict) {
+        return lease(owner, bytes, evict, workerLimit);
+    }
+
+    /**
+     * Like {@link #lease(Owner, long, Runnable)}, for a caller that cannot {@link #reclaim} first. It may use the last
+     * quarter of the reserve, so that it is not refused because a worker has just filled the rest.
+     */
+    public @Nullable Lease leaseOnRequestThread(Owner owner, long bytes, Runnable evict) {
+        return lease(owner, bytes, evict, maxBytes);
+    }
+
+    private @Nullable Lease lease(Owner owner, long bytes, Runnable evict, long entitledLimit) {
         synchronized (lock) {
             Account account = accounts.get(owner);
             long more = bytes + LEASE_BYTES;
@@ -106,7 +120,7 @@ public final class StateBudget {
                 anonymousAccounts += owner.isAnonymous() ? 1 : 0;
                 more += account.ownBytes();
             }
-            if (!charge(account, more, bytes)) {
+            if (!charge(account, more, bytes, entitledLimit)) {
                 removeIfUnused(account);
                 return null;
             }
@@ -161,14 +175,14 @@ public final class StateBudget {
     }
 
     @GuardedBy("lock")
-    private boolean charge(Account account, long more, long leaseBytes) {
+    private boolean charge(Account account, long more, long leaseBytes, long entitledLimit) {
         if (largest == null || excess(account) > excess(largest)) {
             largest = account;
         }
         // Equal shares are tiny if there are many small owners, so an owner far below the largest is entitled too.
         // The factor of two keeps two large owners from evicting each other in turn.
         boolean entitled = excess(account) + more <= Math.max(0, excess(largest) / 2);
-        long limit = entitled ? maxBytes : maxBytes - reserveBytes;
+        long limit = entitled ? entitledLimit : maxBytes - reserveBytes;
         // The bound on one lease keeps a single client instance from taking all of its owner's memory.
         if (more > 0 && (more > limit - bytes() || leaseBytes > reserveBytes)) {
             countLoss(account, StateDropReason.REFUSED);
@@ -242,7 +256,7 @@ public final class StateBudget {
          */
         public boolean grow(long more) {
             synchronized (lock) {
-                if (account == null || !charge(account, more, bytes + more)) {
+                if (account == null || !charge(account, more, bytes + more, workerLimit)) {
                     return false;
                 }
                 bytes += more;

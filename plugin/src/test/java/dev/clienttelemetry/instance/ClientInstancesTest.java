@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientInstancesTest {
     private static final Client ALICE = client("alice");
-    private static final long MAX_BYTES = 16_000;
+    private static final long MAX_BYTES = 32_000;
     private static final long ID_MOST = 0x0123456789abcdefL;
 
     private final AtomicLong clock = new AtomicLong(Long.MAX_VALUE - TimeUnit.MINUTES.toNanos(1));
