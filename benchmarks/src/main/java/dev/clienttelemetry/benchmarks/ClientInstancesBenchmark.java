@@ -7,6 +7,8 @@ package dev.clienttelemetry.benchmarks;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.memory.StateBudget;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,12 +40,12 @@ import org.openjdk.jmh.annotations.Warmup;
 @Warmup(iterations = 3, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class ClientInstancesBenchmark {
-    private static final int BOUND = 16_384;
+    private static final long STATE_BYTES = 28 << 20;
     private static final Client CLIENT =
             new Client("orders", "apache-kafka-java", "4.4.0", "10.0.0.1", "50000", "User:a", "PLAINTEXT", "PLAINTEXT");
 
     /**
-     * How many instances push in turn: one; as many as are remembered; 20,000, of which 3,616 find no entry.
+     * How many instances push in turn: one, almost as many as fit into the budget, and more than fit.
      */
     @Param({"1", "16384", "20000"})
     public int pushing;
@@ -73,7 +75,9 @@ public class ClientInstancesBenchmark {
     /** Has every instance push once. */
     @Setup
     public void setUp() {
-        instances = new ClientInstances(System::nanoTime);
+        TelemetryMetrics metrics = new TelemetryMetrics();
+        instances =
+                new ClientInstances(new StateBudget(STATE_BYTES, metrics, System::nanoTime), System::nanoTime, metrics);
         ids = new UUID[pushing];
         for (int i = 0; i < pushing; i++) {
             ids[i] = new UUID(i * 0x9e3779b97f4a7c15L, i * 0xc2b2ae3d27d4eb4fL);

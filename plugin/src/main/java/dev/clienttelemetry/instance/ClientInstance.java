@@ -164,7 +164,8 @@ public final class ClientInstance {
 
     /** Reserves the memory of a new instance; returns false if the budget refuses it. */
     synchronized boolean lease(StateBudget budget, Runnable evict) {
-        lease = budget.leaseOnRequestThread(Owner.of(client), INSTANCE_BYTES + MAX_NAME_BYTES + HeapSize.of(client), evict);
+        lease = budget.leaseOnRequestThread(
+                Owner.of(client), INSTANCE_BYTES + MAX_NAME_BYTES + HeapSize.of(client), evict);
         return lease != null;
     }
 

@@ -4,48 +4,49 @@
  */
 package dev.clienttelemetry.reporter;
 
-import java.util.Collection;
-import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
-import org.junit.jupiter.api.BeforeAll;
-import dev.clienttelemetry.testing.junit.CapturedLog;
-import org.apache.kafka.server.telemetry.ClientTelemetryContext;
-import java.util.Collections;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
-import dev.clienttelemetry.testing.broker.FreePorts;
-import java.util.HashMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.management.ThreadMXBean;
 import dev.clienttelemetry.memory.Heap;
+import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.ShownValues;
+import dev.clienttelemetry.metrics.StateDropReason;
+import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.client.HostilePushes;
+import dev.clienttelemetry.testing.client.RecordedPush;
+import dev.clienttelemetry.testing.junit.CapturedLog;
+import dev.clienttelemetry.testing.receiver.OtlpReceiver;
+import dev.clienttelemetry.testing.receiver.ReceivedPoint;
+import dev.clienttelemetry.testing.receiver.ReceivedRequest;
+import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.io.IOException;
-import dev.clienttelemetry.metrics.Instrument;
-import java.util.stream.IntStream;
-import org.apache.kafka.common.InvalidRecordException;
-import org.apache.kafka.common.metrics.KafkaMetricsContext;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.LongStream;
-import java.lang.management.ManagementFactory;
 import java.util.Map;
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.clienttelemetry.testing.receiver.OtlpReceiver;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Random;
-import dev.clienttelemetry.testing.receiver.ReceivedPoint;
-import dev.clienttelemetry.testing.receiver.ReceivedRequest;
-import dev.clienttelemetry.testing.client.RecordedPush;
 import java.util.Set;
-import dev.clienttelemetry.metrics.ShownValues;
-import dev.clienttelemetry.metrics.StateDropReason;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import com.sun.management.ThreadMXBean;
-import java.net.URI;
+import org.apache.kafka.common.metrics.KafkaMetricsContext;
+import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.apache.kafka.server.telemetry.ClientTelemetryContext;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Attacks the whole reporter, with applications, histograms, exclusions, OTLP and scrapes, from two principals. It checks
@@ -74,7 +75,8 @@ class ReporterFuzzTest {
     /** The victim's points of instances, the latest values of its applications in OTLP, and its lines of a scrape. */
     private record Output(Set<ReceivedPoint> instances, Map<String, Double> applications, List<String> scraped) {}
 
-    private record Context(AuthorizableRequestContext authorizableRequestContext, int pushIntervalMs) implements ClientTelemetryContext {}
+    private record Context(AuthorizableRequestContext authorizableRequestContext, int pushIntervalMs)
+            implements ClientTelemetryContext {}
 
     @BeforeAll
     static void runWithoutAnAttack() throws Exception {
@@ -88,7 +90,8 @@ class ReporterFuzzTest {
     }
 
     static LongStream seeds() {
-        return LongStream.iterate(Long.getLong("fuzz.seed", 1), seed -> seed + 1).limit(Long.getLong("fuzz.runs", 1));
+        return LongStream.iterate(Long.getLong("fuzz.seed", 1), seed -> seed + 1)
+                .limit(Long.getLong("fuzz.runs", 1));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -97,7 +100,8 @@ class ReporterFuzzTest {
         Random random = new Random(seed);
         RandomPushes pushes = new RandomPushes(random);
         HostilePushes[] known = HostilePushes.values();
-        try (CapturedLog log = new CapturedLog(); Run run = new Run()) {
+        try (CapturedLog log = new CapturedLog();
+                Run run = new Run()) {
             long idleHeap = Heap.retainedBytes();
             for (int step = 0; step < STEPS; step++) {
                 run.victimStep(step);
@@ -108,27 +112,41 @@ class ReporterFuzzTest {
                 String clientId = random.nextInt(4) == 0 ? "orders0" : attack.clientId(step);
                 Uuid id = random.nextInt(10) == 0 ? new Uuid(1, 0) : new Uuid(2, random.nextInt(STEPS / 2));
 
-                long allocated = run.push(principal, clientId, random.nextInt(10) == 0 ? Push.last(id, payload) : Push.of(id, payload));
+                long allocated = run.push(
+                        principal, clientId, random.nextInt(10) == 0 ? Push.last(id, payload) : Push.of(id, payload));
 
-                assertThat(allocated).as("allocation in step %d", step).isLessThan((long) ALLOCATION_PER_BYTE * payload.length + ALLOCATION_PER_PUSH);
+                assertThat(allocated)
+                        .as("allocation in step %d", step)
+                        .isLessThan((long) ALLOCATION_PER_BYTE * payload.length + ALLOCATION_PER_PUSH);
                 assertThat(run.shown.value(Instrument.STATE_BYTES)).isLessThanOrEqualTo(STATE_BYTES);
             }
 
             Output output = run.output();
             assertSameElements(output.instances(), undisturbed.instances());
-            assertSameElements(output.applications().entrySet(), undisturbed.applications().entrySet());
+            assertSameElements(
+                    output.applications().entrySet(), undisturbed.applications().entrySet());
             assertSameElements(output.scraped(), undisturbed.scraped());
             run.instances.clear();
             // Awaited, because the export of an interval may be in flight.
-            await().untilAsserted(() -> assertThat(Heap.retainedBytes() - idleHeap).isLessThan(STATE_BYTES + WORKING_BYTES));
-            assertThat(run.reporter.metrics().stateDropped().total(StateDropReason.EVICTED)).isPositive();
+            await().untilAsserted(
+                            () -> assertThat(Heap.retainedBytes() - idleHeap).isLessThan(STATE_BYTES + WORKING_BYTES));
+            assertThat(run.reporter.metrics().stateDropped().total(StateDropReason.EVICTED))
+                    .isPositive();
             assertThat(log.lines()).noneMatch(line -> line.startsWith("ERROR"));
         }
     }
 
     private static <T> void assertSameElements(Collection<T> actual, Collection<T> expected) {
-        assertThat(expected.stream().filter(element -> !actual.contains(element)).limit(3)).as("missing").isEmpty();
-        assertThat(actual.stream().filter(element -> !expected.contains(element)).limit(3)).as("unexpected").isEmpty();
+        assertThat(expected.stream()
+                        .filter(element -> !actual.contains(element))
+                        .limit(3))
+                .as("missing")
+                .isEmpty();
+        assertThat(actual.stream()
+                        .filter(element -> !expected.contains(element))
+                        .limit(3))
+                .as("unexpected")
+                .isEmpty();
     }
 
     /** A reporter and its backend. */
@@ -139,6 +157,7 @@ class ReporterFuzzTest {
         private final Map<String, Double> applications = new ConcurrentHashMap<>();
         /** The end of the latest received interval, by application. */
         private final Map<String, Long> intervals = new ConcurrentHashMap<>();
+
         private final OtlpReceiver receiver = OtlpReceiver.start(this::received);
         private final int port = FreePorts.next();
         private final long[] threadIds;
@@ -153,7 +172,8 @@ class ReporterFuzzTest {
             settings.put("client.telemetry.applications.interval.ms", "1000");
             settings.put("client.telemetry.batch.linger.ms", "0");
             reporter.configure(settings);
-            reporter.contextChange(new KafkaMetricsContext("kafka.server", Map.of("kafka.cluster.id", "c", "kafka.node.id", "1")));
+            reporter.contextChange(
+                    new KafkaMetricsContext("kafka.server", Map.of("kafka.cluster.id", "c", "kafka.node.id", "1")));
             reporter.metrics().show(shown);
             threadIds = Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> thread.getName().startsWith("client-telemetry-worker"))
@@ -172,7 +192,8 @@ class ReporterFuzzTest {
 
         /** Waits until a push is delivered, and returns the bytes that the request thread and the workers allocated. */
         long push(String principal, String clientId, Push push) {
-            Context context = new Context(RequestClientTest.context(clientId, "192.0.2.1", 5000, principal, "java", "4.4.0"), 3_600_000);
+            Context context = new Context(
+                    RequestClientTest.context(clientId, "192.0.2.1", 5000, principal, "java", "4.4.0"), 3_600_000);
             long allocated = -allocatedByWorkers() - THREADS.getCurrentThreadAllocatedBytes();
             try {
                 reporter.clientTelemetryExporter().exportMetrics(context, push);
@@ -191,8 +212,9 @@ class ReporterFuzzTest {
         private void received(ReceivedRequest request) {
             ExportMetricsServiceRequest.Builder ofVictim = ExportMetricsServiceRequest.newBuilder();
             request.message().getResourceMetricsList().stream()
-                    .filter(resource -> resource.getResource().getAttributesList().stream().anyMatch(attribute ->
-                            attribute.getKey().equals("principal") && attribute.getValue().getStringValue().equals("User:" + VICTIM)))
+                    .filter(resource -> resource.getResource().getAttributesList().stream()
+                            .anyMatch(attribute -> attribute.getKey().equals("principal")
+                                    && attribute.getValue().getStringValue().equals("User:" + VICTIM)))
                     .forEach(ofVictim::addResourceMetrics);
             Map<String, Long> ends = new HashMap<>();
             for (ReceivedPoint point : ReceivedPoint.of(ofVictim.build())) {
@@ -215,14 +237,23 @@ class ReporterFuzzTest {
                 await().until(() -> intervals.size() == STEPS / 20 && Collections.min(intervals.values()) > previous);
                 after = Collections.max(intervals.values());
             }
-            HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/metrics")).build();
-            List<String> lines = HTTP.send(request, HttpResponse.BodyHandlers.ofLines()).body().filter(line -> !line.startsWith("# HELP")).toList();
-            assertThat(lines.stream().map(line -> line.substring(0, line.lastIndexOf(' ')))).as("families and series").doesNotHaveDuplicates();
-            return new Output(instances, Map.copyOf(applications), lines.stream()
-                    .filter(line -> line.contains("principal=\"User:" + VICTIM + "\""))
-                    .filter(line -> isIndependentOfTiming(line.substring(0, line.indexOf('{'))))
-                    .sorted()
-                    .toList());
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/metrics"))
+                    .build();
+            List<String> lines = HTTP.send(request, HttpResponse.BodyHandlers.ofLines())
+                    .body()
+                    .filter(line -> !line.startsWith("# HELP"))
+                    .toList();
+            assertThat(lines.stream().map(line -> line.substring(0, line.lastIndexOf(' '))))
+                    .as("families and series")
+                    .doesNotHaveDuplicates();
+            return new Output(
+                    instances,
+                    Map.copyOf(applications),
+                    lines.stream()
+                            .filter(line -> line.contains("principal=\"User:" + VICTIM + "\""))
+                            .filter(line -> isIndependentOfTiming(line.substring(0, line.indexOf('{'))))
+                            .sorted()
+                            .toList());
         }
 
         private static boolean isIndependentOfTiming(String name) {
