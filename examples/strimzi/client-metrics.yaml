@@ -8,6 +8,7 @@ data:
     subscriptions:
       - name: java
         metrics:
+          - org.apache.kafka.app.info.start.
           - org.apache.kafka.producer.
           - org.apache.kafka.consumer.
           - org.apache.kafka.stream.alive.

@@ -84,7 +84,7 @@ final class PluginDashboard {
                         .query(
                                 "{{client_telemetry.exporter}} {{error.type}}",
                                 rate("push.dropped", "client_telemetry.exporter, error.type")),
-                graph("Dropped data points", "ops", "By reason. nan_gauge is normal.")
+                graph("Dropped data points", "ops", "By reason. nan_gauge and topic_twin are normal.")
                         .query("{{client_telemetry.reason}}", rate("data_point.dropped", "client_telemetry.reason")),
                 graph(
                                 "Oldest pending push",
