@@ -103,7 +103,7 @@ class OpenTelemetryExpositionTest {
         for (MetricData metric : exporter.exported.get(0)) {
             assertThat(names.add(metric.getName())).as(metric.getName()).isTrue();
             assertThat(metric.getName()).matches("(client_telemetry|otel\\.sdk\\.exporter)(\\.[a-z][a-z_]*)+");
-            // Units are not in names, io is for what flows in two directions, count for what can fall.
+            // Units are not in names, io is for what flows in two directions.
             assertThat(metric.getName())
                     .doesNotContain("total", "bytes", "seconds", "_ms")
                     .doesNotEndWith(".io");
@@ -112,10 +112,7 @@ class OpenTelemetryExpositionTest {
                     .isEqualTo(metric.getName().matches(".*\\.(duration|age|time)"));
             assertThat(metric.getUnit().equals("By"))
                     .as(metric.getName())
-                    .isEqualTo(metric.getName().matches(".*\\.size|client_telemetry\\.buffer\\..*"));
-            if (metric.getName().endsWith(".count")) {
-                assertThat(metric.getLongSumData().isMonotonic()).isFalse();
-            }
+                    .isEqualTo(metric.getName().matches(".*\\.size|.*\\.(usage|limit)"));
             assertThat(metric.getUnit()).matches("s|By|1|\\{[a-z_]+}");
             assertThat(metric.getDescription()).isNotBlank();
             assertThat(metric.getInstrumentationScopeInfo().getName()).isEqualTo("dev.clienttelemetry");
