@@ -19,7 +19,7 @@ import java.util.function.LongPredicate;
  * Measures the plugin's capacity, then offers twice as many pushes. Capacity is the delivered rate if a push is offered
  * whenever the backlog is short. The two phases alternate, so that other load on the machine affects both.
  *
- * <p>{@code java -Xms1g -Xmx1g -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.Overload}
+ * <p>{@code java -Xms1g -Xmx1g -XX:+AlwaysPreTouch -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.Overload}
  */
 public final class Overload {
     private static final int CLIENTS = 1000;

@@ -27,7 +27,7 @@ import org.apache.kafka.common.Uuid;
  * DecodeAndEncode} in the same run. Counts the calling thread and all threads of the plugin. Neither side includes the
  * garbage collector or the receiver.
  *
- * <p>{@code java -Xms1g -Xmx1g -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.PushCost}
+ * <p>{@code java -Xms1g -Xmx1g -XX:+AlwaysPreTouch -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.PushCost}
  */
 public final class PushCost {
     private static final int CLIENTS = 1000;

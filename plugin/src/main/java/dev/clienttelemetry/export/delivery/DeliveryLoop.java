@@ -34,6 +34,9 @@ public final class DeliveryLoop {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryLoop.class);
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** After this time a new batch goes before the retries, so that batches that keep failing cannot starve the others. */
+    private static final long NEW_BATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     /** Bounds the time that it takes to fill a batch with tiny items. */
     private static final int BATCH_MAX_ITEMS = 4096;
 
@@ -55,6 +58,7 @@ public final class DeliveryLoop {
     private volatile boolean closing;
     private volatile long deadlineNanos;
     private boolean flushRequested;
+    private long lastNewBatchNanos;
 
     /** The batch between two owners. After an unexpected exception the next step drops it, to free its memory. */
     private @Nullable Batch currentBatch;
@@ -98,6 +102,7 @@ public final class DeliveryLoop {
         this.batchMaxItems = exporter.descriptor().batching() ? BATCH_MAX_ITEMS : 1;
         this.metrics = queue.metrics();
         this.nanoClock = nanoClock;
+        this.lastNewBatchNanos = nanoClock.getAsLong();
         this.limitedLog = new RateLimitedLog(log, nanoClock);
         // A batch must be full long before the buffer is. Otherwise items would be evicted while they linger.
         this.bound =
@@ -210,15 +215,23 @@ public final class DeliveryLoop {
     }
 
     private @Nullable Delivery nextDelivery(long now) {
-        Delivery retry = policy.pollDue(now);
-        if (retry != null || !policy.allowsNewBatches()) {
-            return retry;
+        Delivery next = now - lastNewBatchNanos >= NEW_BATCH_NANOS ? newDelivery(now) : null;
+        if (next == null) {
+            next = policy.pollDue(now);
         }
+        return next == null && policy.allowsNewBatches() ? newDelivery(now) : next;
+    }
+
+    private @Nullable Delivery newDelivery(long now) {
         long memoryBytes = queue.buffer().inFlightMaxBytes() / settings.requestsInFlightMax();
         BatchLimit limit = new BatchLimit(batchMaxItems, bound.bytes(now), memoryBytes);
         Batch batch = new Batch();
         currentBatch = batch;
-        return queue.takeBatch(batch, limit, lingerNanos(), now) ? new Delivery(batch) : null;
+        if (!queue.takeBatch(batch, limit, lingerNanos(), now)) {
+            return null;
+        }
+        lastNewBatchNanos = now;
+        return new Delivery(batch);
     }
 
     /** Grows with the requests in flight: if the CPU or the backend is slow, fewer and larger requests cost less. */

@@ -47,7 +47,7 @@ final class ResultPolicy {
     private final DoubleSupplier random;
     private final RateLimitedLog log;
 
-    /** Sorted by due time. Short, because no new batch is tried while it is long. */
+    /** Sorted by due time. Short, because few new batches are tried while it is long. */
     private final List<Delivery> retries = new ArrayList<>();
 
     /** Single items that time out while others are accepted. They are kept apart, so that they hold up no new batch. */
