@@ -387,4 +387,19 @@ class ApplicationMetricsTest {
 
         assertThat(fixture.sent("g.avg", NONE)).hasSize(7).containsOnly(4.0);
     }
+
+    @Test
+    void theRecordsOfADottedTopicCountOnce() {
+        fixture.attributes = List.of();
+        fixture.push(
+                fixture.instance("orders"),
+                new TestPush(1)
+                        .delta("r.total", 1000)
+                        .delta("r.total", 1000, "topic", "a.v1")
+                        .delta("r.total", 1000, "topic", "a_v1"));
+        fixture.endInterval();
+        fixture.endInterval();
+
+        assertThat(fixture.sent("r.total", Attributes.empty())).endsWith(1000.0);
+    }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one client can take is bounded, in every way that it could take something. */
+/** Tests the bounds on the memory and the output of one client. */
 class BoundsTest {
     private final ConverterFixture fixture = new ConverterFixture();
 
@@ -193,7 +193,7 @@ class BoundsTest {
     }
 
     @Test
-    void schemasOfOneResourceByTurnsTakeNoMoreLabelsThanDifferentResources() {
+    void alternatingSchemaUrlsCountAsResources() {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < 1_000; i++) {
             push.mergeFrom(push(gauge("g", delta(1, 2 + i, 1L))));

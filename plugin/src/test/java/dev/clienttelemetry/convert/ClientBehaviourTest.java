@@ -26,7 +26,7 @@ import net.jqwik.api.constraints.Size;
 
 /**
  * Clients push in their own ways; whichever it is, a counter increases in the backend by the deltas that arrived, and a
- * sequence starts anew only if something is missing.
+ * sequence restarts only if something is missing.
  */
 class ClientBehaviourTest {
     private static final int COUNTERS = 3;
@@ -88,7 +88,7 @@ class ClientBehaviourTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void nothingIsMissingAndNothingStartsAnewIfEveryPushArrives(
+    void sequencesContinueIfEveryPushArrives(
             @ForAll Behaviour behaviour,
             @ForAll @Size(min = 1, max = 30) List<@Size(COUNTERS) List<@IntRange(max = 3) Integer>> pushes) {
         ConverterFixture fixture = new ConverterFixture();
@@ -108,7 +108,7 @@ class ClientBehaviourTest {
 
     /** If a push is lost, its deltas are; the others all count. */
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void whatArrivesCountsOnceHoweverManyPushesAreLost(
+    void receivedDeltasCountOnceHoweverManyPushesAreLost(
             @ForAll Behaviour behaviour,
             @ForAll @Size(min = 1, max = 30) List<@Size(COUNTERS) List<@IntRange(max = 2) Integer>> pushes,
             @ForAll @Size(30) List<@IntRange(max = 3) Integer> lost) {
@@ -133,7 +133,7 @@ class ClientBehaviourTest {
             }
             if (behaviour.zeros && i > 1 && lost.get(i - 1) == 0) {
                 assertThat(fixture.metrics.sequenceRestarts().total(SequenceRestart.GAP) - restartsBefore)
-                        .as("each counter starts anew after a lost push")
+                        .as("each counter restarts after a lost push")
                         .isEqualTo(COUNTERS);
             }
         }
@@ -143,7 +143,7 @@ class ClientBehaviourTest {
                 .isEqualTo(fixture.metrics.sequenceRestarts().total(SequenceRestart.GAP));
     }
 
-    /** What happens before or to a push. */
+    /** An event that affects a push. */
     enum Event {
         NONE,
         LOST,
@@ -152,7 +152,7 @@ class ClientBehaviourTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void whatArrivesCountsOnceAcrossRestartsAndRejoins(
+    void receivedDeltasCountOnceAcrossRestartsAndRejoins(
             @ForAll Behaviour behaviour,
             @ForAll @Size(min = 1, max = 30) List<@Size(COUNTERS) List<@IntRange(max = 2) Integer>> pushes,
             @ForAll @Size(30) List<Event> events) {
@@ -182,9 +182,9 @@ class ClientBehaviourTest {
         assertThat(increase.total()).isEqualTo(arrived);
     }
 
-    /** A counter of franz-go that was left out while a push was lost starts anew, and one that was not goes on. */
+    /** A counter of franz-go that was left out while a push was lost restarts, and one that was not goes on. */
     @Property(tries = 50, edgeCases = EdgeCasesMode.NONE)
-    void aCounterLeftOutAroundALostPushStartsAnewWheneverItComesAgain(@ForAll @IntRange(max = 5) int leftOut) {
+    void aCounterOmittedAroundALostPushRestarts(@ForAll @IntRange(max = 5) int leftOut) {
         ConverterFixture fixture = new ConverterFixture();
         Behaviour client = Behaviour.FRANZ_GO;
         fixture.convert(client.push(0, 10_000, true, List.of(1, 1, 1)));

@@ -68,7 +68,7 @@ class CoalescingTest {
     }
 
     @Test
-    void aScopeOfWhichNothingIsLeftIsLeftOutHoweverLargeTheOneInItsPlaceWasBefore() {
+    void anEmptyScopeIsOmittedAfterALargePush() {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (String resource : List.of("a", "b")) {
             for (String scope : List.of("s", "t")) {
@@ -168,7 +168,7 @@ class CoalescingTest {
         return builder.build();
     }
 
-    /** What makes another series. */
+    /** Differences that make another series. */
     static Stream<Named<Consumer<ResourceMetrics.Builder>>> differencesOfSeries() {
         return Stream.of(
                 difference("resource attribute", rm -> rm.getResourceBuilder().addAttributes(attribute("a", "1"))),
@@ -191,7 +191,7 @@ class CoalescingTest {
                 difference("monotonicity", rm -> metric(rm).getSumBuilder().setIsMonotonic(false)));
     }
 
-    /** What does not. */
+    /** Differences within one series. */
     static Stream<Named<Consumer<ResourceMetrics.Builder>>> differencesWithinSeries() {
         return Stream.concat(differencesWithinDeltas(), Stream.of(difference("temporality", rm -> metric(rm)
                 .getSumBuilder()
@@ -228,7 +228,7 @@ class CoalescingTest {
     }
 
     /** A push of one metric again and again, each time a second later; of some it is changed. */
-    private static MetricsData byTurns(Consumer<ResourceMetrics.Builder> change, boolean... changed) {
+    private static MetricsData alternating(Consumer<ResourceMetrics.Builder> change, boolean... changed) {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < changed.length; i++) {
             NumberDataPoint point = delta((i + 1) * 1000L, (i + 2) * 1000L, 1L);
@@ -256,27 +256,27 @@ class CoalescingTest {
     @ParameterizedTest
     @MethodSource("differencesOfSeries")
     void otherSeriesAreAddedUpEachForItself(Consumer<ResourceMetrics.Builder> change) {
-        fixture.convert(byTurns(change, false, true, false, true));
+        fixture.convert(alternating(change, false, true, false, true));
         assertThat(fixture.series()).isEqualTo(2);
     }
 
     @ParameterizedTest
     @MethodSource("differencesWithinSeries")
-    void whatDiffersWithinASeriesIsNotMergedAndStaysInOrder(Consumer<ResourceMetrics.Builder> change) {
+    void variantsOfASeriesStaySeparateAndInOrder(Consumer<ResourceMetrics.Builder> change) {
         fixture.temporality = Temporality.DELTA;
-        assertThat(times(fixture.convert(byTurns(change, false, false, true, false, false, true, true))))
+        assertThat(times(fixture.convert(alternating(change, false, false, true, false, false, true, true))))
                 .containsExactly(List.of(2L, 3L), List.of(4L), List.of(5L, 6L), List.of(7L, 8L));
     }
 
     @ParameterizedTest
     @MethodSource("differencesWithinDeltas")
     void theTotalsOfASeriesStayInOrder(Consumer<ResourceMetrics.Builder> change) {
-        assertThat(sums(fixture.convert(byTurns(change, false, true, false, true, true))))
+        assertThat(sums(fixture.convert(alternating(change, false, true, false, true, true))))
                 .containsExactly(
                         "1000-1001:0", "1000-2000:1", "1000-3000:2", "1000-4000:3", "1000-5000:4", "1000-6000:5");
     }
 
-    /** What is not the same series need not go where the series that come by turns go. */
+    /** Other series are merged independently of alternating ones. */
     @Test
     void turnsOfOneSeriesSeparateNoOther() {
         Metric described = gauge("a", POINT).toBuilder().setDescription("d").build();
@@ -290,7 +290,7 @@ class CoalescingTest {
     }
 
     @Test
-    void manyDescriptionsOfOneSeriesByTurnsComeOutAsTheyCame() {
+    void alternatingDescriptionsKeepTheirOrder() {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < 1_000; i++) {
             push.mergeFrom(push(gauge("a", delta(1, 2 + i, 1L)).toBuilder()
@@ -301,7 +301,7 @@ class CoalescingTest {
     }
 
     @Test
-    void whatBecomesEmptyIsLeftOut() {
+    void emptyContainersAreOmitted() {
         NumberDataPoint nan = point(1, 2).setAsDouble(Double.NaN).build();
         assertThat(fixture.convert(push(gauge("a", nan))).getResourceMetricsCount())
                 .isZero();

@@ -108,7 +108,7 @@ class CodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatIsNoSuchCompressionIsAnIoExceptionAndNothingElse(Codec compression) {
+    void malformedInputThrowsOnlyIoException(Codec compression) {
         Random random = new Random(7);
         byte[][] heads = {
             {},

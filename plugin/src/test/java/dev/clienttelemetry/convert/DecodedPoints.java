@@ -20,10 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What a push says, without how it says it: the points of each metric by their attributes, in their order. Two pushes
- * with equal decoded points are the same to a backend.
- */
+/** The points of a push, independent of their encoding and grouping. */
 final class DecodedPoints {
     private DecodedPoints() {}
 
@@ -71,7 +68,7 @@ final class DecodedPoints {
         return all;
     }
 
-    /** What a series is: no description, no schema, no telling an empty scope from none. */
+    /** The identity of a series. It ignores descriptions and schema URLs; an empty scope equals an absent one. */
     record Series(
             ByteString resource,
             ByteString scope,

@@ -69,7 +69,7 @@ class LabelsTest {
     }
 
     @Test
-    void whatTheHostCannotKnowIsLeftOut() {
+    void unknownLabelsAreOmitted() {
         fixture.labels = EnumSet.allOf(Label.class);
         Client unknown = new Client(null, null, null, null, null, null, null, null);
         assertThat(attributes(fixture.convert(
@@ -139,7 +139,7 @@ class LabelsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void whatTheOperatorWritesIsCutAtACharactersEnd(int width) {
+    void configuredValuesAreCutAtACharacterBoundary(int width) {
         String character = List.of("x", "\u00e4", "\u20ac", "\ud83d\ude00").get(width - 1);
         for (int before = 0; before < 4; before++) {
             fixture.restart();
@@ -242,7 +242,7 @@ class LabelsTest {
                 "\u0130nstance",
                 "\u200b"
             })
-    void noClientSetsWhatABackendKeepsForItself(String key) {
+    void keysReservedByBackendsAreDropped(String key) {
         assertForged(key);
     }
 

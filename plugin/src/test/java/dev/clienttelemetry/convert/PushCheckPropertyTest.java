@@ -38,7 +38,7 @@ class PushCheckPropertyTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void whatTheOfficialSerializerWritesIsAccepted(@ForAll("metricsData") MetricsData data) {
+    void officialEncodingsAreAccepted(@ForAll("metricsData") MetricsData data) {
         assertThat(refusal(data.toByteArray())).isEmpty();
     }
 
@@ -64,14 +64,14 @@ class PushCheckPropertyTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void mutatedBytesAreAcceptedExactlyIfTheyAreSound(@ForAll("metricsData") MetricsData data, @ForAll long seed) {
+    void mutatedBytesAreAcceptedExactlyIfTheyAreValid(@ForAll("metricsData") MetricsData data, @ForAll long seed) {
         byte[] bytes = mutated(WireMessage.of(data).rewritten(new Random(seed)).toBytes(), new Random(seed));
 
         assertJudgedRightly(bytes);
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void anyBytesAreAcceptedExactlyIfTheyAreSound(@ForAll byte[] bytes) {
+    void anyBytesAreAcceptedExactlyIfTheyAreValid(@ForAll byte[] bytes) {
         assertJudgedRightly(bytes);
     }
 

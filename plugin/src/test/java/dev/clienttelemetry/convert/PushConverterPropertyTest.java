@@ -52,8 +52,8 @@ class PushConverterPropertyTest {
     }
 
     @Provide
-    Arbitrary<MetricsData> seriesByTurns() {
-        return MetricsDataArbitraries.seriesByTurns();
+    Arbitrary<MetricsData> alternatingSeries() {
+        return MetricsDataArbitraries.alternatingSeries();
     }
 
     @Provide
@@ -87,7 +87,7 @@ class PushConverterPropertyTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void anyDataComesOutAsTheReferenceSays(
+    void anyDataMatchesTheReference(
             @ForAll("metricsData") MetricsData first,
             @ForAll("metricsData") MetricsData second,
             @ForAll("settings") ConversionSettings settings,
@@ -106,7 +106,12 @@ class PushConverterPropertyTest {
                 WireMessage.of(second).rewritten(new Random(seed)).toBytes());
     }
 
-    /** Found by the property above: temporality behind monotonicity, points behind both, with and without a name. */
+    @Property(edgeCases = EdgeCasesMode.NONE, tries = 300)
+    void exclusionKeepsAnyPushWellFormed(@ForAll("metricsData") MetricsData data) {
+        PushFuzz.fuzzerTestOneInput(data.toByteArray());
+    }
+
+    /** A regression: temporality behind monotonicity, points behind both, with and without a name. */
     @Example
     void theFieldsOfASumMayComeInAnyOrder() throws InvalidProtocolBufferException {
         String point = "0a1b" + "11000032b491d4b318" + "1900caccef91d4b318" + "31" + "0700000000000000";
@@ -123,7 +128,7 @@ class PushConverterPropertyTest {
     }
 
     @Example
-    void everySequenceOfFieldsComesOutAsTheReferenceSays() throws InvalidProtocolBufferException {
+    void everySequenceOfFieldsMatchesTheReference() throws InvalidProtocolBufferException {
         for (FieldSequences place : FieldSequences.values()) {
             for (int times = 1; times <= 2; times++) {
                 // One life for all of them, which shows which are the same series.
@@ -143,26 +148,26 @@ class PushConverterPropertyTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void officialBytesComeOutAsTheReferenceSays(
+    void officialBytesMatchTheReference(
             @ForAll("metricsData") MetricsData data, @ForAll("settings") ConversionSettings settings) {
         Scene scene = new Scene(settings);
         scene.convert(scene.pushed(false), CLIENT, data, data.toByteArray());
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void seriesByTurnsComeOutAsTheReferenceSays(
-            @ForAll("seriesByTurns") MetricsData data, @ForAll Temporality temporality) {
+    void alternatingSeriesMatchTheReference(
+            @ForAll("alternatingSeries") MetricsData data, @ForAll Temporality temporality) {
         Scene scene = new Scene(defaults(temporality));
         scene.convert(scene.pushed(false), CLIENT, data, data.toByteArray());
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void aClientsLifeComesOutAsTheReferenceSays(@ForAll("steadyPushes") List<PushSequences.Push> pushes) {
+    void aClientsLifeMatchesTheReference(@ForAll("steadyPushes") List<PushSequences.Push> pushes) {
         live(pushes, new Scene(defaults(Temporality.CUMULATIVE)));
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void aHostileLifeComesOutAsTheReferenceSays(
+    void aHostileLifeMatchesTheReference(
             @ForAll("hostilePushes") List<PushSequences.Push> pushes, @ForAll Temporality temporality) {
         live(pushes, new Scene(defaults(temporality)));
     }
@@ -220,13 +225,13 @@ class PushConverterPropertyTest {
                 CLIENT.securityProtocol());
     }
 
-    /** Counts how often what is under a key changes. */
+    /** Counts how often the value of a key changes. */
     private static final class Turns {
         private final Map<Object, Object> latest = new HashMap<>();
         private final Map<Object, Integer> turns = new HashMap<>();
         private int count;
 
-        /** Returns the number of the turn, that of before where nothing changed. */
+        /** Returns the number of the latest change of a key. */
         int turn(Object key, Object value) {
             if (!value.equals(latest.put(key, value))) {
                 turns.put(key, count++);
@@ -298,7 +303,7 @@ class PushConverterPropertyTest {
             assertThat(PushConverter.series(instance)).isEqualTo(reference.series(instance));
         }
 
-        /** Of the sums that were made cumulative, which are the reference's: what passes unchanged is the client's. */
+        /** Checks only converted sums, because other points pass unchanged. */
         private void assertStartsAreNotAfterTimes() {
             assertThat(Stream.concat(reference.zeros.stream(), reference.sums.stream()))
                     .allMatch(
@@ -390,7 +395,7 @@ class PushConverterPropertyTest {
                     .as("size in canonical form, %s", HexFormat.of().formatHex(payload))
                     .isLessThanOrEqualTo(payload.length);
             long labels = 64;
-            for (KeyValue label : reference.labels(instance, client)) {
+            for (KeyValue label : ReferenceLabels.labels(settings, instance, client)) {
                 labels += CodedOutputStream.computeMessageSize(1, label);
             }
             long withoutStart = 0;

@@ -19,11 +19,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * What must hold for any bytes: nothing but a refusal is thrown, what is accepted is sound for protobuf's parser and for
- * the schema's rules and the other way round, and what is made of it is sound too. Jazzer looks for bytes for which it
- * does not hold ({@code src/build/fuzz.sh}); {@link PushFuzzTest} replays what it found worth keeping.
- */
+/** Checks for any bytes that exactly the valid ones are accepted, and that their output is valid. Jazzer runs it
+ * ({@code src/build/fuzz.sh}); {@link PushFuzzTest} replays the corpus. */
 public final class PushFuzz {
 
     private static final Client CLIENT = new Client("c", "s", "1", "192.0.2.1", "1", "User:a", "L", "PLAINTEXT");
@@ -32,14 +29,14 @@ public final class PushFuzz {
 
     /** Jazzer's entry point. */
     public static void fuzzerTestOneInput(byte[] bytes) {
-        boolean sound = WireRules.fault(bytes).isEmpty() && parsed(bytes).isPresent();
+        boolean valid = WireRules.fault(bytes).isEmpty() && parsed(bytes).isPresent();
         try {
             PushCheck.check(bytes, bytes.length);
         } catch (MalformedPushException refused) {
-            require(!sound, "refused although it is sound: " + refused.getMessage());
+            require(!valid, "refused although it is valid: " + refused.getMessage());
             return;
         }
-        require(sound, "accepted although it is not sound");
+        require(valid, "accepted although it is not valid");
         require(new PushReader().readChecked(bytes).size() <= bytes.length, "longer in canonical form");
         convert(bytes, Temporality.CUMULATIVE, Exclusion.NONE);
         convert(bytes, Temporality.DELTA, new Exclusion(List.of("a"), List.of("a", "topic", "node_id")));
@@ -58,16 +55,16 @@ public final class PushFuzz {
                         ApplicationRules.BUILT_IN),
                 new TelemetryMetrics());
         ClientInstance instance = new ClientInstances(() -> 0).pushed(1, 2, CLIENT, 1000, false);
-        requireSound(converter.convert(instance, CLIENT, bytes.clone(), 0));
+        requireValid(converter.convert(instance, CLIENT, bytes.clone(), 0));
         // Once more: every series has state now.
-        requireSound(converter.convert(instance, CLIENT, bytes.clone(), 0));
+        requireValid(converter.convert(instance, CLIENT, bytes.clone(), 0));
         converter.forget(instance);
         require(PushConverter.series(instance) == 0, "state is left");
     }
 
-    private static void requireSound(ConvertedPush push) {
+    private static void requireValid(ConvertedPush push) {
         Optional<MetricsData> data = parsed(push.bytes());
-        require(data.isPresent() && WireRules.fault(push.bytes()).isEmpty(), "the output is not sound");
+        require(data.isPresent() && WireRules.fault(push.bytes()).isEmpty(), "the output is not valid");
         require(DecodedPoints.count(data.get()) == push.points(), "the points are miscounted");
     }
 

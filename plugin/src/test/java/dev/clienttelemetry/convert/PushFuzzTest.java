@@ -19,17 +19,17 @@ class PushFuzzTest {
     @Test
     void noKnownInputDoesHarm() throws IOException {
         List<byte[]> inputs = corpus();
-        int sound = 0;
+        int valid = 0;
         for (byte[] input : inputs) {
             try {
                 PushFuzz.fuzzerTestOneInput(input);
             } catch (RuntimeException | Error e) {
                 throw new AssertionError(HexFormat.of().formatHex(input), e);
             }
-            sound += WireRules.fault(input).isEmpty() ? 1 : 0;
+            valid += WireRules.fault(input).isEmpty() ? 1 : 0;
         }
-        assertThat(sound).as("inputs that are accepted").isGreaterThan(50);
-        assertThat(inputs.size() - sound).as("inputs that are refused").isGreaterThan(50);
+        assertThat(valid).as("inputs that are accepted").isGreaterThan(50);
+        assertThat(inputs.size() - valid).as("inputs that are refused").isGreaterThan(50);
     }
 
     private static List<byte[]> corpus() throws IOException {

@@ -36,7 +36,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What the reader returns against what the official classes return. */
+/** Compares the reader with the official protobuf classes. */
 class PushReaderTest {
     private static final List<String> REAL = List.of(
             "java-4.4.0-consumer-1",
@@ -74,7 +74,7 @@ class PushReaderTest {
     }
 
     @Property(edgeCases = EdgeCasesMode.NONE)
-    void bytesThatAreNoOtlpAreMalformedAndNothingElse(@ForAll("metricsData") MetricsData data, @ForAll long seed) {
+    void corruptBytesThrowOnlyMalformedPushException(@ForAll("metricsData") MetricsData data, @ForAll long seed) {
         byte[] bytes = data.toByteArray();
         Random random = new Random(seed);
         for (int i = 0; i < 3 && bytes.length > 0; i++) {

@@ -25,7 +25,7 @@ final class PushSequences {
 
     private PushSequences() {}
 
-    /** What happens to one series between two pushes, as seen by its client's clock. */
+    /** An event of one series between two pushes. */
     enum Interval {
         JOINED,
         SHORT,
@@ -43,7 +43,7 @@ final class PushSequences {
         LOST
     }
 
-    /** What happens to a client as a whole before it pushes. */
+    /** An event of the client before a push. */
     enum Event {
         NONE,
         FIVE_MINUTES,

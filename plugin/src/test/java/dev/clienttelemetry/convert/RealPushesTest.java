@@ -23,7 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of the pushes of real clients with all default settings. */
+/** Converts recorded pushes of real clients. */
 class RealPushesTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final Client client = new Client(

@@ -4,14 +4,16 @@
  */
 package dev.clienttelemetry.convert;
 
+import static dev.clienttelemetry.convert.ReferenceLabels.attribute;
+import static dev.clienttelemetry.convert.ReferenceLabels.countForged;
+import static dev.clienttelemetry.convert.ReferenceLabels.reserved;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.SequenceRestart;
-import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
@@ -24,36 +26,20 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
-import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * What conversion must amount to, said with decoded objects and maps: no coalescing (what is compared with does not
- * depend on it), no care for speed or memory.
- */
+/** Specifies conversion with decoded objects and maps. It does not merge, and ignores speed and memory. */
 final class ReferenceConversion {
     private static final long MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
     private static final long FIVE_MINUTES = 300_000_000_000L;
-    private static final Set<String> OTHERS_RESERVED = Set.of(
-            "job",
-            "instance",
-            "service_name",
-            "service_namespace",
-            "service_instance_id",
-            "vm_account_id",
-            "vm_project_id");
 
     private final ConversionSettings settings;
     private final Map<ClientInstance, Map<SeriesIdentity, Series>> state = new HashMap<>();
@@ -99,7 +85,7 @@ final class ReferenceConversion {
         boolean unsent;
 
         boolean real;
-        /** What was sent last, and what has come since. One pair counts, by the type. */
+        /** The total that was sent last, and the deltas since then, for both types. */
         double realSum;
 
         double realHeld;
@@ -126,7 +112,7 @@ final class ReferenceConversion {
             }
         }
 
-        /** Takes a delta in; where that is more than fits, only this delta remains and false is returned. */
+        /** Holds a delta. On overflow, keeps only this delta and returns false. */
         boolean hold(NumberDataPoint point) {
             turnReal(point.hasAsDouble());
             if (real) {
@@ -141,7 +127,7 @@ final class ReferenceConversion {
             return fits;
         }
 
-        /** Adds what came since to what was sent, or leaves both alone and returns false where it does not fit. */
+        /** Adds the held deltas to the total. On overflow, changes nothing and returns false. */
         boolean addHeld() {
             BigInteger exact = BigInteger.valueOf(integerSum).add(BigInteger.valueOf(integerHeld));
             if (real ? !Double.isFinite(realSum + realHeld) : exact.bitLength() >= 64) {
@@ -171,7 +157,7 @@ final class ReferenceConversion {
             Resource.Builder labelled = resource.getResource().toBuilder();
             labelled.clearAttributes()
                     .addAllAttributes(honest(resource.getResource().getAttributesList()));
-            labelled.addAllAttributes(labels(instance, client));
+            labelled.addAllAttributes(ReferenceLabels.labels(settings, instance, client));
             ResourceMetrics.Builder under =
                     resource.toBuilder().clearScopeMetrics().setResource(labelled);
             for (ScopeMetrics scope : resource.getScopeMetricsList()) {
@@ -483,96 +469,5 @@ final class ReferenceConversion {
             }
         }
         return honest;
-    }
-
-    private static long countForged(MetricsData push) {
-        List<KeyValue> all = new ArrayList<>();
-        for (ResourceMetrics resource : push.getResourceMetricsList()) {
-            all.addAll(resource.getResource().getAttributesList());
-            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
-                all.addAll(scope.getScope().getAttributesList());
-                for (Metric metric : scope.getMetricsList()) {
-                    DecodedPoints.points(metric).forEach(point -> all.addAll(DecodedPoints.attributes(point)));
-                }
-            }
-        }
-        return all.stream().filter(attribute -> reserved(attribute.getKey())).count();
-    }
-
-    private static boolean reserved(String key) {
-        String plain = Normalizer.normalize(key, Normalizer.Form.NFKC)
-                .replaceAll("\\p{Cf}", "")
-                .chars()
-                .mapToObj(c -> String.valueOf(Character.toLowerCase(Character.toUpperCase((char) c))))
-                .collect(Collectors.joining());
-        return plain.matches("(?s)|[\\p{ASCII}&&[^A-Za-z0-9]]{2}.*")
-                || Stream.of(key, plain)
-                        .anyMatch(form -> form.matches("(?i)([^a-z0-9]{2,}|[^a-z0-9\\p{ASCII}])name[^a-z0-9]*"))
-                || reservedName(key.toLowerCase(Locale.ROOT))
-                || reservedName(plain);
-    }
-
-    private static boolean reservedName(String key) {
-        String mapped = key.replaceAll("[^a-z0-9]+", "_").replaceAll("^_|_$", "");
-        for (Label label : Label.values()) {
-            if (label.key().equals(mapped)) {
-                return true;
-            }
-        }
-        return OTHERS_RESERVED.contains(mapped);
-    }
-
-    List<KeyValue> labels(ClientInstance instance, Client client) {
-        List<KeyValue> labels = new ArrayList<>();
-        for (Label label : settings.labels()) {
-            String value = value(label, instance, client);
-            if (value != null && !value.isEmpty()) {
-                labels.add(attribute(label.key(), value));
-            }
-        }
-        String name = settings.serviceName();
-        String service = null;
-        if (name.startsWith("=")) {
-            service = name.substring(1);
-        } else {
-            for (Label label : Label.values()) {
-                if (label.key().equals(name)) {
-                    service = value(label, instance, client);
-                }
-            }
-        }
-        labels.add(attribute("service.name", service == null || service.isEmpty() ? "unknown_service" : service));
-        labels.add(attribute("service.instance.id", value(Label.CLIENT_INSTANCE_ID, instance, client)));
-        return labels;
-    }
-
-    private String value(Label label, ClientInstance instance, Client client) {
-        return switch (label) {
-            case CLIENT_INSTANCE_ID ->
-                Base64.getUrlEncoder()
-                        .withoutPadding()
-                        .encodeToString(ByteBuffer.allocate(16)
-                                .putLong(instance.idMostSignificantBits())
-                                .putLong(instance.idLeastSignificantBits())
-                                .array());
-            case CLIENT_APPLICATION -> instance.application();
-            case CLIENT_ID -> client.clientId();
-            case CLIENT_SOFTWARE_NAME -> client.softwareName();
-            case CLIENT_SOFTWARE_VERSION -> client.softwareVersion();
-            case CLIENT_SOURCE_ADDRESS -> client.sourceAddress();
-            case PRINCIPAL -> client.principal();
-            case BROKER_ID -> settings.brokerId();
-            case CLIENT_SOURCE_PORT -> client.sourcePort();
-            case LISTENER_NAME -> client.listenerName();
-            case SECURITY_PROTOCOL -> client.securityProtocol();
-            case CLUSTER_ID -> settings.clusterId();
-        };
-    }
-
-    private static KeyValue attribute(String key, String value) {
-        return KeyValue.newBuilder()
-                .setKey(key)
-                .setValue(AnyValue.newBuilder().setStringValue(value))
-                .build();
     }
 }

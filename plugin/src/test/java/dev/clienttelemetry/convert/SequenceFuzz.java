@@ -29,15 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What must hold for any life of a client: arbitrary bytes seldom make a series that comes twice, so here they are read as
- * a list of pushes of the same few series, and of bytes of a push to change before it is converted. Run and replayed as
- * {@link PushFuzz} is.
- *
- * <p>Held against the rules that a backend relies on, not against the reference: no point starts after its time, the points
- * of a series come in the order of their times but where a clock stays set back, and a monotonic sum falls only with another
- * start or to a zero.
- */
+/** Interprets arbitrary bytes as the pushes of one client, and checks the order and the monotonicity of its series. */
 public final class SequenceFuzz {
     private static final Client CLIENT = new Client("c", "s", "1", "192.0.2.1", "1", "User:a", "L", "PLAINTEXT");
     private static final long HOLD_NANOS = 300_000_000_000L;
@@ -175,7 +167,7 @@ public final class SequenceFuzz {
     private void convert(byte[] payload) {
         long zerosLeftOut = metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).total();
         ConvertedPush push = converter.convert(instance, CLIENT, payload.clone(), nanos);
-        require(WireRules.fault(push.bytes()).isEmpty(), "the output is not sound");
+        require(WireRules.fault(push.bytes()).isEmpty(), "the output is not valid");
         MetricsData data = parsed(push.bytes());
         require(DecodedPoints.count(data) == push.points(), "the points are miscounted");
         boolean zeroLeftOut = metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).total() > zerosLeftOut;

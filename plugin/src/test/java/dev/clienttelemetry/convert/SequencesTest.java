@@ -10,14 +10,10 @@ import static dev.clienttelemetry.convert.ConverterFixture.counter;
 import static dev.clienttelemetry.convert.ConverterFixture.delta;
 import static dev.clienttelemetry.convert.ConverterFixture.point;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
-import static dev.clienttelemetry.convert.ConverterFixture.resource;
 import static dev.clienttelemetry.convert.ConverterFixture.sum;
 import static dev.clienttelemetry.convert.ConverterFixture.sums;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.core.label.Label;
-import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.SequenceRestart;
@@ -32,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Sequences of pushes of one client and what becomes of their delta sums. Times are milliseconds. */
+/** Tests the rules of cumulative sequences. Times are milliseconds. */
 class SequencesTest {
     private final ConverterFixture fixture = new ConverterFixture();
 
@@ -176,7 +172,7 @@ class SequencesTest {
     }
 
     @Test
-    void holdingBeginsAnewAfterAPointWasSent() {
+    void holdingRestartsAfterAPointWasSent() {
         pushed(delta(100_000, 101_000, 5L));
         assertThat(pushed(delta(101_000, 100_000, 1L))).isEmpty();
         assertThat(pushed(delta(100_000, 102_000, 1L))).containsExactly("100000-102000:7");
@@ -204,7 +200,7 @@ class SequencesTest {
     }
 
     @Test
-    void aSequenceOfWhichNothingWasSentBeginsWhereTheClockGoesOn() {
+    void anUnsentSequenceStartsAtTheNewClock() {
         assertThat(pushed(delta(20_000, 10_000, 3L))).isEmpty();
         assertThat(pushed(delta(10_000, 5000, 4L))).isEmpty();
         assertThat(pushed(delta(5000, 8000, 5L))).containsExactly("5000-5001:0", "5000-8000:12");
@@ -212,7 +208,7 @@ class SequencesTest {
     }
 
     @Test
-    void aSequenceBegunWhileHoldingBeginsWhereTheClockGoesOnButNotBeforeTheLastSent() {
+    void aSequenceBegunWhileHoldingStartsAtTheNewClockButNotBeforeTheLastSent() {
         pushed(delta(4, 5, 5L));
         assertThat(pushed(delta(20_000, 10_000, -1L))).isEmpty();
         assertThat(pushed(delta(10_000, 7000, 2L))).isEmpty();
@@ -224,7 +220,7 @@ class SequencesTest {
     }
 
     @Test
-    void aGapAfterHoldingStartsANewSequenceWithWhatWasHeld() {
+    void aGapAfterHoldingStartsANewSequenceWithTheHeldDeltas() {
         pushed(delta(100_000, 101_000, 5L));
         pushed(delta(101_000, 90_000, 1L));
         assertThat(pushed(delta(101_500, 102_000, 2L))).containsExactly("101500-101501:0", "101500-102000:3");
@@ -262,7 +258,7 @@ class SequencesTest {
     }
 
     @Test
-    void anIntThatTurnsDoubleGoesOnAsDouble() {
+    void anIntThatTurnsDoubleContinuesAsDouble() {
         assertThat(pushed(delta(1000, 2000, 5L))).endsWith("1000-2000:5");
         assertThat(pushed(delta(2000, 3000, 0.5))).containsExactly("1000-3000:5.5");
         assertThat(pushed(delta(3000, 4000, 2L))).containsExactly("1000-4000:7.5");
@@ -284,7 +280,7 @@ class SequencesTest {
     }
 
     @Test
-    void anOverflowOfWhatIsHeldStartsANewSequenceWithTheDeltaThatDidNotFit() {
+    void anOverflowOfHeldDeltasStartsANewSequenceWithTheDeltaThatDidNotFit() {
         pushed(delta(1000, 2000, 1L));
         assertThat(pushed(delta(9000, 3000, Long.MAX_VALUE))).isEmpty();
         assertThat(pushed(delta(9000, 2500, 5L))).isEmpty();
@@ -324,7 +320,7 @@ class SequencesTest {
 
     @ParameterizedTest
     @ValueSource(doubles = {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY})
-    void whatIsNotFiniteNeverEntersASum(double value) {
+    void aNonFiniteValueNeverEntersASum(double value) {
         pushed(delta(1000, 2000, 5.0));
         assertThat(pushed(delta(2000, 3000, value))).isEmpty();
         assertThat(pushed(delta(3000, 4000, 1.0))).containsExactly("3000-3001:0.0", "3000-4000:1.0");
@@ -376,7 +372,7 @@ class SequencesTest {
     }
 
     @Test
-    void aSeriesThatWasLeftOutOfPushesGoesOn() {
+    void aSeriesThatWasLeftOutOfPushesContinues() {
         pushed(delta(1000, 2000, 5L));
         fixture.convert(push(ConverterFixture.gauge("g", delta(2000, 3000, 1L))));
         fixture.convert(push(ConverterFixture.gauge("g", delta(3000, 4000, Double.NaN))));
@@ -477,116 +473,5 @@ class SequencesTest {
         assertThat(upDown(delta(1000, 2000, 5L))).containsExactly("1000-1001:0", "1000-2000:5");
         assertThat(upDown(delta(2000, 3000, 5L))).containsExactly("1000-3000:10");
         assertThat(fixture.series()).isEqualTo(1);
-    }
-
-    @Test
-    void aConsumerThatRejoinsUnderANewMemberIdStartsAnew() {
-        NumberDataPoint first = delta(1000, 2000, 5L);
-        NumberDataPoint second = delta(2000, 3000, 7L);
-        fixture.convert(push(resource(attribute("group_member_id", "a")), counter("n", first)));
-        assertThat(sums(fixture.convert(push(resource(attribute("group_member_id", "b")), counter("n", second)))))
-                .containsExactly("2000-2001:0", "2000-3000:7");
-        assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
-    }
-
-    @Test
-    void otherLabelsOfTheSameInstanceAreOtherSeries() {
-        fixture.labels = java.util.EnumSet.of(Label.CLIENT_SOURCE_PORT);
-        pushed(delta(1000, 2000, 5L));
-        Client reconnected = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
-        MetricsData push = push(counter("sent.total", delta(2000, 3000, 7L)));
-        assertThat(sums(fixture.convert(fixture.instance, reconnected, push.toByteArray())))
-                .containsExactly("2000-2001:0", "2000-3000:7");
-    }
-
-    @Test
-    void labelsThatComeBackAreTheSeriesOfBefore() {
-        fixture.labels = java.util.EnumSet.of(Label.CLIENT_SOURCE_PORT);
-        pushed(delta(1000, 2000, 5L));
-        Client other = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
-        fixture.convert(
-                fixture.instance,
-                other,
-                push(counter("sent.total", delta(2000, 3000, 7L))).toByteArray());
-        assertThat(pushed(delta(2000, 4000, 1L))).containsExactly("1000-4000:6");
-        assertThat(fixture.series()).isEqualTo(2);
-    }
-
-    @Test
-    void instancesThatPushByTurnsGoOnEachWithItsOwnState() {
-        ClientInstance other = fixture.instances.pushed(3, 4, fixture.client, 0, false);
-        pushed(delta(1000, 2000, 5L));
-        fixture.convert(
-                other,
-                fixture.client,
-                push(counter("sent.total", delta(1000, 2000, 70L))).toByteArray());
-        assertThat(pushed(delta(2000, 3000, 1L))).containsExactly("1000-3000:6");
-        assertThat(sums(fixture.convert(
-                        other,
-                        fixture.client,
-                        push(counter("sent.total", delta(2000, 3000, 1L))).toByteArray())))
-                .containsExactly("1000-3000:71");
-    }
-
-    @Test
-    void aTerminatingPushIsConvertedWithTheStateOfThePushesBefore() {
-        pushed(delta(1000, 2000, 5L));
-        ClientInstance last = fixture.instances.pushed(1, 2, fixture.client, 0, true);
-        assertThat(last).isSameAs(fixture.instance);
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("1000-3000:12");
-    }
-
-    @Test
-    void pushesThatStillWaitWhenTheirInstanceEndsAreOneSequenceWithItsTerminatingPush() {
-        fixture.instances.pushed(1, 2, fixture.client, 0, true);
-        assertThat(fixture.instance.ended()).isTrue();
-        assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("1000-1001:0", "1000-2000:5");
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("1000-3000:12");
-        assertThat(pushed(delta(3000, 4000, 1L))).containsExactly("1000-4000:13");
-        fixture.converter().forget(fixture.instance);
-        assertThat(PushConverter.series(fixture.instance)).isZero();
-    }
-
-    @Test
-    void anInstanceThatExpiredKeepsNoState() {
-        pushed(delta(1000, 2000, 5L));
-        assertThat(fixture.series()).isEqualTo(1);
-        fixture.converter().forget(fixture.instance);
-        fixture.converter().forget(fixture.instance);
-        assertThat(PushConverter.series(fixture.instance)).isZero();
-    }
-
-    @Test
-    void anInstanceThatExpiredWhileItsPushWaitedKeepsNoState() {
-        fixture.pass(16, TimeUnit.MINUTES);
-        fixture.instances.expire(ended -> {});
-        assertThat(fixture.instance.ended()).isTrue();
-        assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("1000-1001:0", "1000-2000:5");
-        assertThat(PushConverter.series(fixture.instance)).isZero();
-    }
-
-    @Test
-    void stateThatExpiredWhileTheClientGoesOnStartsAtTheJoinAndCountsNothingTwice() {
-        pushed(delta(1000, 2000, 5L));
-        fixture.converter().forget(fixture.instance);
-        // At the start itself a zero would collide with the point sent for 2000.
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("2000-2001:0", "2000-3000:7");
-    }
-
-    @Test
-    void aPluginRestartedWhileTheClientGoesOnStartsAtTheJoin() {
-        pushed(delta(1000, 2000, 5L));
-        fixture.restart();
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("2000-2001:0", "2000-3000:7");
-        assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
-    }
-
-    @Test
-    void twoInstancesShareNoState() {
-        ClientInstance other = fixture.instances.pushed(3, 4, fixture.client, 0, false);
-        pushed(delta(1000, 2000, 5L));
-        MetricsData push = push(counter("sent.total", delta(2000, 3000, 7L)));
-        assertThat(sums(fixture.convert(other, fixture.client, push.toByteArray())))
-                .containsExactly("2000-2001:0", "2000-3000:7");
     }
 }

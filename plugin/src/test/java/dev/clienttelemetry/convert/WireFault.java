@@ -224,7 +224,7 @@ enum WireFault {
         return names;
     }
 
-    /** Puts the fault somewhere into a message or what is under it; returns false where there is no place. */
+    /** Puts the fault somewhere into a message or what is under it; returns false if there is no place. */
     boolean putAnywhere(WireMessage root, Random random) {
         List<WireMessage> all = root.all();
         Collections.shuffle(all, random);

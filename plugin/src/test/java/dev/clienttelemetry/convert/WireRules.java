@@ -29,7 +29,7 @@ final class WireRules {
         this.bytes = bytes;
     }
 
-    /** Returns the first fault in the order of the bytes, or nothing if the bytes are sound. */
+    /** Returns the first fault in the order of the bytes, or nothing if the bytes are valid. */
     static Optional<RefusalReason> fault(byte[] bytes) {
         try {
             new WireRules(bytes).message(MetricsData.getDescriptor(), bytes.length, 1);

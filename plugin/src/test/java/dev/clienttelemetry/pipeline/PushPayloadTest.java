@@ -33,9 +33,9 @@ public class PushPayloadTest {
     void aPlainPayloadIsCopiedOut() throws Exception {
         ByteBuffer data = ByteBuffer.wrap(PUSH.clone());
 
-        byte[] sound = payloads.read(data);
+        byte[] valid = payloads.read(data);
 
-        assertThat(sound).isEqualTo(PUSH).isNotSameAs(data.array());
+        assertThat(valid).isEqualTo(PUSH).isNotSameAs(data.array());
     }
 
     @ParameterizedTest
@@ -53,16 +53,16 @@ public class PushPayloadTest {
         int start = kind.equals("slice") ? 4 : 7;
         data.position(start).limit(start + PUSH.length);
 
-        byte[] sound = payloads.read(data);
+        byte[] valid = payloads.read(data);
 
-        assertThat(sound).isEqualTo(PUSH);
+        assertThat(valid).isEqualTo(PUSH);
         assertThat(data.position()).isEqualTo(start);
         assertThat(data.limit()).isEqualTo(start + PUSH.length);
     }
 
     @ParameterizedTest
     @EnumSource
-    void whatKafka37LeavesCompressedIsDecompressed(Codec codec) throws Exception {
+    void decompressesForKafka37(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
 
         assertThat(Codec.recognise(compressed)).isEqualTo(codec);
@@ -73,17 +73,17 @@ public class PushPayloadTest {
     void aRawBlockOfSnappyFromFranzGoIsDecompressed() throws Exception {
         byte[] raw = resource("/payloads/franz-go-raw-snappy.bin");
 
-        byte[] sound = payloads.read(ByteBuffer.wrap(raw));
+        byte[] valid = payloads.read(ByteBuffer.wrap(raw));
 
-        assertThat(MetricsData.parseFrom(sound)
+        assertThat(MetricsData.parseFrom(valid)
                         .getResourceMetrics(0)
                         .getScopeMetrics(0)
                         .getScope()
                         .getName())
                 .isEqualTo("kgo");
-        assertThat(new PushPayload(sound.length, true).read(ByteBuffer.wrap(raw)))
-                .isEqualTo(sound);
-        assertThat(new PushPayload(sound.length - 1, true).read(ByteBuffer.wrap(raw)))
+        assertThat(new PushPayload(valid.length, true).read(ByteBuffer.wrap(raw)))
+                .isEqualTo(valid);
+        assertThat(new PushPayload(valid.length - 1, true).read(ByteBuffer.wrap(raw)))
                 .isNull();
         assertThatThrownBy(() -> new PushPayload(1_048_576, false).read(ByteBuffer.wrap(raw)))
                 .isInstanceOf(MalformedPushException.class);
@@ -113,7 +113,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void whereTheHostDecompressesCompressedBytesAreUnsound(Codec codec) throws Exception {
+    void compressedBytesAreMalformedIfTheHostDecompresses(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
 
         assertThatThrownBy(() -> new PushPayload(1_048_576, false).read(ByteBuffer.wrap(compressed)))
@@ -156,7 +156,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatDoesNotDecompressIsRefused(Codec codec) throws Exception {
+    void corruptCompressionIsRefused(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
         byte[] garbled = compressed.clone();
         new Random(1).nextBytes(garbled);
@@ -186,7 +186,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatDecompressesToUnsoundBytesIsRefusedForThose(Codec codec) throws Exception {
+    void decompressedBytesAreChecked(Codec codec) throws Exception {
         byte[] compressed = compress(codec, Arrays.copyOf(PUSH, PUSH.length - 1));
 
         assertRefused(compressed, RefusalReason.TRUNCATED);

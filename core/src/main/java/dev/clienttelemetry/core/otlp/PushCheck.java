@@ -7,16 +7,16 @@ package dev.clienttelemetry.core.otlp;
 import java.util.Arrays;
 
 /**
- * The structural check of a payload on the request thread: one pass over the bytes.
+ * Checks the structure of a payload in one pass, on the request thread.
  *
  * <p>It accepts everything that the official serializers write for any {@code MetricsData}, unknown fields included,
  * with fields in any order and repeated scalars packed or not. It refuses everything that the official
  * {@code MetricsData.parseFrom} refuses, and also forms that no serializer writes and backends read differently: a
  * singular field twice, two members of a oneof, a known field with another wire type, groups, more than 32 messages on
  * a path, and tags, lengths and varints whose value does not fit (some parsers cut them off, others refuse them). The
- * contents of unknown length-delimited fields are not looked into.
+ * contents of unknown length-delimited fields are not checked.
  *
- * <p>Code behind this check may trust every length, every wire type and every string.
+ * <p>Later code may trust every length, every wire type and every string.
  */
 public final class PushCheck {
     /** The most messages on a path, {@code MetricsData} being the first. */
@@ -25,7 +25,7 @@ public final class PushCheck {
     private final byte[] bytes;
 
     /**
-     * Where the field {@code resource} of the previous {@code ResourceMetrics} lies if it came first there. The Java
+     * The position of the previous resource. The Java
      * client repeats the same resource before each metric, and comparing bytes is several times faster than walking
      * them.
      */
@@ -51,9 +51,8 @@ public final class PushCheck {
         new PushCheck(payload).metricsData(length);
     }
 
-    // The messages that most of a push consists of have a method each, for the fields in the order in which serializers
-    // write them; the rest of the message then goes to the general method, with the fields seen so far. Tables cost
-    // twice as much as comparisons with constants that the processor predicts.
+    // Each frequent message has its own method for fields in the usual order, because that is faster than the tables.
+    // The remaining fields of a message go to the general method.
 
     private void metricsData(int end) throws MalformedPushException {
         byte[] b = bytes;
@@ -131,7 +130,7 @@ public final class PushCheck {
             at = fieldEnd(at + 1, end);
             seen |= 1 << 3;
         }
-        // Tags and lengths below 128 are ASCII too: one look instead of three.
+        // Tags and lengths below 128 are ASCII too: one check instead of three.
         if (!Wire.isAscii(b, start, at)) {
             message(Schema.METRIC, start, at, 4, 0);
         }
@@ -406,7 +405,7 @@ public final class PushCheck {
     }
 
     private static MalformedPushException truncated(int at) {
-        return refusal(RefusalReason.TRUNCATED, at, "a field that is longer than what is left of its message");
+        return refusal(RefusalReason.TRUNCATED, at, "a field that is longer than the rest of its message");
     }
 
     /** Creates the exception. Its text contains only field numbers and positions, no text of the client. */

@@ -75,7 +75,7 @@ final class Schema {
     /** The type of the message in a field of kind {@link #MESSAGE}. */
     private static final short[] CHILD = new short[TYPES << 4];
     /**
-     * The field numbers, as bits, of which none may have come before the field: itself if it is singular, and all
+     * The field numbers, as bits, that must not precede the field: itself if it is singular, and all
      * members of its oneof.
      */
     private static final short[] EXCLUDES = new short[TYPES << 4];

@@ -58,6 +58,9 @@ final class TopicTwins {
         dotted = false;
         long name = push.metrics.at(point.metric).nameHash;
         long series = name;
+        if ((point.form & PushedPoint.BY_TOPIC) == 0) {
+            return series;
+        }
         AttributeReader attributes = point.attributes();
         for (int at = point.attributesStart; attributes.next(); at = attributes.position()) {
             Utf8 value = attributes.text();

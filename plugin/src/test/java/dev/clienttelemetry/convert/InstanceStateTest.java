@@ -1,0 +1,142 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.convert;
+
+import static dev.clienttelemetry.convert.ConverterFixture.attribute;
+import static dev.clienttelemetry.convert.ConverterFixture.counter;
+import static dev.clienttelemetry.convert.ConverterFixture.delta;
+import static dev.clienttelemetry.convert.ConverterFixture.push;
+import static dev.clienttelemetry.convert.ConverterFixture.resource;
+import static dev.clienttelemetry.convert.ConverterFixture.sums;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.instance.ClientInstance;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Which pushes share cumulative state, and when it ends. Times are milliseconds. */
+final class InstanceStateTest {
+    private final ConverterFixture fixture = new ConverterFixture();
+
+    private List<String> pushed(NumberDataPoint... points) {
+        return sums(fixture.convert(push(counter("sent.total", points))));
+    }
+
+    @Test
+    void aConsumerThatRejoinsUnderANewMemberIdRestarts() {
+        NumberDataPoint first = delta(1000, 2000, 5L);
+        NumberDataPoint second = delta(2000, 3000, 7L);
+        fixture.convert(push(resource(attribute("group_member_id", "a")), counter("n", first)));
+        assertThat(sums(fixture.convert(push(resource(attribute("group_member_id", "b")), counter("n", second)))))
+                .containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
+    }
+
+    @Test
+    void otherLabelsOfTheSameInstanceAreOtherSeries() {
+        fixture.labels = java.util.EnumSet.of(Label.CLIENT_SOURCE_PORT);
+        pushed(delta(1000, 2000, 5L));
+        Client reconnected = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
+        MetricsData push = push(counter("sent.total", delta(2000, 3000, 7L)));
+        assertThat(sums(fixture.convert(fixture.instance, reconnected, push.toByteArray())))
+                .containsExactly("2000-2001:0", "2000-3000:7");
+    }
+
+    @Test
+    void labelsThatComeBackAreTheSeriesOfBefore() {
+        fixture.labels = java.util.EnumSet.of(Label.CLIENT_SOURCE_PORT);
+        pushed(delta(1000, 2000, 5L));
+        Client other = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
+        fixture.convert(
+                fixture.instance,
+                other,
+                push(counter("sent.total", delta(2000, 3000, 7L))).toByteArray());
+        assertThat(pushed(delta(2000, 4000, 1L))).containsExactly("1000-4000:6");
+        assertThat(fixture.series()).isEqualTo(2);
+    }
+
+    @Test
+    void alternatingInstancesKeepTheirOwnState() {
+        ClientInstance other = fixture.instances.pushed(3, 4, fixture.client, 0, false);
+        pushed(delta(1000, 2000, 5L));
+        fixture.convert(
+                other,
+                fixture.client,
+                push(counter("sent.total", delta(1000, 2000, 70L))).toByteArray());
+        assertThat(pushed(delta(2000, 3000, 1L))).containsExactly("1000-3000:6");
+        assertThat(sums(fixture.convert(
+                        other,
+                        fixture.client,
+                        push(counter("sent.total", delta(2000, 3000, 1L))).toByteArray())))
+                .containsExactly("1000-3000:71");
+    }
+
+    @Test
+    void aTerminatingPushIsConvertedWithTheStateOfThePushesBefore() {
+        pushed(delta(1000, 2000, 5L));
+        ClientInstance last = fixture.instances.pushed(1, 2, fixture.client, 0, true);
+        assertThat(last).isSameAs(fixture.instance);
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("1000-3000:12");
+    }
+
+    @Test
+    void pushesThatStillWaitWhenTheirInstanceEndsAreOneSequenceWithItsTerminatingPush() {
+        fixture.instances.pushed(1, 2, fixture.client, 0, true);
+        assertThat(fixture.instance.ended()).isTrue();
+        assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("1000-1001:0", "1000-2000:5");
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("1000-3000:12");
+        assertThat(pushed(delta(3000, 4000, 1L))).containsExactly("1000-4000:13");
+        fixture.converter().forget(fixture.instance);
+        assertThat(PushConverter.series(fixture.instance)).isZero();
+    }
+
+    @Test
+    void anInstanceThatExpiredKeepsNoState() {
+        pushed(delta(1000, 2000, 5L));
+        assertThat(fixture.series()).isEqualTo(1);
+        fixture.converter().forget(fixture.instance);
+        fixture.converter().forget(fixture.instance);
+        assertThat(PushConverter.series(fixture.instance)).isZero();
+    }
+
+    @Test
+    void anInstanceThatExpiredWhileItsPushWaitedKeepsNoState() {
+        fixture.pass(16, TimeUnit.MINUTES);
+        fixture.instances.expire(ended -> {});
+        assertThat(fixture.instance.ended()).isTrue();
+        assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("1000-1001:0", "1000-2000:5");
+        assertThat(PushConverter.series(fixture.instance)).isZero();
+    }
+
+    @Test
+    void stateThatExpiredWhileTheClientContinuesStartsAtTheJoinAndCountsNothingTwice() {
+        pushed(delta(1000, 2000, 5L));
+        fixture.converter().forget(fixture.instance);
+        // At the start itself a zero would collide with the point sent for 2000.
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("2000-2001:0", "2000-3000:7");
+    }
+
+    @Test
+    void aPluginRestartedWhileTheClientContinuesStartsAtTheJoin() {
+        pushed(delta(1000, 2000, 5L));
+        fixture.restart();
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
+    }
+
+    @Test
+    void twoInstancesShareNoState() {
+        ClientInstance other = fixture.instances.pushed(3, 4, fixture.client, 0, false);
+        pushed(delta(1000, 2000, 5L));
+        MetricsData push = push(counter("sent.total", delta(2000, 3000, 7L)));
+        assertThat(sums(fixture.convert(other, fixture.client, push.toByteArray())))
+                .containsExactly("2000-2001:0", "2000-3000:7");
+    }
+}
