@@ -20,6 +20,7 @@ final class ConsumerRules {
 
     private static final long SETTLE_MS = 35_000;
     private static final int HOT_FACTOR = 3;
+private static final int WAITING_FETCH_MS = 20;
 
     /** A smaller lag on an idle topic may consist of transaction markers and aborted records. */
     private static final int CERTAIN_LAG = 100;
@@ -141,8 +142,7 @@ final class ConsumerRules {
 
     /** A consumer with a backlog drains one partition after the other, so the others can stand still for minutes. */
     private boolean isBusyWithBacklog() {
-        return !(idleRatio > 1 - PollLoop.BUSY_IDLE_RATIO)
-                && partitions.stream()
+        return partitions.stream().filter(each -> !readsNewRecords(each))
                         .filter(each -> each.committedWithin(stallMs) || each.positionMoves())
                         .anyMatch(each -> each.log()
                                                 .ageSeconds(Trends.valueAt(
@@ -255,7 +255,7 @@ final class ConsumerRules {
                     .evidence(pace.describe())
                     .remedy(speedRemedy());
             if (!Double.isNaN(idleRatio) && !isStreams()) {
-                finding.evidence("It spends " + Words.percent(idleRatio) + " of its time in poll().");
+                finding.evidence(idleRatio < PollLoop.BUSY_IDLE_RATIO ? "It is busy processing most of the time." : "It often waits in poll().");
             }
         }
         return true;
@@ -274,18 +274,23 @@ final class ConsumerRules {
                 + " If it is fetching, check quotas, the network and max.partition.fetch.bytes.";
     }
 
-    /** Recognizes a consumer that reads new records as they arrive, so that only its commits are behind. */
-    private boolean commitsRarely() {
-        if (!(idleRatio >= PollLoop.BUSY_IDLE_RATIO)
-                || !backlog.stream()
-                        .allMatch(
-                                each -> each.positionMoves() && each.pushedLag().latest() < each.lag() / 10)
-                || backlog.stream()
-                        .anyMatch(each -> each.log().ageSeconds(each.position())
-                                > (each.nowMs() - Trends.lastMs(each.lead()) + stallMs) / 1000.0)) {
-            return false;
-        }
-        long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
+    /** Returns whether the position was up to date at the last push. */
+private boolean readsNewRecords(PartitionProgress partition) {
+if (!(idleRatio >= PollLoop.BUSY_IDLE_RATIO) || !partition.positionMoves()) { return false; }
+long pushAgeMs = partition.nowMs() - Trends.lastMs(partition.lead());
+return partition.pushedLag().latest() < partition.lag() / 10 && !(1000 * partition.log().ageSeconds(partition.position()) > pushAgeMs + stallMs);
+}
+
+/** librdkafka pushes no position, but its fetches only wait if it is at the end of a log. */
+private boolean waitsForNewRecords() {
+return idleRatio >= PollLoop.BUSY_IDLE_RATIO && recent(Signal.LAST_POLL).isEmpty() && recent(Signal.FETCH_LATENCY).min() >= WAITING_FETCH_MS
+&& partitions.stream().allMatch(each -> each.stalledMs() >= stallMs);
+}
+
+/** Recognizes a consumer that reads records as they arrive, so that only its commits are behind. */
+private boolean commitsRarely() {
+if (!backlog.stream().allMatch(this::readsNewRecords) && !waitsForNewRecords()) { return false; }
+long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
         PartitionProgress worst = backlog.get(0);
         if (worst.hasCommit() && worst.waitedMs() >= commitMs) {
             examination
@@ -307,13 +312,13 @@ final class ConsumerRules {
     /** Reports a standstill for which the pushes give no cause. */
     private boolean standsStill() {
         List<PartitionProgress> still = backlog.stream()
-                .filter(each -> each.stalledMs() >= stallMs && hasRealRecords(each))
+                .filter(each -> each.hasCommit() && each.stalledMs() >= stallMs && hasRealRecords(each))
                 .toList();
         if (still.isEmpty() || commits() || partitions.stream().anyMatch(PartitionProgress::positionMoves)) {
             return false;
         }
         PartitionProgress worst = still.get(0);
-        long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
+long commitMs = Math.max(examination.limitMs(Threshold.COMMIT_SECONDS), 3 * worst.longestEarlierStallMs() / 2);
         // If a commit was observed, its time is better evidence than the age of the records.
         boolean overdue = worst.waitedMs() >= commitMs
                 && partitions.stream().noneMatch(each -> each.committedWithin(commitMs))
@@ -333,9 +338,7 @@ final class ConsumerRules {
         if (pace.isGaining() || backlog.stream().noneMatch(PartitionProgress::hasCommit)) {
             return;
         }
-        if (!pace.isKnown()) {
-            examination.suspect(progress.group());
-        }
+        examination.suspect(progress.group());
         if (backlog.stream().anyMatch(each -> each.waitedMs() >= stallMs && hasRealRecords(each))) {
             report(Rule.LAG_GROWS, Severity.ADVICE, backlog)
                     .evidence(

@@ -15,8 +15,8 @@ final class PollLoop {
     static final String HUNG_REMEDY =
             "Take a thread dump to see what the polling thread waits for, then restart the process. Give that call a timeout. If the thread is only busy, process fewer records between two polls.";
 
-    /** A consumer that waits in poll() for less than this share of its time is limited by its processing. */
-    static final double BUSY_IDLE_RATIO = 0.3;
+    /** Below this {@code poll.idle.ratio.avg}, processing limits a consumer. Idle consumers report 0.3 to 0.5, not 1. */
+static final double BUSY_IDLE_RATIO = 0.2;
 
     private static final int OVERDUE_SECONDS = 20;
     private static final int LONG_POLL_GAP_MS = 5_000;
@@ -37,8 +37,12 @@ final class PollLoop {
         return Math.max(0, instance.lastMs() - (long) (1000 * instance.latest(Signal.LAST_POLL)));
     }
 
-    /** Returns whether a consumer with long gaps between polls has to join its group again and again. */
-    static boolean losesMembership(Instance instance, int groupSize) {
+    /**
+     * Returns whether a consumer with long gaps between polls has to join its group again and again.
+     *
+     * @param keepsMemberId whether the group's protocol keeps member ids, and no peer explains the rebalances
+     */
+static boolean losesMembership(Instance instance, boolean keepsMemberId) {
         double gapMs = Load.max(
                 Trends.recent(instance, Signal.POLL_INTERVAL_MAX).max(), 1000 * instance.latest(Signal.LAST_POLL));
         if (Double.isNaN(gapMs) ? !(instance.latest(Signal.POLL_IDLE) < BUSY_IDLE_RATIO) : gapMs < LONG_POLL_GAP_MS) {
@@ -54,10 +58,8 @@ final class PollLoop {
         if (memberIds >= (gapMs > DEFAULT_MAX_POLL_INTERVAL_MS ? 2 : 3)) {
             return true;
         }
-        // Under the consumer protocol the member id stays. A deployment explains two rebalances for each peer.
         Series rebalances = instance.series(Signal.REBALANCES).since(sinceMs);
-        return rebalances.increase() > 2 * Math.max(1, groupSize)
-                && Trends.rises(rebalances).spanMs() >= Trends.RECENT_MS;
+return rebalances.increase() >= 3 && (memberIds > 1 || (keepsMemberId && Trends.rises(rebalances).spanMs() >= Trends.RECENT_MS));
     }
 
     static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {
@@ -82,7 +84,7 @@ final class PollLoop {
                         Double.isNaN(gapMs)
                                 ? "It spends almost no time in poll()."
                                 : "Up to " + Words.seconds(gapMs / 1000) + " pass between two polls.")
-                .consequence("Commits fail after the member is removed, so records are processed again.")
+                .consequence("If a commit fails after the member is removed, its records are processed again.")
                 .remedy("Raise max.poll.interval.ms above the longest processing time, or "
                         + (Double.isNaN(gapMs)
                                 ? "process fewer records between two polls."

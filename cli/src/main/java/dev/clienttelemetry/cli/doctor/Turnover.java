@@ -12,6 +12,7 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import org.apache.kafka.common.GroupState;
 final class Turnover {
     private static final int LOOP_GENERATIONS = 4;
     private static final long RECENT_CHANGE_MS = 150_000;
+private static final long RESTART_MS = 10_000;
 
     private final Examination examination;
     private final GroupProgress progress;
@@ -74,8 +76,8 @@ final class Turnover {
         boolean survivor = group.members().stream().anyMatch(member -> member.firstSeenMs() == group.firstSampleMs());
         boolean quick = generations(members) >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
         boolean loop = generations >= LOOP_GENERATIONS
-                || (quick && (survivor || concurrent(members) > 1))
-                || (replaced >= 1 && hasExcessRebalances())
+                || (quick && survivor)
+                || (replaced > 2 * concurrent(members) && progress.changedWithin(Trends.MINUTE_MS)) || blocksItself(joined) || (replaced >= 1 && hasExcessRebalances())
                 || (replaced >= 2 && stopped && progress.changedWithin(Trends.MINUTE_MS));
         if (!loop || isPeriodicJob()) {
             return Optional.empty();
@@ -107,29 +109,19 @@ final class Turnover {
         return Optional.of(finding);
     }
 
-    /** A job runs alone, makes progress, and leaves the group empty for most of the time. */
-    private boolean isPeriodicJob() {
-        boolean closesCleanly = !progress.instances().isEmpty()
-                && progress.instances().stream()
-                        .allMatch(instance ->
-                                instance.state() == Instance.State.TERMINATED || examination.isPushing(instance));
-        long observedMs =
-                Math.min(progress.observedMs(), examination.snapshot().window().toMillis());
-        long occupiedMs =
-                members.stream().mapToLong(life -> life.toMs() - life.fromMs()).sum()
-                        / Math.max(1, concurrent(members));
-        boolean keepsUp = progress.backlog().stream()
-                .allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.COMMIT_SECONDS));
-        boolean alone = rebalances.isEmpty()
-                && members.stream().noneMatch(life -> observedMs > 0 && life.toMs() - life.fromMs() >= observedMs);
-        if (observedMs < Trends.RECENT_MS) {
-            examination.suspect(group);
-        }
-        return keepsUp
-                && alone
-                && ((closesCleanly && concurrent(members) <= 1)
-                        || (concurrent(members) <= 1 && 2 * occupiedMs <= observedMs));
-    }
+    /** A job keeps up, and its members start together and leave the group empty between two runs. */
+private boolean isPeriodicJob() {
+if (progress.observedMs() < Trends.RECENT_MS) { examination.suspect(group); }
+long observedMs = Math.min(progress.observedMs(), examination.snapshot().window().toMillis());
+long occupiedMs = 0;
+long endMs = group.lastSampleMs() - observedMs;
+for (Life life : members.stream().sorted(Comparator.comparingLong(Life::fromMs)).toList()) {
+occupiedMs += Math.max(0, life.toMs() - Math.max(endMs, life.fromMs()));
+endMs = Math.max(endMs, life.toMs());
+}
+return rebalances.isEmpty() && 3 * occupiedMs <= 2 * observedMs
+&& progress.backlog().stream().allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.COMMIT_SECONDS));
+}
 
     /** Returns a finding if a rebalance does not end. Frequent rebalances that do no harm become advice. */
     Optional<FindingBuilder> rebalances() {
@@ -175,11 +167,30 @@ final class Turnover {
                 + Words.duration(rebalances.spanMs()) + ".";
     }
 
-    /** With a cooperative assignor, replacing a member takes three rebalances. */
-    private boolean hasExcessRebalances() {
-        return rebalances.increase() > 3 * Math.max(2, Math.max(concurrent(members), concurrent(instances)))
-                && Trends.rises(rebalances).spanMs() >= 2 * Trends.RECENT_MS;
-    }
+    /** The members of a deployment live long enough to push. With a cooperative assignor, each causes up to three rebalances. */
+private boolean hasExcessRebalances() {
+if (Trends.rises(rebalances).spanMs() < 2 * Trends.RECENT_MS) { return false; }
+long sinceMs = rebalances.timeMs(0);
+long changes = progress.instances().stream().filter(instance -> examination.isPushing(instance) ? ProducerLifecycle.startMs(instance) > sinceMs : isLongLived(instance)).count();
+return rebalances.increase() >= 3 * changes + LOOP_GENERATIONS;
+}
+
+private static boolean isLongLived(Instance instance) {
+return instance.lastMs() - ProducerLifecycle.startMs(instance) >= Trends.RECENT_MS;
+}
+
+/**
+     * Recognizes a lone process that restarts faster than its sessions expire. Its dead members overlap, and each rebalance
+     * waits for them.
+     */
+private boolean blocksItself(List<Member> joined) {
+LongSummaryStatistics joins = joined.stream().mapToLong(Member::firstSeenMs).filter(ms -> group.lastSampleMs() - ms <= RECENT_CHANGE_MS).summaryStatistics();
+return joins.getCount() > 1 && joins.getMax() - joins.getMin() >= RESTART_MS && !group.formerMembers().isEmpty()
+&& allMembers().map(member -> List.of(member.host(), member.clientId())).distinct().count() == 1
+&& progress.instances().stream().noneMatch(Turnover::isLongLived)
+&& group.members().stream().anyMatch(member -> member.assignment().isEmpty())
+&& progress.partitions().stream().anyMatch(each -> each.offsets().lag().max() > Math.max(PartitionProgress.MARKER, examination.limit(Threshold.STALL_SECONDS) * each.log().end().rate()));
+}
 
     /** Returns the length of the longest sequence of lives that do not overlap, or 0 if none began recently. */
     private int generations(List<Life> lives) {

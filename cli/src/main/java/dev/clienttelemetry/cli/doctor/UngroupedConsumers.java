@@ -41,7 +41,7 @@ final class UngroupedConsumers {
             }
             return;
         }
-        if (instance.memberIds().size() > 1 && PollLoop.losesMembership(instance, 1)) {
+        if (PollLoop.losesMembership(instance, false)) {
             PollLoop.reportLatePolls(examination, Severity.WARNING, instance);
             return;
         }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.drill;
 
+import static org.awaitility.Awaitility.await;
+import org.apache.kafka.common.TopicPartition;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,8 +16,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -116,6 +119,10 @@ final class Clients {
                 .createTopics(List.of(new NewTopic(topic, assignment).configs(parse(settings))))
                 .all()
                 .get();
+// A broker that learns of the topic late rejects the first batch of a producer and accepts the second.
+Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+assignment.keySet().forEach(partition -> ends.put(new TopicPartition(topic, partition), OffsetSpec.latest()));
+await().atMost(Duration.ofMinutes(2)).pollInterval(POLL).dontCatchUncaughtExceptions().ignoreExceptions().until(() -> !drill.admin().listOffsets(ends).all().get().isEmpty());
         return this;
     }
 
@@ -196,7 +203,9 @@ final class Clients {
 
     /** Runs a member that drops its connections at the given second and does not leave its group, like a killed process. */
     void crashAt(int second, String... settings) throws Exception {
-        try (KafkaConsumer<String, String> consumer = consumer(settings)) {
+// Closing may send a last push. A killed process that lives for less than an interval would not push at all.
+String pushes = "enable.metrics.push=" + (second - seconds() > drill.pushInterval().toSeconds());
+try (KafkaConsumer<String, String> consumer = consumer(Stream.concat(Stream.of(settings), Stream.of(pushes)).toArray(String[]::new))) {
             pollUntil(second, consumer, IGNORE);
             consumer.close(CloseOptions.timeout(Duration.ZERO)
                     .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
@@ -239,10 +248,10 @@ final class Clients {
     }
 
     /** Starts a Streams application that copies the topic. */
-    void streams(long msPerRecord, String... settings) throws Exception {
+    void streams(Runnable processRecord, String... settings) throws Exception {
         StreamsBuilder topology = new StreamsBuilder();
         topology.stream(name)
-                .peek((key, value) -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(msPerRecord)))
+                .peek((key, value) -> processRecord.run())
                 .to(outputTopic());
         Map<String, Object> configuration = configuration("streams", settings);
         configuration.put("application.id", name);
@@ -251,7 +260,8 @@ final class Clients {
         configuration.put("default.value.serde", Serdes.StringSerde.class);
         KafkaStreams streams = new KafkaStreams(topology.build(), new StreamsConfig(configuration));
         drill.closeAtEnd(() -> streams.close(Duration.ZERO));
-        streams.start();
+        streams.setUncaughtExceptionHandler(e -> StreamThreadExceptionResponse.REPLACE_THREAD);
+streams.start();
     }
 
     private Map<String, Object> configuration(String role, String... settings) {

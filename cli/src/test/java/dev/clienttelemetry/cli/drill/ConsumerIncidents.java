@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.drill;
 
+import org.apache.kafka.common.errors.InterruptException;
 import static dev.clienttelemetry.cli.drill.Clients.FOREVER;
 import static dev.clienttelemetry.cli.drill.Clients.IGNORE;
 import static dev.clienttelemetry.cli.drill.Clients.MANUAL_COMMIT;
@@ -27,7 +28,7 @@ final class ConsumerIncidents {
                 new Scenario("poison-pill-new-protocol", "partition-stuck", c -> poison(c, NEW_PROTOCOL)),
                 new Scenario("poison-pill-no-push", "partition-stuck", c -> poison(c, NO_PUSH)),
                 new Scenario("endless-retry", "partition-stuck", ConsumerIncidents::retryForever),
-                new Scenario("paused", "partition-stuck", ConsumerIncidents::pause),
+                new Scenario("paused", "partition-stuck", ConsumerIncidents::pauseOnePartition),
                 new Scenario("paused-python", "partition-stuck", c -> c.input(10, 10, 10)
                         .python("pause", FOREVER)),
                 new Scenario("hung", "consumer-hung", c -> hang(c)),
@@ -39,7 +40,12 @@ final class ConsumerIncidents {
                 new Scenario("hung-python", "consumer-hung", c -> c.input(10).python("hang", FOREVER)),
                 new Scenario("long-batch", "poll-interval-exceeded", c -> longBatches(c, "group.protocol=classic")),
                 new Scenario("long-batch-new-protocol", "poll-interval-exceeded", c -> longBatches(c, NEW_PROTOCOL)),
-                new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
+                new Scenario("long-batch-python", "poll-interval-exceeded", c -> c.input(10).python("late", FOREVER)),
+new Scenario("failing-streams", "streams-thread-failed", ConsumerIncidents::failStreams),
+new Scenario("hung-streams", "consumer-hung", c -> c.input(10).streams(() -> pause(c.seconds() > 2 * FAULT_SECOND ? 600_000 : 0))),
+new Scenario("crashing-new-protocol", "crash-loop", c -> crashLoop(c, NEW_PROTOCOL)),
+new Scenario("crashing-long-session", "crash-loop", c -> crashLoop(c)),
+new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
                 new Scenario("abandoned", "group-empty", c -> c.input(10).consumeUntil(100, IGNORE)),
                 new Scenario("wrong-subscription", "no-assignment", c -> c.consume(IGNORE)),
                 new Scenario("slow", "lag-grows", c -> c.input(10, 10, 10).consume(work(100), SMALL_BATCHES)),
@@ -49,12 +55,12 @@ final class ConsumerIncidents {
                         .consume(work(100), SMALL_BATCHES, NO_PUSH)),
                 new Scenario(
                         "slow-python", "lag-grows", c -> c.input(10, 10, 10).python("slow", FOREVER)),
-                new Scenario("slow-streams", "lag-grows", c -> c.input(30, 30).streams(40)),
+                new Scenario("slow-streams", "lag-grows", c -> c.input(30, 30).streams(() -> pause(40))),
                 new Scenario("skewed", "hot-partition", ConsumerIncidents::skew),
                 new Scenario("overtaken", "retention-risk", c -> c.topic(1, "retention.ms=60000", "segment.ms=10000")
                         .feed(30)
                         .consume(work(100), SMALL_BATCHES, "max.partition.fetch.bytes=8192")),
-                new Scenario("crashing", "crash-loop", ConsumerIncidents::crashLoop),
+                new Scenario("crashing", "crash-loop", c -> crashLoop(c, "session.timeout.ms=10000")),
                 new Scenario("crashing-python", "crash-loop", c -> c.input(10)
                         .every(25_000, () -> c.python("healthy", c.seconds() + 20))),
                 new Scenario("fetch-quota", "throttled-by-quota", c -> c.quota("reader", "consumer_byte_rate", 1024)
@@ -78,7 +84,7 @@ final class ConsumerIncidents {
         });
     }
 
-    private static void pause(Clients c) throws Exception {
+    private static void pauseOnePartition(Clients c) throws Exception {
         c.input(10, 10, 10).consume((consumer, records) -> {
             if (c.seconds() > FAULT_SECOND) {
                 consumer.pause(consumer.assignment().stream()
@@ -121,8 +127,19 @@ final class ConsumerIncidents {
         }
     }
 
-    private static void crashLoop(Clients c) throws Exception {
-        c.input(5, 5, 5).fork(() -> c.consume(IGNORE));
-        c.every(25_000, () -> c.crashAt(c.seconds() + 20, "session.timeout.ms=10000"));
-    }
+    private static void crashLoop(Clients c, String... settings) throws Exception {
+c.input(5, 5, 5).fork(() -> c.consume(IGNORE, settings));
+c.every(25_000, () -> c.crashAt(c.seconds() + 20, settings));
+}
+
+private static void failStreams(Clients c) throws Exception {
+c.input(10).streams(() -> {
+if (c.seconds() > FAULT_SECOND) { pause(20_000);
+throw new IllegalStateException("cannot process the record"); }
+});
+}
+
+private static void pause(long ms) {
+try { Thread.sleep(ms); } catch (InterruptedException e) { throw new InterruptException(e); }
+}
 }

@@ -42,6 +42,7 @@ final class Drill implements AutoCloseable {
 
     private final KafkaCluster cluster;
     private Admin admin;
+private Duration pushInterval;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
@@ -80,6 +81,7 @@ final class Drill implements AutoCloseable {
 
     /** Starts the cluster and applies the recommended subscriptions with another push interval. */
     void start(Duration interval) throws Exception {
+pushInterval = interval;
         cluster.start();
         admin = Admin.create(Map.of("bootstrap.servers", operatorAddress(), "default.api.timeout.ms", 300_000));
         closeAtEnd(() -> admin.close(Duration.ZERO));
@@ -132,7 +134,7 @@ final class Drill implements AutoCloseable {
         command.addAll(List.of("--bootstrap-server", operatorAddress()));
         JavaProcess process = JavaProcess.start(cluster.directory(), arguments[0], command, Map.of());
         closeAtEnd(process::kill);
-        await().atMost(Duration.ofMinutes(5)).until(() -> !process.isAlive());
+        await().atMost(Duration.ofMinutes(5)).dontCatchUncaughtExceptions().until(() -> !process.isAlive());
         return process;
     }
 
@@ -162,7 +164,9 @@ final class Drill implements AutoCloseable {
         return cluster;
     }
 
-    Admin admin() {
+    Duration pushInterval() { return pushInterval; }
+
+Admin admin() {
         return admin;
     }
 

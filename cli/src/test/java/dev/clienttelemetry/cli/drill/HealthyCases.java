@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.drill;
 
+import java.util.stream.IntStream;
 import static dev.clienttelemetry.cli.drill.Clients.FOREVER;
 import static dev.clienttelemetry.cli.drill.Clients.IGNORE;
 import static dev.clienttelemetry.cli.drill.Clients.MANUAL_COMMIT;
@@ -40,7 +41,10 @@ final class HealthyCases {
                 healthy("busy", c -> c.input(10).consume(work(85))),
                 healthy("deployment", c -> deploy(c)),
                 healthy("deployment-new-protocol", c -> deploy(c, NEW_PROTOCOL)),
-                healthy(
+                healthy("burst", c -> c.input(5).fork(() -> c.consume(work(20))).every(140_000, () -> c.write(VALUE, 4000))),
+healthy("periodic-job", c -> c.input(5).every(60_000, () -> c.consumeUntil(c.seconds() + 15, IGNORE))),
+healthy("producer-pool", c -> { c.topic(1); IntStream.range(0, 12).forEach(i -> c.producer().send(c.record())); }),
+healthy(
                         "standby",
                         c -> c.input(10).fork(() -> c.consume(IGNORE)).consume(IGNORE)),
                 healthy(
@@ -59,7 +63,7 @@ final class HealthyCases {
                 healthy("sink-python", c -> c.input(10, 10).python("sink", FOREVER)),
                 healthy("exactly-once", HealthyCases::exactlyOnce),
                 healthy("exactly-once-streams", c -> c.input(10)
-                        .streams(0, "processing.guarantee=exactly_once_v2", "transaction.timeout.ms=60000")),
+                        .streams(() -> {}, "processing.guarantee=exactly_once_v2", "transaction.timeout.ms=60000")),
                 healthy("transaction-marker", HealthyCases::transactionMarker),
                 healthy("broker-restart", HealthyCases::restartBroker),
                 healthy("connect-configs", HealthyCases::readLikeConnect),

@@ -11,6 +11,7 @@ consumer = Consumer({
     "client.id": name + ".reader",
     "auto.offset.reset": "earliest",
     "auto.commit.interval.ms": 120000 if behaviour == "sink" else 5000,
+    **({"max.poll.interval.ms": 10000, "session.timeout.ms": 10000} if behaviour == "late" else {}),
 })
 consumer.subscribe([name])
 fault_time = time.monotonic() + 30
@@ -20,6 +21,8 @@ while True:
         continue
     if behaviour == "slow":
         time.sleep(0.1)
+    elif behaviour == "late":
+        time.sleep(15)
     elif behaviour == "hang" and time.monotonic() > fault_time:
         time.sleep(3600)
     elif behaviour == "pause" and time.monotonic() > fault_time and message.partition() == 1:
