@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.command;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Rule;
 import dev.clienttelemetry.cli.doctor.Severity;
 import dev.clienttelemetry.cli.fleet.FleetReader;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
@@ -127,6 +128,14 @@ final class DoctorCommand implements Callable<Integer> {
             Snapshot snapshot = fleet.load(reader);
             Diagnosis diagnosis = doctor.examine(snapshot);
             long startMs = snapshot.timeMs();
+            if (!sampling.isZero()
+                    && diagnosis.findings().stream()
+                            .anyMatch(finding ->
+                                    finding.rule().equals(Rule.PRODUCER_CHURN.toString()) && finding.topic() == null)) {
+                // The reader describes producers once it has seen their rate. That names the topic.
+                snapshot = reader.nextSample();
+                diagnosis = doctor.examine(snapshot);
+            }
             Set<String> sampled = groupsToSample(snapshot, diagnosis);
             if (!diagnosis.suspectGroups().isEmpty() && !sampling.isZero()) {
                 spec.commandLine()

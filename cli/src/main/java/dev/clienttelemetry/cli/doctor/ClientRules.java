@@ -81,10 +81,13 @@ final class ClientRules {
     }
 
     static boolean losesThreadsRepeatedly(Instance instance) {
-return instance.pushed(Signal.FAILED_THREADS) >= 3 && Trends.tail(instance.series(Signal.FAILED_THREADS), 2 * Trends.RECENT_MS).increase() > 0;
-}
+        return instance.pushed(Signal.FAILED_THREADS) >= 3
+                && Trends.tail(instance.series(Signal.FAILED_THREADS), 2 * Trends.RECENT_MS)
+                                .increase()
+                        > 0;
+    }
 
-static FindingBuilder reportFailedThreads(Examination examination, Severity severity, Instance instance) {
+    static FindingBuilder reportFailedThreads(Examination examination, Severity severity, Instance instance) {
         return examination
                 .reportApplication(Rule.STREAMS_THREAD_FAILED, severity, instance)
                 .evidence(Words.count(instance.pushed(Signal.FAILED_THREADS), "stream thread") + " failed.")

@@ -20,7 +20,7 @@ final class ConsumerRules {
 
     private static final long SETTLE_MS = 35_000;
     private static final int HOT_FACTOR = 3;
-private static final int WAITING_FETCH_MS = 20;
+    private static final int WAITING_FETCH_MS = 20;
 
     /** A smaller lag on an idle topic may consist of transaction markers and aborted records. */
     private static final int CERTAIN_LAG = 100;
@@ -142,11 +142,11 @@ private static final int WAITING_FETCH_MS = 20;
 
     /** A consumer with a backlog drains one partition after the other, so the others can stand still for minutes. */
     private boolean isBusyWithBacklog() {
-        return partitions.stream().filter(each -> !readsNewRecords(each))
-                        .filter(each -> each.committedWithin(stallMs) || each.positionMoves())
-                        .anyMatch(each -> each.log()
-                                                .ageSeconds(Trends.valueAt(
-                                                        each.offsets().committed(), each.nowMs() - stallMs))
+        return partitions.stream()
+                .filter(each -> !readsNewRecords(each))
+                .filter(each -> each.committedWithin(stallMs) || each.positionMoves())
+                .anyMatch(each ->
+                        each.log().ageSeconds(Trends.valueAt(each.offsets().committed(), each.nowMs() - stallMs))
                                         > 2.5 * stallMs / 1000
                                 || each.lagSeconds() >= stallMs / 1000.0
                                 || Double.isNaN(each.offsets().lagSeconds()));
@@ -255,7 +255,10 @@ private static final int WAITING_FETCH_MS = 20;
                     .evidence(pace.describe())
                     .remedy(speedRemedy());
             if (!Double.isNaN(idleRatio) && !isStreams()) {
-                finding.evidence(idleRatio < PollLoop.BUSY_IDLE_RATIO ? "It is busy processing most of the time." : "It often waits in poll().");
+                finding.evidence(
+                        idleRatio < PollLoop.BUSY_IDLE_RATIO
+                                ? "It is busy processing most of the time."
+                                : "It often waits in poll().");
             }
         }
         return true;
@@ -275,22 +278,29 @@ private static final int WAITING_FETCH_MS = 20;
     }
 
     /** Returns whether the position was up to date at the last push. */
-private boolean readsNewRecords(PartitionProgress partition) {
-if (!(idleRatio >= PollLoop.BUSY_IDLE_RATIO) || !partition.positionMoves()) { return false; }
-long pushAgeMs = partition.nowMs() - Trends.lastMs(partition.lead());
-return partition.pushedLag().latest() < partition.lag() / 10 && !(1000 * partition.log().ageSeconds(partition.position()) > pushAgeMs + stallMs);
-}
+    private boolean readsNewRecords(PartitionProgress partition) {
+        if (!(idleRatio >= PollLoop.BUSY_IDLE_RATIO) || !partition.positionMoves()) {
+            return false;
+        }
+        long pushAgeMs = partition.nowMs() - Trends.lastMs(partition.lead());
+        return partition.pushedLag().latest() < partition.lag() / 10
+                && !(1000 * partition.log().ageSeconds(partition.position()) > pushAgeMs + stallMs);
+    }
 
-/** librdkafka pushes no position, but its fetches only wait if it is at the end of a log. */
-private boolean waitsForNewRecords() {
-return idleRatio >= PollLoop.BUSY_IDLE_RATIO && recent(Signal.LAST_POLL).isEmpty() && recent(Signal.FETCH_LATENCY).min() >= WAITING_FETCH_MS
-&& partitions.stream().allMatch(each -> each.stalledMs() >= stallMs);
-}
+    /** librdkafka pushes no position, but its fetches only wait if it is at the end of a log. */
+    private boolean waitsForNewRecords() {
+        return idleRatio >= PollLoop.BUSY_IDLE_RATIO
+                && recent(Signal.LAST_POLL).isEmpty()
+                && recent(Signal.FETCH_LATENCY).min() >= WAITING_FETCH_MS
+                && partitions.stream().allMatch(each -> each.stalledMs() >= stallMs);
+    }
 
-/** Recognizes a consumer that reads records as they arrive, so that only its commits are behind. */
-private boolean commitsRarely() {
-if (!backlog.stream().allMatch(this::readsNewRecords) && !waitsForNewRecords()) { return false; }
-long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
+    /** Recognizes a consumer that reads records as they arrive, so that only its commits are behind. */
+    private boolean commitsRarely() {
+        if (!backlog.stream().allMatch(this::readsNewRecords) && !waitsForNewRecords()) {
+            return false;
+        }
+        long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
         PartitionProgress worst = backlog.get(0);
         if (worst.hasCommit() && worst.waitedMs() >= commitMs) {
             examination
@@ -318,7 +328,7 @@ long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
             return false;
         }
         PartitionProgress worst = still.get(0);
-long commitMs = Math.max(examination.limitMs(Threshold.COMMIT_SECONDS), 3 * worst.longestEarlierStallMs() / 2);
+        long commitMs = Math.max(examination.limitMs(Threshold.COMMIT_SECONDS), 3 * worst.longestEarlierStallMs() / 2);
         // If a commit was observed, its time is better evidence than the age of the records.
         boolean overdue = worst.waitedMs() >= commitMs
                 && partitions.stream().noneMatch(each -> each.committedWithin(commitMs))

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.fleet.Application;
-import java.util.stream.Stream;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -14,6 +13,7 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 
@@ -44,7 +44,8 @@ final class GroupRules {
 
     private void examine() {
         Turnover turnover = new Turnover(examination, progress);
-        Optional<FindingBuilder> cause = failedThreads().or(this::pollIntervalExceeded)
+        Optional<FindingBuilder> cause = failedThreads()
+                .or(this::pollIntervalExceeded)
                 .or(turnover::crashLoop)
                 .or(this::evicted)
                 .or(this::empty)
@@ -64,21 +65,33 @@ final class GroupRules {
     }
 
     /** Kafka Streams pushes its failed threads through its Admin client, which has no group id. */
-private Optional<FindingBuilder> failedThreads() {
-Application application = examination.snapshot().applications().get(group.application());
-if (application == null || backlog.stream().noneMatch(each -> each.waitedMs() >= stallMs)) { return Optional.empty(); }
-return application.instances().stream()
-.filter(instance -> (group.members().isEmpty() && ClientRules.hasLostThreads(instance)) || ClientRules.losesThreadsRepeatedly(instance))
-.findFirst().map(instance -> ClientRules.reportFailedThreads(examination, Severity.CRITICAL, instance).affects(group).at(backlog.get(0).id(), backlog.get(0).offset()));
-}
+    private Optional<FindingBuilder> failedThreads() {
+        Application application = examination.snapshot().applications().get(group.application());
+        if (application == null || backlog.stream().noneMatch(each -> each.waitedMs() >= stallMs)) {
+            return Optional.empty();
+        }
+        return application.instances().stream()
+                .filter(instance -> (group.members().isEmpty() && ClientRules.hasLostThreads(instance))
+                        || ClientRules.losesThreadsRepeatedly(instance))
+                .findFirst()
+                .map(instance -> ClientRules.reportFailedThreads(examination, Severity.CRITICAL, instance)
+                        .affects(group)
+                        .at(backlog.get(0).id(), backlog.get(0).offset()));
+    }
 
-private Optional<FindingBuilder> pollIntervalExceeded() {
+    private Optional<FindingBuilder> pollIntervalExceeded() {
         boolean stopped = progress.stalledFor(stallMs)
-                || (group.unknownTopics().isEmpty() && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit));
-        boolean keepsMemberIds = group.type() != GroupType.CLASSIC && progress.instances().stream().allMatch(examination::isPushing)
-&& Stream.concat(group.members().stream(), group.formerMembers().stream()).allMatch(member -> member.instanceId() != null)
-&& progress.instances().stream().allMatch(instance -> group.lastSampleMs() - ProducerLifecycle.startMs(instance) > 3 * Trends.MINUTE_MS);
-return progress.instances().stream().filter(instance -> instance.isActive() && PollLoop.losesMembership(instance, keepsMemberIds))
+                || (group.unknownTopics().isEmpty()
+                        && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit));
+        boolean keepsMemberIds = group.type() != GroupType.CLASSIC
+                && progress.instances().stream().allMatch(examination::isPushing)
+                && Stream.concat(group.members().stream(), group.formerMembers().stream())
+                        .allMatch(member -> member.instanceId() != null)
+                && progress.instances().stream()
+                        .allMatch(instance ->
+                                group.lastSampleMs() - ProducerLifecycle.startMs(instance) > 3 * Trends.MINUTE_MS);
+        return progress.instances().stream()
+                .filter(instance -> instance.isActive() && PollLoop.losesMembership(instance, keepsMemberIds))
                 .findFirst()
                 .map(instance -> PollLoop.reportLatePolls(
                         examination, stopped ? Severity.CRITICAL : Severity.WARNING, instance));
@@ -87,10 +100,10 @@ return progress.instances().stream().filter(instance -> instance.isActive() && P
     /** Finds a hung consumer that the group has already removed. */
     private Optional<FindingBuilder> evicted() {
         for (Instance instance : progress.instances()) {
-            if (!PollLoop.isOverdue(instance) || instance.memberIds().isEmpty()
+            if (!PollLoop.isOverdue(instance)
+                    || instance.memberIds().isEmpty()
                     || instance.state() == Instance.State.TERMINATED
-                    || group.members().stream().anyMatch(member -> instance.id().equals(member.instanceId()))
-                    ) {
+                    || group.members().stream().anyMatch(member -> instance.id().equals(member.instanceId()))) {
                 continue;
             }
             long lastPollMs = PollLoop.lastPollMs(instance);
@@ -122,7 +135,7 @@ return progress.instances().stream().filter(instance -> instance.isActive() && P
             return Optional.empty();
         }
         PartitionProgress worst = backlog.get(0);
-        
+
         // Most clusters have groups that were abandoned long ago. Retention has passed them, and nobody misses the
         // records.
         boolean recentlyAlive =
@@ -193,18 +206,25 @@ return progress.instances().stream().filter(instance -> instance.isActive() && P
         }
         for (PartitionProgress partition : progress.partitions()) {
             Member owner = partition.offsets().owner();
-if (owner == null) { continue; }
-Series end = partition.log().end();
-if (partition.lead().isEmpty() && end.latest() > partition.log().start().latest() && progress.observedMs() < Trends.MINUTE_MS) {
-examination.suspect(group);
-}
-Series activity = Trends.rises(partition.lead().isEmpty() ? end : partition.lead());
-if (activity.spanMs() < stallMs / 2) { continue; }
-// If records have flowed during the whole history, they are taken to have flowed since the consumer started.
-long startMs = partition.reader().map(ProducerLifecycle::startMs).orElse(owner.firstSeenMs());
-boolean steady = activity.size() + 1 == (partition.lead().isEmpty() ? end : partition.lead()).size();
-long sinceMs = steady ? startMs : Math.max(startMs, activity.timeMs(0));
-boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
+            if (owner == null) {
+                continue;
+            }
+            Series end = partition.log().end();
+            if (partition.lead().isEmpty()
+                    && end.latest() > partition.log().start().latest()
+                    && progress.observedMs() < Trends.MINUTE_MS) {
+                examination.suspect(group);
+            }
+            Series activity = Trends.rises(partition.lead().isEmpty() ? end : partition.lead());
+            if (activity.spanMs() < stallMs / 2) {
+                continue;
+            }
+            // If records have flowed during the whole history, they are taken to have flowed since the consumer
+            // started.
+            long startMs = partition.reader().map(ProducerLifecycle::startMs).orElse(owner.firstSeenMs());
+            boolean steady = activity.size() + 1 == (partition.lead().isEmpty() ? end : partition.lead()).size();
+            long sinceMs = steady ? startMs : Math.max(startMs, activity.timeMs(0));
+            boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
             examination
                     .report(Rule.NO_COMMITS, overdue ? Severity.WARNING : Severity.ADVICE, group)
                     .cause(owner)

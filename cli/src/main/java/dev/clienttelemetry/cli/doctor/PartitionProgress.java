@@ -100,20 +100,22 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
     }
 
     /** Returns the longest time with a backlog that a commit has ended. */
-long longestEarlierStallMs() {
-Series committed = offsets.committed();
-long longestMs = 0;
-int first = 0;
-for (int i = 1; i < committed.size(); i++) {
-if (committed.value(i) != committed.value(first)) {
-longestMs = Math.max(longestMs, committed.timeMs(i) - committed.timeMs(first));
-first = i;
-} else if (offsets.lag().value(i) <= MARKER) { first = i; }
-}
-return longestMs;
-}
+    long longestEarlierStallMs() {
+        Series committed = offsets.committed();
+        long longestMs = 0;
+        int first = 0;
+        for (int i = 1; i < committed.size(); i++) {
+            if (committed.value(i) != committed.value(first)) {
+                longestMs = Math.max(longestMs, committed.timeMs(i) - committed.timeMs(first));
+                first = i;
+            } else if (offsets.lag().value(i) <= MARKER) {
+                first = i;
+            }
+        }
+        return longestMs;
+    }
 
-boolean committedWithin(long periodMs) {
+    boolean committedWithin(long periodMs) {
         return offsets.committed().increase() > 0 && nowMs - offsets.committedSinceMs() < periodMs;
     }
 

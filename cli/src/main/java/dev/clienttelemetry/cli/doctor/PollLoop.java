@@ -16,7 +16,7 @@ final class PollLoop {
             "Take a thread dump to see what the polling thread waits for, then restart the process. Give that call a timeout. If the thread is only busy, process fewer records between two polls.";
 
     /** Below this {@code poll.idle.ratio.avg}, processing limits a consumer. Idle consumers report 0.3 to 0.5, not 1. */
-static final double BUSY_IDLE_RATIO = 0.2;
+    static final double BUSY_IDLE_RATIO = 0.2;
 
     private static final int OVERDUE_SECONDS = 20;
     private static final int LONG_POLL_GAP_MS = 5_000;
@@ -42,7 +42,7 @@ static final double BUSY_IDLE_RATIO = 0.2;
      *
      * @param keepsMemberId whether the group's protocol keeps member ids, and no peer explains the rebalances
      */
-static boolean losesMembership(Instance instance, boolean keepsMemberId) {
+    static boolean losesMembership(Instance instance, boolean keepsMemberId) {
         double gapMs = Load.max(
                 Trends.recent(instance, Signal.POLL_INTERVAL_MAX).max(), 1000 * instance.latest(Signal.LAST_POLL));
         if (Double.isNaN(gapMs) ? !(instance.latest(Signal.POLL_IDLE) < BUSY_IDLE_RATIO) : gapMs < LONG_POLL_GAP_MS) {
@@ -59,7 +59,8 @@ static boolean losesMembership(Instance instance, boolean keepsMemberId) {
             return true;
         }
         Series rebalances = instance.series(Signal.REBALANCES).since(sinceMs);
-return rebalances.increase() >= 3 && (memberIds > 1 || (keepsMemberId && Trends.rises(rebalances).spanMs() >= Trends.RECENT_MS));
+        return rebalances.increase() >= 3
+                && (memberIds > 1 || (keepsMemberId && Trends.rises(rebalances).spanMs() >= Trends.RECENT_MS));
     }
 
     static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {

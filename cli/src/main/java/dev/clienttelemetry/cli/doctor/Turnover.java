@@ -23,7 +23,7 @@ import org.apache.kafka.common.GroupState;
 final class Turnover {
     private static final int LOOP_GENERATIONS = 4;
     private static final long RECENT_CHANGE_MS = 150_000;
-private static final long RESTART_MS = 10_000;
+    private static final long RESTART_MS = 10_000;
 
     private final Examination examination;
     private final GroupProgress progress;
@@ -77,7 +77,9 @@ private static final long RESTART_MS = 10_000;
         boolean quick = generations(members) >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
         boolean loop = generations >= LOOP_GENERATIONS
                 || (quick && survivor)
-                || (replaced > 2 * concurrent(members) && progress.changedWithin(Trends.MINUTE_MS)) || blocksItself(joined) || (replaced >= 1 && hasExcessRebalances())
+                || (replaced > 2 * concurrent(members) && progress.changedWithin(Trends.MINUTE_MS))
+                || blocksItself(joined)
+                || (replaced >= 1 && hasExcessRebalances())
                 || (replaced >= 2 && stopped && progress.changedWithin(Trends.MINUTE_MS));
         if (!loop || isPeriodicJob()) {
             return Optional.empty();
@@ -110,18 +112,24 @@ private static final long RESTART_MS = 10_000;
     }
 
     /** A job keeps up, and its members start together and leave the group empty between two runs. */
-private boolean isPeriodicJob() {
-if (progress.observedMs() < Trends.RECENT_MS) { examination.suspect(group); }
-long observedMs = Math.min(progress.observedMs(), examination.snapshot().window().toMillis());
-long occupiedMs = 0;
-long endMs = group.lastSampleMs() - observedMs;
-for (Life life : members.stream().sorted(Comparator.comparingLong(Life::fromMs)).toList()) {
-occupiedMs += Math.max(0, life.toMs() - Math.max(endMs, life.fromMs()));
-endMs = Math.max(endMs, life.toMs());
-}
-return rebalances.isEmpty() && 3 * occupiedMs <= 2 * observedMs
-&& progress.backlog().stream().allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.COMMIT_SECONDS));
-}
+    private boolean isPeriodicJob() {
+        if (progress.observedMs() < Trends.RECENT_MS) {
+            examination.suspect(group);
+        }
+        long observedMs =
+                Math.min(progress.observedMs(), examination.snapshot().window().toMillis());
+        long occupiedMs = 0;
+        long endMs = group.lastSampleMs() - observedMs;
+        for (Life life :
+                members.stream().sorted(Comparator.comparingLong(Life::fromMs)).toList()) {
+            occupiedMs += Math.max(0, life.toMs() - Math.max(endMs, life.fromMs()));
+            endMs = Math.max(endMs, life.toMs());
+        }
+        return rebalances.isEmpty()
+                && 3 * occupiedMs <= 2 * observedMs
+                && progress.backlog().stream()
+                        .allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.COMMIT_SECONDS));
+    }
 
     /** Returns a finding if a rebalance does not end. Frequent rebalances that do no harm become advice. */
     Optional<FindingBuilder> rebalances() {
@@ -168,29 +176,50 @@ return rebalances.isEmpty() && 3 * occupiedMs <= 2 * observedMs
     }
 
     /** The members of a deployment live long enough to push. With a cooperative assignor, each causes up to three rebalances. */
-private boolean hasExcessRebalances() {
-if (Trends.rises(rebalances).spanMs() < 2 * Trends.RECENT_MS) { return false; }
-long sinceMs = rebalances.timeMs(0);
-long changes = progress.instances().stream().filter(instance -> examination.isPushing(instance) ? ProducerLifecycle.startMs(instance) > sinceMs : isLongLived(instance)).count();
-return rebalances.increase() >= 3 * changes + LOOP_GENERATIONS;
-}
+    private boolean hasExcessRebalances() {
+        if (Trends.rises(rebalances).spanMs() < 2 * Trends.RECENT_MS) {
+            return false;
+        }
+        long sinceMs = rebalances.timeMs(0);
+        long changes = progress.instances().stream()
+                .filter(instance -> examination.isPushing(instance)
+                        ? ProducerLifecycle.startMs(instance) > sinceMs
+                        : isLongLived(instance))
+                .count();
+        return rebalances.increase() >= 3 * changes + LOOP_GENERATIONS;
+    }
 
-private static boolean isLongLived(Instance instance) {
-return instance.lastMs() - ProducerLifecycle.startMs(instance) >= Trends.RECENT_MS;
-}
+    private static boolean isLongLived(Instance instance) {
+        return instance.lastMs() - ProducerLifecycle.startMs(instance) >= Trends.RECENT_MS;
+    }
 
-/**
+    /**
      * Recognizes a lone process that restarts faster than its sessions expire. Its dead members overlap, and each rebalance
      * waits for them.
      */
-private boolean blocksItself(List<Member> joined) {
-LongSummaryStatistics joins = joined.stream().mapToLong(Member::firstSeenMs).filter(ms -> group.lastSampleMs() - ms <= RECENT_CHANGE_MS).summaryStatistics();
-return joins.getCount() > 1 && joins.getMax() - joins.getMin() >= RESTART_MS && !group.formerMembers().isEmpty()
-&& allMembers().map(member -> List.of(member.host(), member.clientId())).distinct().count() == 1
-&& progress.instances().stream().noneMatch(Turnover::isLongLived)
-&& group.members().stream().anyMatch(member -> member.assignment().isEmpty())
-&& progress.partitions().stream().anyMatch(each -> each.offsets().lag().max() > Math.max(PartitionProgress.MARKER, examination.limit(Threshold.STALL_SECONDS) * each.log().end().rate()));
-}
+    private boolean blocksItself(List<Member> joined) {
+        LongSummaryStatistics joins = joined.stream()
+                .mapToLong(Member::firstSeenMs)
+                .filter(ms -> group.lastSampleMs() - ms <= RECENT_CHANGE_MS)
+                .summaryStatistics();
+        return joins.getCount() > 1
+                && joins.getMax() - joins.getMin() >= RESTART_MS
+                && !group.formerMembers().isEmpty()
+                && allMembers()
+                                .map(member -> List.of(member.host(), member.clientId()))
+                                .distinct()
+                                .count()
+                        == 1
+                && progress.instances().stream().noneMatch(Turnover::isLongLived)
+                && group.members().stream()
+                        .anyMatch(member -> member.assignment().isEmpty())
+                && progress.partitions().stream()
+                        .anyMatch(each -> each.offsets().lag().max()
+                                > Math.max(
+                                        PartitionProgress.MARKER,
+                                        examination.limit(Threshold.STALL_SECONDS)
+                                                * each.log().end().rate()));
+    }
 
     /** Returns the length of the longest sequence of lives that do not overlap, or 0 if none began recently. */
     private int generations(List<Life> lives) {

@@ -33,6 +33,7 @@ public enum Signal {
 
     RECORDS_CONSUMED(Prefix.FETCH + "records.consumed.total", Form.COUNTER),
     BYTES_CONSUMED(Prefix.FETCH + "bytes.consumed.total", Form.COUNTER),
+    FETCH_LATENCY(Prefix.FETCH + "fetch.latency.avg", Form.PLAIN),
     FETCH_THROTTLE(Prefix.FETCH + "fetch.throttle.time.avg", Form.PLAIN),
     LAG(Prefix.FETCH + "records.lag", Form.BY_PARTITION),
     LEAD(Prefix.FETCH + "records.lead", Form.BY_PARTITION),

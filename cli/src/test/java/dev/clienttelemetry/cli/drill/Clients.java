@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.drill;
 
 import static org.awaitility.Awaitility.await;
-import org.apache.kafka.common.TopicPartition;
+
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,18 +16,18 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.errors.RecordDeserializationException;
 import org.apache.kafka.common.errors.SerializationException;
@@ -40,6 +40,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /** Creates the topics and real clients of one scenario. Its sleeps are the work and the pace of these clients. */
 final class Clients {
@@ -119,10 +120,14 @@ final class Clients {
                 .createTopics(List.of(new NewTopic(topic, assignment).configs(parse(settings))))
                 .all()
                 .get();
-// A broker that learns of the topic late rejects the first batch of a producer and accepts the second.
-Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
-assignment.keySet().forEach(partition -> ends.put(new TopicPartition(topic, partition), OffsetSpec.latest()));
-await().atMost(Duration.ofMinutes(2)).pollInterval(POLL).dontCatchUncaughtExceptions().ignoreExceptions().until(() -> !drill.admin().listOffsets(ends).all().get().isEmpty());
+        // A broker that learns of the topic late rejects the first batch of a producer and accepts the second.
+        Map<TopicPartition, OffsetSpec> ends = new HashMap<>();
+        assignment.keySet().forEach(partition -> ends.put(new TopicPartition(topic, partition), OffsetSpec.latest()));
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(POLL)
+                .dontCatchUncaughtExceptions()
+                .ignoreExceptions()
+                .until(() -> !drill.admin().listOffsets(ends).all().get().isEmpty());
         return this;
     }
 
@@ -203,9 +208,11 @@ await().atMost(Duration.ofMinutes(2)).pollInterval(POLL).dontCatchUncaughtExcept
 
     /** Runs a member that drops its connections at the given second and does not leave its group, like a killed process. */
     void crashAt(int second, String... settings) throws Exception {
-// Closing may send a last push. A killed process that lives for less than an interval would not push at all.
-String pushes = "enable.metrics.push=" + (second - seconds() > drill.pushInterval().toSeconds());
-try (KafkaConsumer<String, String> consumer = consumer(Stream.concat(Stream.of(settings), Stream.of(pushes)).toArray(String[]::new))) {
+        // Closing may send a last push. A killed process that lives for less than an interval would not push at all.
+        String pushes = "enable.metrics.push="
+                + (second - seconds() > drill.pushInterval().toSeconds());
+        try (KafkaConsumer<String, String> consumer =
+                consumer(Stream.concat(Stream.of(settings), Stream.of(pushes)).toArray(String[]::new))) {
             pollUntil(second, consumer, IGNORE);
             consumer.close(CloseOptions.timeout(Duration.ZERO)
                     .withGroupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
@@ -250,9 +257,7 @@ try (KafkaConsumer<String, String> consumer = consumer(Stream.concat(Stream.of(s
     /** Starts a Streams application that copies the topic. */
     void streams(Runnable processRecord, String... settings) throws Exception {
         StreamsBuilder topology = new StreamsBuilder();
-        topology.stream(name)
-                .peek((key, value) -> processRecord.run())
-                .to(outputTopic());
+        topology.stream(name).peek((key, value) -> processRecord.run()).to(outputTopic());
         Map<String, Object> configuration = configuration("streams", settings);
         configuration.put("application.id", name);
         configuration.put("state.dir", drill.cluster().directory().resolve(name).toString());
@@ -261,7 +266,7 @@ try (KafkaConsumer<String, String> consumer = consumer(Stream.concat(Stream.of(s
         KafkaStreams streams = new KafkaStreams(topology.build(), new StreamsConfig(configuration));
         drill.closeAtEnd(() -> streams.close(Duration.ZERO));
         streams.setUncaughtExceptionHandler(e -> StreamThreadExceptionResponse.REPLACE_THREAD);
-streams.start();
+        streams.start();
     }
 
     private Map<String, Object> configuration(String role, String... settings) {

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.drill;
 
-import org.apache.kafka.common.errors.InterruptException;
 import static dev.clienttelemetry.cli.drill.Clients.FOREVER;
 import static dev.clienttelemetry.cli.drill.Clients.IGNORE;
 import static dev.clienttelemetry.cli.drill.Clients.MANUAL_COMMIT;
@@ -14,6 +13,7 @@ import static dev.clienttelemetry.cli.drill.Clients.SMALL_BATCHES;
 import static dev.clienttelemetry.cli.drill.Clients.work;
 
 import java.util.List;
+import org.apache.kafka.common.errors.InterruptException;
 
 /** The incidents that consumers cause. */
 final class ConsumerIncidents {
@@ -40,12 +40,14 @@ final class ConsumerIncidents {
                 new Scenario("hung-python", "consumer-hung", c -> c.input(10).python("hang", FOREVER)),
                 new Scenario("long-batch", "poll-interval-exceeded", c -> longBatches(c, "group.protocol=classic")),
                 new Scenario("long-batch-new-protocol", "poll-interval-exceeded", c -> longBatches(c, NEW_PROTOCOL)),
-                new Scenario("long-batch-python", "poll-interval-exceeded", c -> c.input(10).python("late", FOREVER)),
-new Scenario("failing-streams", "streams-thread-failed", ConsumerIncidents::failStreams),
-new Scenario("hung-streams", "consumer-hung", c -> c.input(10).streams(() -> pause(c.seconds() > 2 * FAULT_SECOND ? 600_000 : 0))),
-new Scenario("crashing-new-protocol", "crash-loop", c -> crashLoop(c, NEW_PROTOCOL)),
-new Scenario("crashing-long-session", "crash-loop", c -> crashLoop(c)),
-new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
+                new Scenario("long-batch-python", "poll-interval-exceeded", c -> c.input(10)
+                        .python("late", FOREVER)),
+                new Scenario("failing-streams", "streams-thread-failed", ConsumerIncidents::failStreams),
+                new Scenario("hung-streams", "consumer-hung", c -> c.input(10)
+                        .streams(() -> pause(c.seconds() > 2 * FAULT_SECOND ? 600_000 : 0))),
+                new Scenario("crashing-new-protocol", "crash-loop", c -> crashLoop(c, NEW_PROTOCOL)),
+                new Scenario("crashing-long-session", "crash-loop", c -> crashLoop(c)),
+                new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
                 new Scenario("abandoned", "group-empty", c -> c.input(10).consumeUntil(100, IGNORE)),
                 new Scenario("wrong-subscription", "no-assignment", c -> c.consume(IGNORE)),
                 new Scenario("slow", "lag-grows", c -> c.input(10, 10, 10).consume(work(100), SMALL_BATCHES)),
@@ -128,18 +130,24 @@ new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MAN
     }
 
     private static void crashLoop(Clients c, String... settings) throws Exception {
-c.input(5, 5, 5).fork(() -> c.consume(IGNORE, settings));
-c.every(25_000, () -> c.crashAt(c.seconds() + 20, settings));
-}
+        c.input(5, 5, 5).fork(() -> c.consume(IGNORE, settings));
+        c.every(25_000, () -> c.crashAt(c.seconds() + 20, settings));
+    }
 
-private static void failStreams(Clients c) throws Exception {
-c.input(10).streams(() -> {
-if (c.seconds() > FAULT_SECOND) { pause(20_000);
-throw new IllegalStateException("cannot process the record"); }
-});
-}
+    private static void failStreams(Clients c) throws Exception {
+        c.input(10).streams(() -> {
+            if (c.seconds() > FAULT_SECOND) {
+                pause(20_000);
+                throw new IllegalStateException("cannot process the record");
+            }
+        });
+    }
 
-private static void pause(long ms) {
-try { Thread.sleep(ms); } catch (InterruptedException e) { throw new InterruptException(e); }
-}
+    private static void pause(long ms) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
 }

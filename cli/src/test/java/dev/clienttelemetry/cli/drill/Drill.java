@@ -42,7 +42,7 @@ final class Drill implements AutoCloseable {
 
     private final KafkaCluster cluster;
     private Admin admin;
-private Duration pushInterval;
+    private Duration pushInterval;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
@@ -81,7 +81,7 @@ private Duration pushInterval;
 
     /** Starts the cluster and applies the recommended subscriptions with another push interval. */
     void start(Duration interval) throws Exception {
-pushInterval = interval;
+        pushInterval = interval;
         cluster.start();
         admin = Admin.create(Map.of("bootstrap.servers", operatorAddress(), "default.api.timeout.ms", 300_000));
         closeAtEnd(() -> admin.close(Duration.ZERO));
@@ -164,9 +164,11 @@ pushInterval = interval;
         return cluster;
     }
 
-    Duration pushInterval() { return pushInterval; }
+    Duration pushInterval() {
+        return pushInterval;
+    }
 
-Admin admin() {
+    Admin admin() {
         return admin;
     }
 

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.drill;
 
-import java.util.stream.IntStream;
 import static dev.clienttelemetry.cli.drill.Clients.FOREVER;
 import static dev.clienttelemetry.cli.drill.Clients.IGNORE;
 import static dev.clienttelemetry.cli.drill.Clients.MANUAL_COMMIT;
@@ -18,6 +17,7 @@ import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -41,10 +41,15 @@ final class HealthyCases {
                 healthy("busy", c -> c.input(10).consume(work(85))),
                 healthy("deployment", c -> deploy(c)),
                 healthy("deployment-new-protocol", c -> deploy(c, NEW_PROTOCOL)),
-                healthy("burst", c -> c.input(5).fork(() -> c.consume(work(20))).every(140_000, () -> c.write(VALUE, 4000))),
-healthy("periodic-job", c -> c.input(5).every(60_000, () -> c.consumeUntil(c.seconds() + 15, IGNORE))),
-healthy("producer-pool", c -> { c.topic(1); IntStream.range(0, 12).forEach(i -> c.producer().send(c.record())); }),
-healthy(
+                healthy(
+                        "burst",
+                        c -> c.input(5).fork(() -> c.consume(work(20))).every(140_000, () -> c.write(VALUE, 4000))),
+                healthy("periodic-job", c -> c.input(5).every(60_000, () -> c.consumeUntil(c.seconds() + 15, IGNORE))),
+                healthy("producer-pool", c -> {
+                    c.topic(1);
+                    IntStream.range(0, 12).forEach(i -> c.producer().send(c.record()));
+                }),
+                healthy(
                         "standby",
                         c -> c.input(10).fork(() -> c.consume(IGNORE)).consume(IGNORE)),
                 healthy(

@@ -1,0 +1,294 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.fleet.Fleet;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.PushBytes;
+import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
+import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
+import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
+import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.source.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Covers the situations that the drill does not have. One partition receives ten records a second. */
+class DoctorTest {
+    private static final long START_MS = 1_800_000_000_000L;
+    private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+
+    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private Map<String, String> configs = Map.of();
+    private List<Transaction> transactions = List.of();
+    private long stableLimit = Long.MAX_VALUE;
+
+    private static long ms(long second) {
+        return START_MS + 1000 * second;
+    }
+
+    private static GroupSample group(String id, long committed, String... members) {
+        return new GroupSample(
+                id,
+                GroupType.CLASSIC,
+                members.length == 0 ? GroupState.EMPTY : GroupState.STABLE,
+                Stream.of(members)
+                        .map(member -> new MemberSample(member, "", id, "10.0.0.1", List.of(ORDERS)))
+                        .toList(),
+                Map.of(ORDERS, committed));
+    }
+
+    private void sample(long second, GroupSample... groups) {
+        PartitionSample partition =
+                new PartitionSample(0, 1, 0, Math.min(stableLimit, 10 * second), 10 * second, Map.of(), null);
+        fleet.add(new ClusterSample(
+                ms(second),
+                Stream.of(groups).map(GroupSample::id).collect(Collectors.toSet()),
+                List.of(groups),
+                Set.of("orders"),
+                List.of(new TopicSample("orders", "id", List.of(partition), configs)),
+                transactions,
+                List.of(),
+                null));
+    }
+
+    private void push(long second, UnaryOperator<PushBytes> metrics) {
+        fleet.add(Records.of(1, "billing")
+                .with("push_interval_ms", "60000")
+                .at(
+                        ms(second),
+                        metrics.apply(PushBytes.cumulative(START_MS - 1, ms(second)))
+                                .bytes()));
+        fleet.add(new TopicStatus(ms(second), 0, 0, null));
+    }
+
+    private static PushBytes member(PushBytes push) {
+        return push.resource("group_id", "billing").resource("group_member_id", "m");
+    }
+
+    private static IntStream seconds(int last, int step) {
+        return IntStream.iterate(0, second -> second <= last, second -> second + step);
+    }
+
+    private List<Finding> findings(long second) {
+        return new Doctor(RuleSettings.defaults())
+                .examine(fleet.snapshot(ms(second)))
+                .findings();
+    }
+
+    private List<String> verdicts(long second) {
+        return findings(second).stream()
+                .map(finding -> finding.severity() + " " + finding.rule())
+                .toList();
+    }
+
+    /** Each value is a gauge, or the increase of a counter per second. */
+    @ParameterizedTest
+    @CsvSource({
+        "RECORDS_SENT=10 RECORD_RETRIES=10, warning send-errors",
+        "RECORDS_SENT=10 RECORD_RETRIES=1, ''",
+        "BUFFER_WAIT_NS=9e8 QUEUE_TIME=20000, warning producer-buffer-short",
+        "BUFFER_WAIT_NS=9e8 QUEUE_TIME=500, advice producer-buffer-short",
+        "PRODUCE_THROTTLE=20 QUEUE_TIME=30, advice throttled-by-quota",
+        "PRODUCE_THROTTLE=3000 RECORD_ERRORS=1, critical throttled-by-quota",
+        "PRODUCER_FAILED_REAUTH=1, warning authentication-fails",
+        "SHARE_ACK_ERRORS=1, warning acknowledgements-fail",
+        "RECORDS_SENT=500 PRODUCER_REQUESTS=400, advice records-not-batched",
+        "RECORDS_SENT=500 PRODUCER_REQUESTS=10, ''",
+        "COMPRESSION_RATE=1 PRODUCER_BYTES=2e6, advice no-compression"
+    })
+    void judgesAClientByItsPushes(String values, String expected) {
+        seconds(240, 60)
+                .forEach(second -> push(second, push -> {
+                    for (String value : values.split(" ")) {
+                        Signal signal = Signal.valueOf(value.split("=")[0]);
+                        push.with(signal, Double.parseDouble(value.split("=")[1]) * (signal.isCounter() ? second : 1));
+                    }
+                    return push;
+                }));
+
+        assertThat(String.join(", ", verdicts(240))).isEqualTo(expected);
+    }
+
+    @Test
+    void aSilentClientKeepsItsDiagnosis() {
+        seconds(60, 60).forEach(second -> push(second, push -> push.with(Signal.RECORD_ERRORS, second)));
+        fleet.add(new TopicStatus(ms(500), 0, 0, null));
+
+        assertThat(verdicts(500)).containsExactly("critical send-errors");
+    }
+
+    @Test
+    void errorsBecomeAdviceAfterFiveGoodMinutes() {
+        seconds(420, 60)
+                .forEach(second -> push(second, push -> push.with(Signal.RECORD_ERRORS, Math.min(second, 3))
+                        .with(Signal.RECORDS_SENT, second)));
+
+        assertThat(verdicts(420)).containsExactly("advice send-errors");
+    }
+
+    @Test
+    void reportsRefusedPushes() {
+        seconds(60, 60)
+                .forEach(second -> fleet.add(Records.ofBroker(1)
+                        .at(
+                                ms(second),
+                                PushBytes.cumulative(1, ms(second))
+                                        .sum(
+                                                "client_telemetry.broker.push.errors",
+                                                second,
+                                                "error.type",
+                                                "INVALID_RECORD")
+                                        .bytes())));
+
+        assertThat(verdicts(60)).containsExactly("advice telemetry-refused");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOpenTransactionIsOneFindingForAllBlockedGroups(boolean visible) {
+        stableLimit = 0;
+        transactions = visible
+                ? List.of(new Transaction("tx", TransactionState.ONGOING, 1, START_MS, 900_000, List.of(ORDERS)))
+                : List.of();
+        seconds(300, 5)
+                .forEach(second -> sample(
+                        second, group("a", 0, "m"), group("b", 0, "m"), group("reads-uncommitted", 10L * second, "m")));
+
+        assertThat(verdicts(300)).containsExactly("critical open-transaction");
+        assertThat(findings(300).get(0).groupIds()).containsExactly("a", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"350000, warning", "86400000, advice", "-1, advice"})
+    void anEmptyGroupIsAWarningIfRetentionIsNear(String retentionMs, String severity) {
+        configs = Map.of("retention.ms", retentionMs);
+        seconds(300, 5).forEach(second -> sample(second, group("billing", 0)));
+
+        assertThat(verdicts(300)).containsExactly(severity + " group-empty");
+    }
+
+    @Test
+    void aGroupThatCommitsWithoutMembersIsJudgedByItsOffsets() {
+        seconds(300, 5)
+                .forEach(second ->
+                        sample(second, group("slow", 5L * second), group("fast", Math.max(0, 10L * second - 20))));
+
+        assertThat(findings(300)).extracting(Finding::key).containsExactly("lag-grows group slow");
+    }
+
+    @Test
+    void aSteadyDelayIsAdvice() {
+        seconds(400, 5).forEach(second -> sample(second, group("retries", Math.max(0, 10L * (second - 120)), "m")));
+
+        assertThat(verdicts(400)).containsExactly("advice lag-grows");
+    }
+
+    @Test
+    void learnsHowRarelyAGroupCommits() {
+        seconds(890, 5).forEach(second -> sample(second, group("archive", second / 300 * 3000L, "m")));
+
+        assertThat(verdicts(890)).containsExactly("advice partition-stuck");
+    }
+
+    @Test
+    void twoDeploymentsAreNoCrashLoop() {
+        seconds(290, 5).forEach(second -> sample(second, group("billing", 10L * second, "m" + second / 100)));
+
+        assertThat(verdicts(290)).isEmpty();
+    }
+
+    @Test
+    void reportsARebalanceThatDoesNotEnd() {
+        seconds(300, 5)
+                .forEach(second -> sample(
+                        second,
+                        new GroupSample(
+                                "billing",
+                                GroupType.CLASSIC,
+                                GroupState.PREPARING_REBALANCE,
+                                List.of(new MemberSample("m", "", "billing", "10.0.0.1", List.of())),
+                                Map.of(ORDERS, 0L))));
+
+        assertThat(verdicts(300)).containsExactly("warning rebalances");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, advice lag-grows", "0, critical partition-stuck"})
+    void restoringStateIsNoStandstill(int restoredPerSecond, String expected) {
+        seconds(300, 60).forEach(second -> {
+            push(second, push -> member(push)
+                    .with(Signal.LAST_POLL, 0)
+                    .with(Signal.RESTORED_RECORDS, restoredPerSecond * second, "task_id", "0_0"));
+            sample(second, group("billing", 0, "m"));
+        });
+
+        assertThat(verdicts(300)).containsExactly(expected);
+    }
+
+    @Test
+    void concludesNothingFromATopicThatCannotBeDescribed() {
+        seconds(300, 60).forEach(second -> {
+            push(second, push -> member(push).with(Signal.LEAD, second, "topic", "secret", "partition", "0"));
+            sample(
+                    second,
+                    new GroupSample(
+                            "billing",
+                            GroupType.CLASSIC,
+                            GroupState.STABLE,
+                            List.of(new MemberSample(
+                                    "m", "", "billing", "10.0.0.1", List.of(new TopicPartition("secret", 0)))),
+                            Map.of()));
+        });
+
+        assertThat(verdicts(300)).isEmpty();
+    }
+
+    @Test
+    void anyPushedValuesGiveCompleteFindings() {
+        double[] values = {
+            0, 1, -1, 0.5, 200, 1e18, Double.MAX_VALUE, -Double.MAX_VALUE, Double.NaN, Double.POSITIVE_INFINITY
+        };
+        Random random = new Random(1);
+        List<Finding> findings = new ArrayList<>();
+        seconds(30_000, 60).forEach(second -> {
+            push(second, push -> {
+                for (Signal signal : Signal.values()) {
+                    double value = values[random.nextInt(values.length)];
+                    push.with(signal, value).with(signal, value, "topic", "orders", "partition", "0");
+                }
+                return member(push);
+            });
+            sample(second, group(second % 6000 < 4000 ? "billing" : "other", second / 600, "m"));
+            findings.addAll(findings(second));
+        });
+
+        assertThat(findings)
+                .isNotEmpty()
+                .noneMatch(finding ->
+                        finding.evidence().isEmpty() || finding.remedy().isEmpty());
+    }
+}

@@ -1,0 +1,52 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class FindingsPageTest {
+    private final String page;
+
+    FindingsPageTest() throws IOException {
+        page = Files.readString(Path.of("../src/site/markdown/findings.md"));
+    }
+
+    @Test
+    void listsExactlyTheRules() {
+        assertThat(Pattern.compile("\\| `([a-z-]+)` \\| (critical|warning|advice) ")
+                        .matcher(page)
+                        .results()
+                        .map(row -> Rule.named(row.group(1))))
+                .containsExactlyInAnyOrder(Rule.values());
+    }
+
+    @Test
+    void listsThresholdsAndHarmfulVersions() {
+        for (Threshold threshold : Threshold.values()) {
+            assertThat(page)
+                    .contains(
+                            "| `" + threshold.rule() + "` | `" + threshold + "` | " + threshold.defaultValue() + " |");
+        }
+        HarmfulVersions.bundled().all().forEach(harm -> assertThat(page)
+                .contains("| " + harm.text() + " | " + harm.reference() + " |"));
+    }
+
+    @Test
+    void theRulesFileWorksAsDescribed() {
+        RuleSettings settings = RuleSettings.parse(page.split("```yaml")[1].split("```")[0]);
+
+        assertThat(settings.isOn(Rule.DEFAULT_CLIENT_ID, "billing")).isFalse();
+        assertThat(settings.isOn(Rule.NO_COMMITS, "price-cache")).isFalse();
+        assertThat(settings.isOn(Rule.NO_COMMITS, "billing")).isTrue();
+        assertThat(settings.of(Threshold.COMMIT_SECONDS)).isEqualTo(900);
+    }
+}
