@@ -22,6 +22,15 @@ groups:
         annotations:
           summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} lost {{ $value | humanize }} pushes in 10 minutes: {{ $labels.error_type }}'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesdropped
+      - alert: ClientTelemetrySnapshotsDropped
+        expr: |-
+          sum by (kafka_cluster_id, kafka_node_id) (increase(client_telemetry_snapshot_dropped_total{client_telemetry_exporter="otlp"}[10m])) > 0
+        for: 0m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} lost application metrics or its own metrics'
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysnapshotsdropped
       - alert: ClientTelemetryBackendUnreachable
         expr: |-
           min by (kafka_cluster_id, kafka_node_id, client_telemetry_exporter) (client_telemetry_backend_reachable_ratio) == 0

@@ -22,6 +22,15 @@ groups:
         annotations:
           summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} lost {{ $value | humanize }} pushes in 10 minutes: {{ index $labels "error.type" }}'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesdropped
+      - alert: ClientTelemetrySnapshotsDropped
+        expr: |-
+          sum by ("kafka.cluster.id", "kafka.node.id") (increase({"client_telemetry.snapshot.dropped","client_telemetry.exporter"="otlp"}[10m])) > 0
+        for: 0m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} lost application metrics or its own metrics'
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysnapshotsdropped
       - alert: ClientTelemetryBackendUnreachable
         expr: |-
           min by ("kafka.cluster.id", "kafka.node.id", "client_telemetry.exporter") ({"client_telemetry.backend.reachable"}) == 0

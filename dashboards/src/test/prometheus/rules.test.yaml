@@ -35,6 +35,22 @@ tests:
       - eval_time: 40m
         alertname: ClientTelemetryPushesDropped
         exp_alerts: []
+  - name: ClientTelemetrySnapshotsDropped
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_snapshot_dropped_total{kafka_cluster_id="c",kafka_node_id="1",client_telemetry_exporter="otlp"}'
+        values: '0x20 3x40'
+    alert_rule_test:
+      - eval_time: 25m
+        alertname: ClientTelemetrySnapshotsDropped
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
+            exp_annotations:
+              summary: 'Broker 1 of cluster c lost application metrics or its own metrics'
+              runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysnapshotsdropped
+      - eval_time: 40m
+        alertname: ClientTelemetrySnapshotsDropped
+        exp_alerts: []
   - name: ClientTelemetryBackendUnreachable
     interval: 1m
     input_series:

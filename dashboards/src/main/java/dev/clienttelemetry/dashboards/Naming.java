@@ -85,7 +85,9 @@ enum Naming {
             "client_telemetry.push.dropped",
             "client_telemetry.push.received",
             "client_telemetry.push.size",
-            "client_telemetry.state.dropped");
+            "client_telemetry.snapshot.dropped",
+            "client_telemetry.state.dropped",
+            "kafka.application.org.apache.kafka.stream.failed.stream.threads");
 
     private final String directory;
 

@@ -141,8 +141,11 @@ final class OverviewDashboard {
                         .query("{{client_application}}", rate("stream.task.dropped.records.total")),
                 graph("Processing time of the busiest thread", "percentunit", "Near 100 %, add threads or instances.")
                         .query("{{client_application}}", highest("stream.thread.process.ratio")),
-                graph("Failed threads", "none", "The most threads that failed in one instance since its start.")
-                        .query("{{client_application}}", highest("stream.failed.stream.threads")));
+                graph("Failed threads", "none", "Stream threads that failed within the window.")
+                        .query(
+                                "{{client_application}}",
+                                "topk(10, sum by (client_application, principal)"
+                                        + " (increase(@application.stream.failed.stream.threads{APPLICATION}[$window])))"));
     }
 
     private static Dashboard.Row inventory() {

@@ -47,6 +47,14 @@ final class Rules {
                     "sum by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter, error.type)"
                             + " (increase(@client_telemetry.push.dropped{error.type!=\"shutdown\"}[10m])) > 0"),
             Rule.alert(
+                    "ClientTelemetrySnapshotsDropped",
+                    "warning",
+                    "0m",
+                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} lost"
+                            + " application metrics or its own metrics",
+                    "sum by (kafka.cluster.id, kafka.node.id)"
+                            + " (increase(@client_telemetry.snapshot.dropped{client_telemetry.exporter=\"otlp\"}[10m])) > 0"),
+            Rule.alert(
                     "ClientTelemetryBackendUnreachable",
                     "critical",
                     "5m",

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("extended")
 class DashboardsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("patience.seconds", 300));
     private static final byte GZIP = 1;
 
     private interface QueryApi {

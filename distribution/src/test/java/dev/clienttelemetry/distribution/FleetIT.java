@@ -57,7 +57,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FleetIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("fleet.patience.seconds", 400));
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("patience.seconds", 400));
     private static final String INTERVAL_MS = "5000";
     /** The documented value for a consumer of 1,000 partitions. */
     private static final String TELEMETRY_MAX_BYTES = "8388608";
@@ -182,7 +182,7 @@ class FleetIT {
     @Order(5)
     void theOldClientIsListedAsHarmfulAndNotPushing() throws Exception {
         assertThat(clientMetrics("clients").get("software"))
-                .filteredOn(software -> software.hasNonNull("not_pushing"))
+                .filteredOn(software -> software.hasNonNull("not_pushing_reason"))
                 .singleElement()
                 .asString()
                 .contains("3.6.2", "too old", "KAFKA-19012");
