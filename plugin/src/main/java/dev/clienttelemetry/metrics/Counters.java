@@ -17,9 +17,9 @@ final class Counters {
     private final Map<Instrument, ReasonCounter<?>> byReason = new EnumMap<>(Instrument.class);
 
     /** Creates a counter at zero for each instrument that is counted there. */
-    Counters(Instrument.Source source) {
+    Counters(InstrumentSource source) {
         for (Instrument instrument : Instrument.values()) {
-            if (instrument.source() != source || instrument.kind() != Instrument.Kind.COUNTER) {
+            if (instrument.source() != source || instrument.kind() != InstrumentKind.COUNTER) {
                 continue;
             }
             if (instrument.reasons() != null) {

@@ -17,7 +17,7 @@ import java.util.function.LongSupplier;
 public final class ExporterMetrics {
     private final String name;
     private final Consumer<Series> onNewSeries;
-    private final Counters counters = new Counters(Instrument.Source.EXPORTER);
+    private final Counters counters = new Counters(InstrumentSource.EXPORTER);
     private final ReasonCounter<PushDropReason> pushesDropped =
             counters.counter(Instrument.PUSHES_DROPPED, PushDropReason.class);
     private final Distribution requestTime = newRequestTime();
@@ -78,11 +78,11 @@ public final class ExporterMetrics {
     /**
      * Shows a gauge of this exporter, whose value is read when it is needed. To be called once for each instrument.
      *
-     * @param instrument one with the source {@link Instrument.Source#PROVIDED_BY_EXPORTER}
+     * @param instrument one with the source {@link InstrumentSource#PROVIDED_BY_EXPORTER}
      * @param reading as for {@link TelemetryMetrics#provide}
      */
     public void provide(Instrument instrument, LongSupplier reading) {
-        if (instrument.source() != Instrument.Source.PROVIDED_BY_EXPORTER) {
+        if (instrument.source() != InstrumentSource.PROVIDED_BY_EXPORTER) {
             throw new IllegalArgumentException(instrument + " is not provided by exporters");
         }
         register(Series.of(instrument, reading));

@@ -17,65 +17,65 @@ public enum Instrument {
     INSTANCES(
             "ClientMetricsInstanceCount",
             "client_telemetry.instances",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "{client}",
             "Client instances that the host manages, with or without a subscription"),
     ACTIVE_INSTANCES(
             "ClientMetricsActiveInstanceCount",
             "client_telemetry.active_instances",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "{client}",
             "Client instances that push metrics"),
     NEW_INSTANCES(
             "ClientMetricsNewInstanceCount",
             "client_telemetry.new_instance.requests",
-            Kind.COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PROVIDED,
             "{request}",
             "GetTelemetrySubscriptions requests without a client instance id"),
     UNKNOWN_INSTANCES(
             "ClientMetricsUnknownInstanceCount",
             "client_telemetry.unknown_instance.requests",
-            Kind.COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PROVIDED,
             "{request}",
             "Telemetry requests with a client instance id that is not known"),
     UNKNOWN_SUBSCRIPTIONS(
             "ClientMetricsUnknownSubscriptionRequestCount",
             "client_telemetry.unknown_subscription.requests",
-            Kind.COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PROVIDED,
             "{request}",
             "Pushes with a subscription id that is not the instance's current one"),
     THROTTLED(
             "ClientMetricsThrottleCount",
             "client_telemetry.throttled.requests",
-            Kind.COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PROVIDED,
             "{request}",
             "Telemetry requests refused because they came before the push interval had passed; brokers also count"
                     + " GetTelemetrySubscriptions, the gateway only pushes"),
     PLUGIN_EXPORTS(
             "ClientMetricsPluginExportCount",
             "client_telemetry.plugin.exports",
-            Kind.COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PROVIDED,
             "{call}",
             "Calls of exportMetrics"),
     PLUGIN_EXPORT_TIME(
             "ClientMetricsPluginExportTimeMs",
             "client_telemetry.plugin.export.duration",
-            Kind.DISTRIBUTION,
-            Source.PLUGIN,
+            InstrumentKind.DISTRIBUTION,
+            InstrumentSource.PLUGIN,
             "s",
             "Time spent in exportMetrics"),
     PLUGIN_ERRORS(
             "ClientMetricsPluginErrorCount",
             "client_telemetry.plugin.errors",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{error}",
             "Exceptions raised from exportMetrics: malformed OTLP",
             Instrument.ERROR_TYPE,
@@ -83,8 +83,8 @@ public enum Instrument {
     INSTANCES_ENDED(
             "ClientMetricsInstanceEndedCount",
             "client_telemetry.instance.ended",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{client}",
             "Client instances that are no longer remembered",
             Instrument.REASON,
@@ -93,29 +93,29 @@ public enum Instrument {
     PUSHES(
             "ClientMetricsPushCount",
             "client_telemetry.push.received",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{push}",
             "Accepted pushes"),
     PUSH_BYTES(
             "ClientMetricsPushBytes",
             "client_telemetry.push.size",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "By",
             "Bytes of accepted pushes, decompressed, without those that are dropped unread"),
     PUSHES_DELIVERED(
             "ClientMetricsPushDeliveredCount",
             "client_telemetry.push.delivered",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{push}",
             "Accepted pushes that the backend accepted too, possibly without some of their data points"),
     PUSHES_DROPPED(
             "ClientMetricsPushDroppedCount",
             "client_telemetry.push.dropped",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{push}",
             "Accepted pushes that did not reach the backend",
             Instrument.ERROR_TYPE,
@@ -123,43 +123,43 @@ public enum Instrument {
     PUSHES_EMPTY(
             "ClientMetricsPushEmptyCount",
             "client_telemetry.push.empty",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{push}",
             "Accepted pushes without a data point to send"),
     PUSHES_SKIPPED(
             "ClientMetricsPushSkippedCount",
             "client_telemetry.push.skipped",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{push}",
             "Accepted pushes that client.telemetry.instances.export does not select"),
     SNAPSHOTS_DELIVERED(
             "ClientMetricsSnapshotDeliveredCount",
             "client_telemetry.snapshot.delivered",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{snapshot}",
             "Snapshots of application metrics or own metrics that the backend accepted"),
     SNAPSHOTS_DROPPED(
             "ClientMetricsSnapshotDroppedCount",
             "client_telemetry.snapshot.dropped",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{snapshot}",
             "Snapshots of application metrics or own metrics that did not reach the backend"),
     PUSHES_PENDING(
             "ClientMetricsPushPendingCount",
             "client_telemetry.push.pending",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED_BY_EXPORTER,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED_BY_EXPORTER,
             "{push}",
             "Accepted pushes that are not yet delivered, dropped or empty"),
     POINTS_DROPPED(
             "ClientMetricsPointDroppedCount",
             "client_telemetry.data_point.dropped",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{data_point}",
             "Data points of accepted pushes that were left out",
             Instrument.REASON,
@@ -167,8 +167,8 @@ public enum Instrument {
     SEQUENCES_RESTARTED(
             "ClientMetricsSequenceRestartCount",
             "client_telemetry.sequence.restarted",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{sequence}",
             "Series that began a new cumulative sequence",
             Instrument.REASON,
@@ -176,50 +176,50 @@ public enum Instrument {
     FORGED_ATTRIBUTES(
             "ClientMetricsForgedAttributeCount",
             "client_telemetry.forged_attribute.dropped",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{attribute}",
             "Attributes of clients that were dropped because they have the key of a label"),
     ZERO_POINTS_LEFT_OUT(
             "ClientMetricsZeroPointLeftOutCount",
             "client_telemetry.zero_point.left_out",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{data_point}",
             "Zero points that were not written because there is no time before a sequence's first point"),
     POINTS_PASSED_THROUGH(
             "ClientMetricsPointPassedThroughCount",
             "client_telemetry.data_point.passed_through",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{data_point}",
             "Points of histograms and summaries, passed on unchanged"),
     SERIES(
             "ClientMetricsSeriesCount",
             "client_telemetry.series",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "{series}",
             "Series with cumulative state"),
     APPLICATIONS(
             "ClientMetricsApplicationCount",
             "client_telemetry.applications",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "{application}",
             "Applications that have series"),
     APPLICATION_SERIES(
             "ClientMetricsApplicationSeriesCount",
             "client_telemetry.application.series",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "{series}",
             "Series of all applications"),
     APPLICATION_POINTS_DROPPED(
             "ClientMetricsApplicationPointDroppedCount",
             "client_telemetry.application.data_point.dropped",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{data_point}",
             "Data points of accepted pushes that were left out of application metrics",
             Instrument.REASON,
@@ -227,22 +227,22 @@ public enum Instrument {
     STATE_BYTES(
             "ClientMetricsStateBytes",
             "client_telemetry.state.usage",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "By",
             "Memory that the state of client instances and applications uses"),
     STATE_LIMIT(
             "ClientMetricsStateLimitBytes",
             "client_telemetry.state.limit",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "By",
             "The maximum memory for state"),
     STATE_DROPPED(
             "ClientMetricsStateDroppedCount",
             "client_telemetry.state.dropped",
-            Kind.COUNTER,
-            Source.PLUGIN,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PLUGIN,
             "{state}",
             "Refusals and evictions of state, because its memory was full",
             Instrument.REASON,
@@ -250,134 +250,134 @@ public enum Instrument {
     BUFFER_BYTES(
             "ClientMetricsBufferBytes",
             "client_telemetry.buffer.usage",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "By",
             "Memory that pushes use in all stages"),
     BUFFER_LIMIT(
             "ClientMetricsBufferLimitBytes",
             "client_telemetry.buffer.limit",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED,
             "By",
             "The maximum memory for pushes"),
     OLDEST_PUSH_AGE(
             "ClientMetricsOldestPushAgeMs",
             "client_telemetry.oldest_push.age",
-            Kind.GAUGE,
-            Source.PROVIDED_BY_EXPORTER,
+            InstrumentKind.GAUGE,
+            InstrumentSource.PROVIDED_BY_EXPORTER,
             "s",
             "Age of the oldest push that is not yet delivered, 0 if there is none"),
     BACKEND_REACHABLE(
             "ClientMetricsBackendReachable",
             "client_telemetry.backend.reachable",
-            Kind.GAUGE,
-            Source.PROVIDED_BY_EXPORTER,
+            InstrumentKind.GAUGE,
+            InstrumentSource.PROVIDED_BY_EXPORTER,
             "1",
             "1 if the backend accepts requests or refuses only their content, else 0"),
 
     REQUESTS(
             "ClientMetricsRequestCount",
             "client_telemetry.request.sent",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{request}",
             "OTLP requests sent, retries included"),
     REQUEST_BYTES(
             "ClientMetricsRequestBytes",
             "client_telemetry.request.size",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "By",
             "Bytes of the bodies of OTLP requests before compression, retries included"),
     REQUEST_ERRORS(
             "ClientMetricsRequestErrorCount",
             null,
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{request}",
             "OTLP requests that failed",
             Instrument.ERROR_TYPE),
     REQUEST_TIME(
             "ClientMetricsRequestTimeMs",
             "client_telemetry.request.duration",
-            Kind.DISTRIBUTION,
-            Source.EXPORTER,
+            InstrumentKind.DISTRIBUTION,
+            InstrumentSource.EXPORTER,
             "s",
             "Duration of OTLP requests, from sending to the answer or its failure",
             Instrument.ERROR_TYPE),
     DELIVERY_TIME(
             "ClientMetricsDeliveryTimeMs",
             "otel.sdk.exporter.operation.duration",
-            Kind.DISTRIBUTION,
-            Source.EXPORTER,
+            InstrumentKind.DISTRIBUTION,
+            InstrumentSource.EXPORTER,
             "s",
             "Duration of exporting a batch, from the start of its first request until it is delivered or dropped",
             Instrument.ERROR_TYPE),
     POINTS_SENT(
             "ClientMetricsPointSentCount",
             "otel.sdk.exporter.metric_data_point.exported",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{data_point}",
             Instrument.EXPORTED),
     POINTS_REJECTED(
             "ClientMetricsPointRejectedCount",
             "otel.sdk.exporter.metric_data_point.exported",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{data_point}",
             Instrument.EXPORTED),
     POINTS_FAILED(
             "ClientMetricsPointFailedCount",
             "otel.sdk.exporter.metric_data_point.exported",
-            Kind.COUNTER,
-            Source.EXPORTER,
+            InstrumentKind.COUNTER,
+            InstrumentSource.EXPORTER,
             "{data_point}",
             Instrument.EXPORTED,
             Instrument.ERROR_TYPE),
     POINTS_IN_FLIGHT(
             "ClientMetricsPointInFlightCount",
             "otel.sdk.exporter.metric_data_point.inflight",
-            Kind.UP_DOWN_COUNTER,
-            Source.PROVIDED_BY_EXPORTER,
+            InstrumentKind.UP_DOWN_COUNTER,
+            InstrumentSource.PROVIDED_BY_EXPORTER,
             "{data_point}",
             "Data points whose export has begun and not ended, including those that wait for a retry"),
 
     SUBSCRIPTIONS_SUPPLIED(
             "ClientMetricsSubscriptionSuppliedCount",
             "client_telemetry.subscription.supplied",
-            Kind.GAUGE,
-            Source.PROVIDED,
+            InstrumentKind.GAUGE,
+            InstrumentSource.PROVIDED,
             "{subscription}",
             "Subscriptions that the source had when it was last read"),
     SUBSCRIPTIONS_APPLIED(
             "ClientMetricsSubscriptionAppliedCount",
             "client_telemetry.subscription.applied",
-            Kind.COUNTER,
-            Source.PROVIDED,
+            InstrumentKind.COUNTER,
+            InstrumentSource.PROVIDED,
             "{subscription}",
             "Subscriptions that this broker created, changed or deleted in the cluster"),
     SUBSCRIPTIONS_DRIFTED(
             "ClientMetricsSubscriptionDriftedCount",
             "client_telemetry.subscription.drifted",
-            Kind.GAUGE,
-            Source.PROVIDED,
+            InstrumentKind.GAUGE,
+            InstrumentSource.PROVIDED,
             "{subscription}",
             "Subscriptions of the cluster that differ from the source and could not be changed; reported by the broker that"
                     + " applies them"),
     SUBSCRIPTIONS_LAST_SUCCESS(
             "ClientMetricsSubscriptionLastSuccessTimeMs",
             "client_telemetry.subscription.last_success.time",
-            Kind.GAUGE,
-            Source.PROVIDED,
+            InstrumentKind.GAUGE,
+            InstrumentSource.PROVIDED,
             "s",
             "When the cluster was last equal to the source, since 1970"),
     SUBSCRIPTIONS_LAST_ERROR(
             "ClientMetricsSubscriptionLastErrorTimeMs",
             "client_telemetry.subscription.last_error.time",
-            Kind.GAUGE,
-            Source.PROVIDED,
+            InstrumentKind.GAUGE,
+            InstrumentSource.PROVIDED,
             "s",
             "When reading the source, or comparing or changing the cluster, last failed, since 1970"),
     ;
@@ -394,30 +394,6 @@ public enum Instrument {
     private static final String EXPORTED =
             "Data points whose export has ended: accepted by the backend, or rejected or dropped with an error";
 
-    /** How values behave over time. */
-    public enum Kind {
-        /** A total since start. */
-        COUNTER,
-        /** An amount that goes up and down and may be added up over brokers. */
-        UP_DOWN_COUNTER,
-        /** A state that is not added up. */
-        GAUGE,
-        /** Durations: count, total, histogram. */
-        DISTRIBUTION
-    }
-
-    /** Where the values come from. */
-    public enum Source {
-        /** A stage or the host {@linkplain TelemetryMetrics#provide provides} them; absent until then. */
-        PROVIDED,
-        /** The same for each exporter: {@link ExporterMetrics#provide}. */
-        PROVIDED_BY_EXPORTER,
-        /** Counted once in the plugin, by {@link TelemetryMetrics}. */
-        PLUGIN,
-        /** Counted for each exporter, by {@link ExporterMetrics}. */
-        EXPORTER
-    }
-
     /** The attribute with the exporter's name, if the instrument {@linkplain #isOfExporter belongs to exporters}. */
     public static final String EXPORTER_ATTRIBUTE = "client_telemetry.exporter";
 
@@ -429,22 +405,28 @@ public enum Instrument {
 
     private final String jmxName;
     private final @Nullable String otelName;
-    private final Kind kind;
-    private final Source source;
+    private final InstrumentKind kind;
+    private final InstrumentSource source;
     private final String unit;
     private final String description;
     private final @Nullable String tag;
     private final @Nullable Class<? extends Enum<?>> reasons;
 
-    Instrument(String jmxName, @Nullable String otelName, Kind kind, Source source, String unit, String description) {
+    Instrument(
+            String jmxName,
+            @Nullable String otelName,
+            InstrumentKind kind,
+            InstrumentSource source,
+            String unit,
+            String description) {
         this(jmxName, otelName, kind, source, unit, description, null);
     }
 
     Instrument(
             String jmxName,
             @Nullable String otelName,
-            Kind kind,
-            Source source,
+            InstrumentKind kind,
+            InstrumentSource source,
             String unit,
             String description,
             @Nullable String tag) {
@@ -454,8 +436,8 @@ public enum Instrument {
     Instrument(
             String jmxName,
             @Nullable String otelName,
-            Kind kind,
-            Source source,
+            InstrumentKind kind,
+            InstrumentSource source,
             String unit,
             String description,
             @Nullable String tag,
@@ -470,7 +452,6 @@ public enum Instrument {
         this.tag = tag;
     }
 
-    /** Returns the name in JMX. */
     String jmxName() {
         return jmxName;
     }
@@ -480,19 +461,17 @@ public enum Instrument {
         return otelName;
     }
 
-    /** Returns how values behave over time. */
-    public Kind kind() {
+    public InstrumentKind kind() {
         return kind;
     }
 
-    /** Returns where the values come from. */
-    public Source source() {
+    public InstrumentSource source() {
         return source;
     }
 
     /** Returns whether each exporter has series of its own, with {@link #EXPORTER_ATTRIBUTE}. */
     public boolean isOfExporter() {
-        return source == Source.EXPORTER || source == Source.PROVIDED_BY_EXPORTER;
+        return source == InstrumentSource.EXPORTER || source == InstrumentSource.PROVIDED_BY_EXPORTER;
     }
 
     /** Returns the enum whose constants are the values of the tag, null if they are not a closed set. */
@@ -511,7 +490,6 @@ public enum Instrument {
         return unit.equals("s");
     }
 
-    /** Returns the description that backends display. */
     public String description() {
         return description;
     }

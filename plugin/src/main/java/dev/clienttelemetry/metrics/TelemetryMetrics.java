@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  * <p>An instrument that a stage or the host computes is {@linkplain #provide provided} by it, and absent until then.
  */
 public final class TelemetryMetrics {
-    private final Counters counters = new Counters(Instrument.Source.PLUGIN);
+    private final Counters counters = new Counters(InstrumentSource.PLUGIN);
     private final Distribution exportTime =
             Distribution.ofMicros(5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000);
     private final ReasonCounter<RefusalReason> refusals =

@@ -104,12 +104,12 @@ class TelemetryMetricsTest {
     void everyPlainCounterIsFoundByItsInstrument() {
         metrics.show(recording);
         for (Instrument instrument : Instrument.values()) {
-            if (instrument.kind() != Instrument.Kind.COUNTER || instrument.tag() != null) {
+            if (instrument.kind() != InstrumentKind.COUNTER || instrument.tag() != null) {
                 continue;
             }
-            if (instrument.source() == Instrument.Source.PLUGIN) {
+            if (instrument.source() == InstrumentSource.PLUGIN) {
                 metrics.counter(instrument).add(3);
-            } else if (instrument.source() == Instrument.Source.EXPORTER) {
+            } else if (instrument.source() == InstrumentSource.EXPORTER) {
                 exporter.counter(instrument).add(3);
             } else {
                 assertThatThrownBy(() -> metrics.counter(instrument)).hasMessageContaining(instrument.name());
@@ -129,7 +129,7 @@ class TelemetryMetricsTest {
         second.attemptFailed("timeout");
         second.counter(Instrument.PUSHES_DELIVERED).increment();
         for (Instrument instrument : Instrument.values()) {
-            if (instrument.source() == Instrument.Source.PROVIDED_BY_EXPORTER) {
+            if (instrument.source() == InstrumentSource.PROVIDED_BY_EXPORTER) {
                 exporter.provide(instrument, () -> 1);
                 second.provide(instrument, () -> 2);
             }

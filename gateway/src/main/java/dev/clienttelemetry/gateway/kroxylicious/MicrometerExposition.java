@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.metrics.Distribution;
 import dev.clienttelemetry.metrics.Exposition;
 import dev.clienttelemetry.metrics.Instrument;
+import dev.clienttelemetry.metrics.InstrumentKind;
 import dev.clienttelemetry.metrics.Series;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
@@ -76,7 +77,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
                     .register(registry);
         }
         LongSupplier value = series.value();
-        if (instrument.kind() == Instrument.Kind.COUNTER) {
+        if (instrument.kind() == InstrumentKind.COUNTER) {
             return FunctionCounter.builder(name, value, LongSupplier::getAsLong)
                     .description(instrument.description())
                     .baseUnit(baseUnit(instrument))
