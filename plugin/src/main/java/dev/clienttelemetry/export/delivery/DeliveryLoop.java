@@ -179,11 +179,14 @@ public final class DeliveryLoop {
     }
 
     private boolean isFinished() {
-        if (!closing) {
+        if (!flushRequested) {
             return false;
         }
-        boolean nothingToSend = queue.waiting() == 0 || policy.throttledUntilNanos() - deadlineNanos >= 0;
-        return (inFlight.isEmpty() && nothingToSend) || nanoClock.getAsLong() - deadlineNanos >= 0;
+        long now = nanoClock.getAsLong();
+        long remaining = deadlineNanos - now;
+        long untilDue = Math.min(policy.untilDue(now), queue.untilDue(0, now));
+        boolean nothingToSend = Math.max(untilDue, policy.throttledUntilNanos() - now) >= remaining;
+        return remaining <= 0 || (inFlight.isEmpty() && nothingToSend);
     }
 
     private void abandon() {
