@@ -100,30 +100,16 @@ final class ConsumerRules {
         List<PartitionProgress> waiting = backlog.stream()
                 .filter(each -> instance.lastMs() - each.waitingSinceMs() >= stallMs / 2)
                 .toList();
-        if (waiting.isEmpty()) {
-            return false;
-        }
-        if (PollLoop.isOverdue(instance)) {
-            boolean certain = 1000 * instance.latest(Signal.LAST_POLL) >= noPollMs
-                    || (waiting.get(0).stalledMs() >= stallMs
-                            && waiting.get(0).nowMs() - PollLoop.lastPollMs(instance) >= noPollMs);
-            if (!certain) {
-                examination.suspect(progress.group());
-            }
-            addHarm(PollLoop.reportHung(examination, certain ? Severity.CRITICAL : Severity.ADVICE, instance), waiting);
-            return true;
-        }
-        // librdkafka pushes no time of the last poll.
-        if (instance.series(Signal.LAST_POLL).isEmpty()
-                && idleRatio == 0
-                && waiting.get(0).stalledMs() >= stallMs
-                && waiting.get(0).waitedMs() >= noPollMs) {
-            report(Rule.CONSUMER_HUNG, Severity.CRITICAL, waiting)
-                    .evidence(instance.clientId() + " spends no time in poll(), and commits nothing.")
-                    .remedy(PollLoop.HUNG_REMEDY);
-            return true;
-        }
-        return false;
+        if (waiting.isEmpty() || !PollLoop.isOverdue(instance)) { return false; }
+boolean certain = 1000 * PollLoop.secondsSincePoll(instance) >= noPollMs
+|| (waiting.get(0).stalledMs() >= stallMs && waiting.get(0).nowMs() - PollLoop.lastPollMs(instance) >= noPollMs);
+if (instance.series(Signal.LAST_POLL).isEmpty() && instance.series(Signal.POLL_IDLE).max() == 0) {
+// A client that has never reported idle time may not measure it.
+certain &= waiting.get(0).waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS);
+}
+if (!certain) { examination.suspect(progress.group()); }
+addHarm(PollLoop.reportHung(examination, certain ? Severity.CRITICAL : Severity.ADVICE, instance), waiting);
+return true;
     }
 
     private boolean throttled(Pace pace) {

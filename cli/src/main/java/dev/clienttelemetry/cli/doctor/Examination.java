@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -20,12 +22,14 @@ import java.util.TreeSet;
 final class Examination {
     private final Snapshot snapshot;
     private final RuleSettings settings;
+private final Map<String, List<Instance>> streams;
     private final List<FindingBuilder> reports = new ArrayList<>();
     private final Set<String> suspects = new TreeSet<>();
 
     Examination(Snapshot snapshot, RuleSettings settings) {
         this.snapshot = snapshot;
         this.settings = settings;
+this.streams = instances(ClientKind.STREAMS).stream().collect(Collectors.groupingBy(Instance::clientId));
     }
 
     Snapshot snapshot() {
@@ -38,7 +42,13 @@ final class Examination {
                 .toList();
     }
 
-    /** Returns whether the instance has missed no push. The model waits longer before it calls an instance silent. */
+    /** Returns the Admin clients of the Kafka Streams process to which a consumer belongs. */
+Stream<Instance> streamsAdmins(String consumerClientId) {
+int thread = consumerClientId.lastIndexOf("-StreamThread-");
+return thread < 0 ? Stream.empty() : streams.getOrDefault(consumerClientId.substring(0, thread) + "-admin", List.of()).stream();
+}
+
+/** Returns whether the instance has missed no push. The model waits longer before it calls an instance silent. */
     boolean isPushing(Instance instance) {
         return instance.isActive() && snapshot.timeMs() - instance.lastMs() <= instance.pushIntervalMs() + 15_000;
     }

@@ -66,23 +66,23 @@ final class GroupRules {
 
     /** Kafka Streams pushes its failed threads through its Admin client, which has no group id. */
     private Optional<FindingBuilder> failedThreads() {
-        Application application = examination.snapshot().applications().get(group.application());
-        if (application == null || backlog.stream().noneMatch(each -> each.waitedMs() >= stallMs)) {
-            return Optional.empty();
-        }
-        return application.instances().stream()
-                .filter(instance -> (group.members().isEmpty() && ClientRules.hasLostThreads(instance))
-                        || ClientRules.losesThreadsRepeatedly(instance))
-                .findFirst()
-                .map(instance -> ClientRules.reportFailedThreads(examination, Severity.CRITICAL, instance)
-                        .affects(group)
-                        .at(backlog.get(0).id(), backlog.get(0).offset()));
+        
+boolean abandoned = group.members().isEmpty() && !backlog.isEmpty();
+boolean stopped = abandoned || hasNoOffsets() || backlog.stream().anyMatch(each -> each.waitedMs() >= stallMs);
+Optional<FindingBuilder> finding = Stream.concat(progress.instances().stream().map(Instance::clientId), group.members().stream().map(Member::clientId)).flatMap(examination::streamsAdmins)
+.filter(instance -> (abandoned && ClientRules.hasLostThreads(instance)) || ClientRules.losesThreadsRepeatedly(instance))
+.findFirst().map(instance -> ClientRules.reportFailedThreads(examination, stopped ? Severity.CRITICAL : Severity.WARNING, instance).application(group.application().name()).affects(group));
+return backlog.isEmpty() ? finding : finding.map(each -> each.at(backlog.get(0).id(), backlog.get(0).offset()));
+}
+
+/** Kafka omits the offsets of topics that the principal may not describe, so these prove nothing. */
+private boolean hasNoOffsets() {
+return group.unknownTopics().isEmpty() && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit);
     }
 
     private Optional<FindingBuilder> pollIntervalExceeded() {
         boolean stopped = progress.stalledFor(stallMs)
-                || (group.unknownTopics().isEmpty()
-                        && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit));
+                || hasNoOffsets();
         boolean keepsMemberIds = group.type() != GroupType.CLASSIC
                 && progress.instances().stream().allMatch(examination::isPushing)
                 && Stream.concat(group.members().stream(), group.formerMembers().stream())
@@ -120,7 +120,7 @@ final class GroupRules {
                         .at(backlog.get(0).id(), backlog.get(0).offset())
                         .evidence("It is no longer a member, and the group is empty."));
             }
-            if (instance.latest(Signal.LAST_POLL) >= examination.limit(Threshold.NO_POLL_SECONDS)) {
+            if (PollLoop.secondsSincePoll(instance) >= examination.limit(Threshold.NO_POLL_SECONDS)) {
                 PollLoop.reportHung(examination, Severity.ADVICE, instance)
                         .evidence("It is no longer a member of the group.");
             }
@@ -201,7 +201,7 @@ final class GroupRules {
     }
 
     private void neverCommitted() {
-        if (!group.unknownTopics().isEmpty() || progress.partitions().stream().anyMatch(PartitionProgress::hasCommit)) {
+        if (!hasNoOffsets()) {
             return;
         }
         for (PartitionProgress partition : progress.partitions()) {

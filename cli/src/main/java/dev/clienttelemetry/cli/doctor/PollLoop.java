@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import java.util.stream.Stream;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.PushSample;
@@ -12,7 +13,7 @@ import dev.clienttelemetry.cli.fleet.Signal;
 
 /** Judges a consumer's poll loop by its pushes. */
 final class PollLoop {
-    static final String HUNG_REMEDY =
+    private static final String HUNG_REMEDY =
             "Take a thread dump to see what the polling thread waits for, then restart the process. Give that call a timeout. If the thread is only busy, process fewer records between two polls.";
 
     /** Below this {@code poll.idle.ratio.avg}, processing limits a consumer. Idle consumers report 0.3 to 0.5, not 1. */
@@ -25,16 +26,27 @@ final class PollLoop {
 
     private PollLoop() {}
 
-    /** Returns whether the last poll is much longer ago than is usual for this consumer. */
+    /**
+     * Returns the time from the last poll to the last push. librdkafka does not push it, so its pushes without any poll
+     * or commit give a lower bound.
+     */
+static double secondsSincePoll(Instance instance) {
+double pushed = instance.latest(Signal.LAST_POLL);
+if (!Double.isNaN(pushed) || instance.latest(Signal.POLL_IDLE) != 0 || instance.latest(Signal.COMMIT_LATENCY) != 0) { return pushed; }
+long sinceMs = Math.max(instance.series(Signal.POLL_IDLE).unchangedSinceMs(), instance.series(Signal.COMMIT_LATENCY).unchangedSinceMs());
+return (instance.lastMs() - sinceMs + instance.pushIntervalMs()) / 1000.0;
+}
+
+/** Returns whether the last poll is much longer ago than is usual for this consumer. */
     static boolean isOverdue(Instance instance) {
-        double seconds = instance.latest(Signal.LAST_POLL);
+        double seconds = secondsSincePoll(instance);
         return seconds >= OVERDUE_SECONDS
                 && !(1000 * seconds
                         < 1.5 * instance.series(Signal.POLL_INTERVAL_MAX).max());
     }
 
     static long lastPollMs(Instance instance) {
-        return Math.max(0, instance.lastMs() - (long) (1000 * instance.latest(Signal.LAST_POLL)));
+        return Math.max(0, instance.lastMs() - (long) (1000 * secondsSincePoll(instance)));
     }
 
     /**
@@ -45,16 +57,13 @@ final class PollLoop {
     static boolean losesMembership(Instance instance, boolean keepsMemberId) {
         double gapMs = Load.max(
                 Trends.recent(instance, Signal.POLL_INTERVAL_MAX).max(), 1000 * instance.latest(Signal.LAST_POLL));
-        if (Double.isNaN(gapMs) ? !(instance.latest(Signal.POLL_IDLE) < BUSY_IDLE_RATIO) : gapMs < LONG_POLL_GAP_MS) {
-            return false;
-        }
-        long sinceMs = instance.lastMs() - Math.max(REJOIN_PERIOD_MS, (long) (3 * gapMs));
-        long memberIds = instance.pushes().stream()
-                .filter(push -> push.timeMs() >= sinceMs)
-                .map(PushSample::memberId)
-                .filter(id -> !id.isEmpty())
-                .distinct()
-                .count();
+        if (Double.isNaN(gapMs)) {
+// librdkafka pushes no gaps, and no member id while it is outside its group.
+return instance.memberIds().size() >= 3 && memberIdsSince(instance, instance.lastMs() - REJOIN_PERIOD_MS).count() > 1;
+}
+if (gapMs < LONG_POLL_GAP_MS) { return false; }
+long sinceMs = instance.lastMs() - Math.max(REJOIN_PERIOD_MS, (long) (3 * gapMs));
+long memberIds = memberIdsSince(instance, sinceMs).filter(id -> !id.isEmpty()).count();
         if (memberIds >= (gapMs > DEFAULT_MAX_POLL_INTERVAL_MS ? 2 : 3)) {
             return true;
         }
@@ -63,12 +72,16 @@ final class PollLoop {
                 && (memberIds > 1 || (keepsMemberId && Trends.rises(rebalances).spanMs() >= Trends.RECENT_MS));
     }
 
-    static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {
+    private static Stream<String> memberIdsSince(Instance instance, long sinceMs) {
+return instance.pushes().stream().filter(push -> push.timeMs() >= sinceMs).map(PushSample::memberId).distinct();
+}
+
+static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {
         return examination
                 .report(Rule.CONSUMER_HUNG, severity, instance)
                 .since(lastPollMs(instance))
                 .evidence("At its last push, " + instance.clientId() + " had not called poll() for "
-                        + Words.seconds(instance.latest(Signal.LAST_POLL)) + ".")
+                        + Words.seconds(secondsSincePoll(instance)) + ".")
                 .remedy(HUNG_REMEDY);
     }
 
@@ -83,7 +96,7 @@ final class PollLoop {
                         + " without a restart.")
                 .evidence(
                         Double.isNaN(gapMs)
-                                ? "It spends almost no time in poll()."
+                                ? "Either it polls late or its heartbeats fail; its log has MAXPOLL or SESSTMOUT."
                                 : "Up to " + Words.seconds(gapMs / 1000) + " pass between two polls.")
                 .consequence("If a commit fails after the member is removed, its records are processed again.")
                 .remedy("Raise max.poll.interval.ms above the longest processing time, or "

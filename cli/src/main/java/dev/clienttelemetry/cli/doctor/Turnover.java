@@ -54,7 +54,7 @@ final class Turnover {
         this.rebalances = progress.instances().stream()
                 .filter(examination::isPushing)
                 .map(instance -> instance.series(Signal.REBALANCES))
-                .filter(series -> Trends.tail(series, Trends.RECENT_MS).increase() > 0)
+                .filter(series -> Trends.tail(series, 2 * Trends.RECENT_MS).increase() > 0)
                 .max(Comparator.comparingDouble(Series::increase))
                 .orElse(Series.EMPTY);
     }
@@ -75,13 +75,11 @@ final class Turnover {
         // In a deployment, no member outlives three generations of its peers.
         boolean survivor = group.members().stream().anyMatch(member -> member.firstSeenMs() == group.firstSampleMs());
         boolean quick = generations(members) >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
-        boolean loop = generations >= LOOP_GENERATIONS
-                || (quick && survivor)
-                || (replaced > 2 * concurrent(members) && progress.changedWithin(Trends.MINUTE_MS))
-                || blocksItself(joined)
-                || (replaced >= 1 && hasExcessRebalances())
-                || (replaced >= 2 && stopped && progress.changedWithin(Trends.MINUTE_MS));
-        if (!loop || isPeriodicJob()) {
+        // Sessions of dead members overlap with those of their successors, which hides generations.
+boolean manyReplaced = progress.changedWithin(Trends.MINUTE_MS) && replaced > (stopped ? 1 : 2 * concurrent(members));
+boolean seenByPeers = replaced >= 1 && hasExcessRebalances();
+boolean loop = generations >= LOOP_GENERATIONS || (quick && survivor) || manyReplaced || seenByPeers || blocksItself(joined);
+if (!loop || isPeriodicJob()) {
             return Optional.empty();
         }
         FindingBuilder finding = examination
@@ -143,7 +141,7 @@ final class Turnover {
             Optional<Instance> hung = progress.instances().stream()
                     .filter(instance -> examination.isPushing(instance)
                             && PollLoop.isOverdue(instance)
-                            && instance.latest(Signal.LAST_POLL) >= examination.limit(Threshold.NO_POLL_SECONDS))
+                            && PollLoop.secondsSincePoll(instance) >= examination.limit(Threshold.NO_POLL_SECONDS))
                     .findFirst();
             if (hung.isPresent()) {
                 return hung.map(instance -> PollLoop.reportHung(examination, Severity.CRITICAL, instance)

@@ -32,7 +32,7 @@ final class UngroupedConsumers {
         Series lag = Trends.tail(Trends.sum(lags.values()), 2 * Trends.RECENT_MS);
         boolean member = !instance.memberIds().isEmpty();
         if (PollLoop.isOverdue(instance)
-                && instance.latest(Signal.LAST_POLL) >= examination.limit(Threshold.NO_POLL_SECONDS)) {
+                && PollLoop.secondsSincePoll(instance) >= examination.limit(Threshold.NO_POLL_SECONDS)) {
             // Frameworks poll their internal consumers only when they need them.
             if (member || lag.latest() > PartitionProgress.MARKER) {
                 PollLoop.reportHung(

@@ -46,7 +46,8 @@ public enum Signal {
     POLL_IDLE(Prefix.CONSUMER + "poll.idle.ratio.avg", Form.PLAIN),
 
     REBALANCES(Prefix.COORDINATOR + "rebalance.total", Form.COUNTER),
-    ASSIGNED_PARTITIONS(Prefix.COORDINATOR + "assigned.partitions", Form.PLAIN),
+    COMMIT_LATENCY(Prefix.COORDINATOR + "commit.latency.avg", Form.PLAIN),
+ASSIGNED_PARTITIONS(Prefix.COORDINATOR + "assigned.partitions", Form.PLAIN),
 
     SHARE_RECORDS(Prefix.SHARE + "fetch.manager.records.consumed.total", Form.COUNTER),
     SHARE_BYTES(Prefix.SHARE + "fetch.manager.bytes.consumed.total", Form.COUNTER),
