@@ -100,16 +100,22 @@ final class ConsumerRules {
         List<PartitionProgress> waiting = backlog.stream()
                 .filter(each -> instance.lastMs() - each.waitingSinceMs() >= stallMs / 2)
                 .toList();
-        if (waiting.isEmpty() || !PollLoop.isOverdue(instance)) { return false; }
-boolean certain = 1000 * PollLoop.secondsSincePoll(instance) >= noPollMs
-|| (waiting.get(0).stalledMs() >= stallMs && waiting.get(0).nowMs() - PollLoop.lastPollMs(instance) >= noPollMs);
-if (instance.series(Signal.LAST_POLL).isEmpty() && instance.series(Signal.POLL_IDLE).max() == 0) {
-// A client that has never reported idle time may not measure it.
-certain &= waiting.get(0).waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS);
-}
-if (!certain) { examination.suspect(progress.group()); }
-addHarm(PollLoop.reportHung(examination, certain ? Severity.CRITICAL : Severity.ADVICE, instance), waiting);
-return true;
+        if (waiting.isEmpty() || !PollLoop.isOverdue(instance)) {
+            return false;
+        }
+        boolean certain = 1000 * PollLoop.secondsSincePoll(instance) >= noPollMs
+                || (waiting.get(0).stalledMs() >= stallMs
+                        && waiting.get(0).nowMs() - PollLoop.lastPollMs(instance) >= noPollMs);
+        if (instance.series(Signal.LAST_POLL).isEmpty()
+                && instance.series(Signal.POLL_IDLE).max() == 0) {
+            // A client that has never reported idle time may not measure it.
+            certain &= waiting.get(0).waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS);
+        }
+        if (!certain) {
+            examination.suspect(progress.group());
+        }
+        addHarm(PollLoop.reportHung(examination, certain ? Severity.CRITICAL : Severity.ADVICE, instance), waiting);
+        return true;
     }
 
     private boolean throttled(Pace pace) {
@@ -310,7 +316,10 @@ return true;
         List<PartitionProgress> still = backlog.stream()
                 .filter(each -> each.hasCommit() && each.stalledMs() >= stallMs && hasRealRecords(each))
                 .toList();
-        if (still.isEmpty() || commits() || partitions.stream().anyMatch(PartitionProgress::positionMoves)) {
+        if (still.isEmpty()
+                || commits()
+                || partitions.stream()
+                        .anyMatch(each -> each.positionMovedWithin(examination.limitMs(Threshold.COMMIT_SECONDS)))) {
             return false;
         }
         PartitionProgress worst = still.get(0);

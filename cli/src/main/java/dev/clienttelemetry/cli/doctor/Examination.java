@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -17,19 +15,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the findings of one snapshot. For one thread. */
 final class Examination {
     private final Snapshot snapshot;
     private final RuleSettings settings;
-private final Map<String, List<Instance>> streams;
+    private final Map<String, List<Instance>> streams;
     private final List<FindingBuilder> reports = new ArrayList<>();
     private final Set<String> suspects = new TreeSet<>();
 
     Examination(Snapshot snapshot, RuleSettings settings) {
         this.snapshot = snapshot;
         this.settings = settings;
-this.streams = instances(ClientKind.STREAMS).stream().collect(Collectors.groupingBy(Instance::clientId));
+        this.streams = instances(ClientKind.STREAMS).stream().collect(Collectors.groupingBy(Instance::clientId));
     }
 
     Snapshot snapshot() {
@@ -43,12 +43,14 @@ this.streams = instances(ClientKind.STREAMS).stream().collect(Collectors.groupin
     }
 
     /** Returns the Admin clients of the Kafka Streams process to which a consumer belongs. */
-Stream<Instance> streamsAdmins(String consumerClientId) {
-int thread = consumerClientId.lastIndexOf("-StreamThread-");
-return thread < 0 ? Stream.empty() : streams.getOrDefault(consumerClientId.substring(0, thread) + "-admin", List.of()).stream();
-}
+    Stream<Instance> streamsAdmins(String consumerClientId) {
+        int thread = consumerClientId.lastIndexOf("-StreamThread-");
+        return thread < 0
+                ? Stream.empty()
+                : streams.getOrDefault(consumerClientId.substring(0, thread) + "-admin", List.of()).stream();
+    }
 
-/** Returns whether the instance has missed no push. The model waits longer before it calls an instance silent. */
+    /** Returns whether the instance has missed no push. The model waits longer before it calls an instance silent. */
     boolean isPushing(Instance instance) {
         return instance.isActive() && snapshot.timeMs() - instance.lastMs() <= instance.pushIntervalMs() + 15_000;
     }

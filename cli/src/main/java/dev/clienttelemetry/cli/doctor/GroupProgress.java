@@ -60,7 +60,7 @@ final class GroupProgress {
     /** Returns the partitions with unread records that no transaction holds back, largest lag first. */
     static List<PartitionProgress> backlog(List<PartitionProgress> partitions) {
         return partitions.stream()
-                .filter(each -> each.hasBacklog() && !each.isBlocked())
+                .filter(each -> each.hasBacklog() && !each.waitsForTransaction())
                 .sorted(Comparator.comparingDouble(PartitionProgress::lag).reversed())
                 .toList();
     }

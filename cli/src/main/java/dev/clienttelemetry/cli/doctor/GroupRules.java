@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -66,23 +65,34 @@ final class GroupRules {
 
     /** Kafka Streams pushes its failed threads through its Admin client, which has no group id. */
     private Optional<FindingBuilder> failedThreads() {
-        
-boolean abandoned = group.members().isEmpty() && !backlog.isEmpty();
-boolean stopped = abandoned || hasNoOffsets() || backlog.stream().anyMatch(each -> each.waitedMs() >= stallMs);
-Optional<FindingBuilder> finding = Stream.concat(progress.instances().stream().map(Instance::clientId), group.members().stream().map(Member::clientId)).flatMap(examination::streamsAdmins)
-.filter(instance -> (abandoned && ClientRules.hasLostThreads(instance)) || ClientRules.losesThreadsRepeatedly(instance))
-.findFirst().map(instance -> ClientRules.reportFailedThreads(examination, stopped ? Severity.CRITICAL : Severity.WARNING, instance).application(group.application().name()).affects(group));
-return backlog.isEmpty() ? finding : finding.map(each -> each.at(backlog.get(0).id(), backlog.get(0).offset()));
-}
 
-/** Kafka omits the offsets of topics that the principal may not describe, so these prove nothing. */
-private boolean hasNoOffsets() {
-return group.unknownTopics().isEmpty() && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit);
+        boolean abandoned = group.members().isEmpty() && !backlog.isEmpty();
+        boolean stopped = abandoned || hasNoOffsets() || backlog.stream().anyMatch(each -> each.waitedMs() >= stallMs);
+        Optional<FindingBuilder> finding = Stream.concat(
+                        progress.instances().stream().map(Instance::clientId),
+                        group.members().stream().map(Member::clientId))
+                .flatMap(examination::streamsAdmins)
+                .filter(instance -> (abandoned && ClientRules.hasLostThreads(instance))
+                        || ClientRules.losesThreadsRepeatedly(instance))
+                .findFirst()
+                .map(instance -> ClientRules.reportFailedThreads(
+                                examination, stopped ? Severity.CRITICAL : Severity.WARNING, instance)
+                        .application(group.application().name())
+                        .affects(group));
+        return backlog.isEmpty()
+                ? finding
+                : finding.map(
+                        each -> each.at(backlog.get(0).id(), backlog.get(0).offset()));
+    }
+
+    /** Kafka omits the offsets of topics that the principal may not describe, so these prove nothing. */
+    private boolean hasNoOffsets() {
+        return group.unknownTopics().isEmpty()
+                && progress.partitions().stream().noneMatch(PartitionProgress::hasCommit);
     }
 
     private Optional<FindingBuilder> pollIntervalExceeded() {
-        boolean stopped = progress.stalledFor(stallMs)
-                || hasNoOffsets();
+        boolean stopped = progress.stalledFor(stallMs) || hasNoOffsets();
         boolean keepsMemberIds = group.type() != GroupType.CLASSIC
                 && progress.instances().stream().allMatch(examination::isPushing)
                 && Stream.concat(group.members().stream(), group.formerMembers().stream())

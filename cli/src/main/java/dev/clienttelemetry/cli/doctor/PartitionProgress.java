@@ -69,8 +69,17 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
 
     /** Returns whether the group stands at the first record of an open transaction. */
     boolean isBlocked() {
-        double stable = log().lastStable().latest();
-        return stable < log().end().latest()
+        return isBlockedAt(nowMs);
+    }
+
+    /** Also returns true shortly after the transaction has ended, because the group needs time to commit. */
+    boolean waitsForTransaction() {
+        return isBlocked() || isBlockedAt(nowMs - Trends.RECENT_MS);
+    }
+
+    private boolean isBlockedAt(long timeMs) {
+        double stable = Trends.valueAt(log().lastStable(), timeMs);
+        return stable < Trends.valueAt(log().end(), timeMs)
                 && ((offset() <= stable && offset() >= stable - MARKER)
                         || (position() == stable && offset() <= stable));
     }
@@ -121,7 +130,11 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
 
     /** Returns whether the position changed in the last pushes, and these are recent. */
     boolean positionMoves() {
-        Series recent = Trends.tail(lead, Trends.RECENT_MS);
+        return positionMovedWithin(Trends.RECENT_MS);
+    }
+
+    boolean positionMovedWithin(long periodMs) {
+        Series recent = Trends.tail(lead, periodMs);
         return recent.max() > recent.min() && reader.filter(Instance::isActive).isPresent();
     }
 

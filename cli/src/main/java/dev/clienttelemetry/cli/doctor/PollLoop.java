@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import java.util.stream.Stream;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.PushSample;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.stream.Stream;
 
 /** Judges a consumer's poll loop by its pushes. */
 final class PollLoop {
@@ -30,14 +30,20 @@ final class PollLoop {
      * Returns the time from the last poll to the last push. librdkafka does not push it, so its pushes without any poll
      * or commit give a lower bound.
      */
-static double secondsSincePoll(Instance instance) {
-double pushed = instance.latest(Signal.LAST_POLL);
-if (!Double.isNaN(pushed) || instance.latest(Signal.POLL_IDLE) != 0 || instance.latest(Signal.COMMIT_LATENCY) != 0) { return pushed; }
-long sinceMs = Math.max(instance.series(Signal.POLL_IDLE).unchangedSinceMs(), instance.series(Signal.COMMIT_LATENCY).unchangedSinceMs());
-return (instance.lastMs() - sinceMs + instance.pushIntervalMs()) / 1000.0;
-}
+    static double secondsSincePoll(Instance instance) {
+        double pushed = instance.latest(Signal.LAST_POLL);
+        if (!Double.isNaN(pushed)
+                || instance.latest(Signal.POLL_IDLE) != 0
+                || instance.latest(Signal.COMMIT_LATENCY) != 0) {
+            return pushed;
+        }
+        long sinceMs = Math.max(
+                instance.series(Signal.POLL_IDLE).unchangedSinceMs(),
+                instance.series(Signal.COMMIT_LATENCY).unchangedSinceMs());
+        return (instance.lastMs() - sinceMs + instance.pushIntervalMs()) / 1000.0;
+    }
 
-/** Returns whether the last poll is much longer ago than is usual for this consumer. */
+    /** Returns whether the last poll is much longer ago than is usual for this consumer. */
     static boolean isOverdue(Instance instance) {
         double seconds = secondsSincePoll(instance);
         return seconds >= OVERDUE_SECONDS
@@ -58,12 +64,18 @@ return (instance.lastMs() - sinceMs + instance.pushIntervalMs()) / 1000.0;
         double gapMs = Load.max(
                 Trends.recent(instance, Signal.POLL_INTERVAL_MAX).max(), 1000 * instance.latest(Signal.LAST_POLL));
         if (Double.isNaN(gapMs)) {
-// librdkafka pushes no gaps, and no member id while it is outside its group.
-return instance.memberIds().size() >= 3 && memberIdsSince(instance, instance.lastMs() - REJOIN_PERIOD_MS).count() > 1;
-}
-if (gapMs < LONG_POLL_GAP_MS) { return false; }
-long sinceMs = instance.lastMs() - Math.max(REJOIN_PERIOD_MS, (long) (3 * gapMs));
-long memberIds = memberIdsSince(instance, sinceMs).filter(id -> !id.isEmpty()).count();
+            // librdkafka pushes no gaps, and no member id while it is outside its group.
+            return instance.memberIds().size() >= 3
+                    && memberIdsSince(instance, instance.lastMs() - REJOIN_PERIOD_MS)
+                                    .count()
+                            > 1;
+        }
+        if (gapMs < LONG_POLL_GAP_MS) {
+            return false;
+        }
+        long sinceMs = instance.lastMs() - Math.max(REJOIN_PERIOD_MS, (long) (3 * gapMs));
+        long memberIds =
+                memberIdsSince(instance, sinceMs).filter(id -> !id.isEmpty()).count();
         if (memberIds >= (gapMs > DEFAULT_MAX_POLL_INTERVAL_MS ? 2 : 3)) {
             return true;
         }
@@ -73,10 +85,13 @@ long memberIds = memberIdsSince(instance, sinceMs).filter(id -> !id.isEmpty()).c
     }
 
     private static Stream<String> memberIdsSince(Instance instance, long sinceMs) {
-return instance.pushes().stream().filter(push -> push.timeMs() >= sinceMs).map(PushSample::memberId).distinct();
-}
+        return instance.pushes().stream()
+                .filter(push -> push.timeMs() >= sinceMs)
+                .map(PushSample::memberId)
+                .distinct();
+    }
 
-static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {
+    static FindingBuilder reportHung(Examination examination, Severity severity, Instance instance) {
         return examination
                 .report(Rule.CONSUMER_HUNG, severity, instance)
                 .since(lastPollMs(instance))

@@ -76,10 +76,15 @@ final class Turnover {
         boolean survivor = group.members().stream().anyMatch(member -> member.firstSeenMs() == group.firstSampleMs());
         boolean quick = generations(members) >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
         // Sessions of dead members overlap with those of their successors, which hides generations.
-boolean manyReplaced = progress.changedWithin(Trends.MINUTE_MS) && replaced > (stopped ? 1 : 2 * concurrent(members));
-boolean seenByPeers = replaced >= 1 && hasExcessRebalances();
-boolean loop = generations >= LOOP_GENERATIONS || (quick && survivor) || manyReplaced || seenByPeers || blocksItself(joined);
-if (!loop || isPeriodicJob()) {
+        boolean manyReplaced =
+                progress.changedWithin(Trends.MINUTE_MS) && replaced > (stopped ? 1 : 2 * concurrent(members));
+        boolean seenByPeers = replaced >= 1 && hasExcessRebalances();
+        boolean loop = generations >= LOOP_GENERATIONS
+                || (quick && survivor)
+                || manyReplaced
+                || seenByPeers
+                || blocksItself(joined);
+        if (!loop || isPeriodicJob()) {
             return Optional.empty();
         }
         FindingBuilder finding = examination

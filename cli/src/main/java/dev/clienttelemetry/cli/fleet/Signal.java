@@ -47,7 +47,7 @@ public enum Signal {
 
     REBALANCES(Prefix.COORDINATOR + "rebalance.total", Form.COUNTER),
     COMMIT_LATENCY(Prefix.COORDINATOR + "commit.latency.avg", Form.PLAIN),
-ASSIGNED_PARTITIONS(Prefix.COORDINATOR + "assigned.partitions", Form.PLAIN),
+    ASSIGNED_PARTITIONS(Prefix.COORDINATOR + "assigned.partitions", Form.PLAIN),
 
     SHARE_RECORDS(Prefix.SHARE + "fetch.manager.records.consumed.total", Form.COUNTER),
     SHARE_BYTES(Prefix.SHARE + "fetch.manager.bytes.consumed.total", Form.COUNTER),

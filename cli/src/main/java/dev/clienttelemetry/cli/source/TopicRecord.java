@@ -13,7 +13,8 @@ public record TopicRecord(TelemetryRecord record) implements Observation {
         return record.receivedMs();
     }
 
-    TopicRecord withValue(byte[] value) {
+    /** Returns this record with another payload. */
+    public TopicRecord withValue(byte[] value) {
         return new TopicRecord(new TelemetryRecord(
                 record.key(),
                 record.receivedMs(),

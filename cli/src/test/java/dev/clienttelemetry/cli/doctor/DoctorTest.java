@@ -201,6 +201,16 @@ class DoctorTest {
     }
 
     @Test
+    void aGroupIsNotStuckRightAfterALongTransaction() {
+        stableLimit = 0;
+        seconds(300, 5).forEach(second -> sample(second, group("billing", 0, "m")));
+        stableLimit = Long.MAX_VALUE;
+        sample(305, group("billing", 0, "m"));
+
+        assertThat(verdicts(305)).isEmpty();
+    }
+
+    @Test
     void aSteadyDelayIsAdvice() {
         seconds(400, 5).forEach(second -> sample(second, group("retries", Math.max(0, 10L * (second - 120)), "m")));
 

@@ -124,7 +124,7 @@ class DrillIT {
             source.describeProducers(true);
             while (!findings.isDone()) {
                 for (Observation observation : source.poll(Duration.ofSeconds(1))) {
-                    recording.add(observation);
+                    recording.add(Replay.trimmed(observation));
                 }
             }
             return findings.get();

@@ -6,12 +6,16 @@ package dev.clienttelemetry.cli.drill;
 
 import dev.clienttelemetry.cli.fleet.Fleet;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.Recording;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -21,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /** Shows a recording of the drill as a console or a later {@code doctor} would have seen it. */
@@ -49,6 +54,25 @@ public final class Replay {
                     new Replay(Replay.class.getResourceAsStream("drill-" + intervalSeconds + "s.zst")));
         }
         return BUNDLED.get(intervalSeconds);
+    }
+
+    /** Keeps a recording small: removes the metrics of clients that are no signal, except one by which Streams is recognized. */
+    static Observation trimmed(Observation observation) throws IOException {
+        if (!(observation instanceof TopicRecord record)) {
+            return observation;
+        }
+        Set<String> signals = Stream.of(Signal.values()).map(Signal::metric).collect(Collectors.toSet());
+        MetricsData.Builder push = MetricsData.parseFrom(record.record().value()).toBuilder();
+        push.getResourceMetricsBuilderList()
+                .forEach(resource -> resource.getScopeMetricsBuilderList().forEach(scope -> {
+                    List<Metric> kept = scope.getMetricsList().stream()
+                            .filter(metric -> signals.contains(metric.getName())
+                                    || metric.getName().startsWith("client_telemetry.")
+                                    || metric.getName().endsWith(".thread.state"))
+                            .toList();
+                    scope.clearMetrics().addAllMetrics(kept);
+                }));
+        return record.withValue(push.build().toByteArray());
     }
 
     /** Returns the length of the recording. */
