@@ -108,6 +108,7 @@
         <log4j.version>2.25.5</log4j.version>
         <!-- The newest one as a webjar. PageServer has the version in a path. -->
         <jetty.version>12.1.15</jetty.version>
+        <slf4j2.version>2.0.20</slf4j2.version>
         <jsoup.version>1.24.1</jsoup.version>
         <uplot.version>1.6.30</uplot.version>
 

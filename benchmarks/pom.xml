@@ -20,6 +20,8 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
+        <!-- As in the command line, for Jetty. -->
+        <slf4j.version>${slf4j2.version}</slf4j.version>
     </properties>
 
     <dependencies>

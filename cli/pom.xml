@@ -21,7 +21,7 @@
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
         <!-- Jetty needs SLF4J 2. The plugin uses the broker's SLF4J 1. -->
-        <slf4j.version>2.0.20</slf4j.version>
+        <slf4j.version>${slf4j2.version}</slf4j.version>
     </properties>
 
     <dependencies>

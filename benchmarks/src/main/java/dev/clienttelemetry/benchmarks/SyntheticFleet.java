@@ -238,21 +238,31 @@ final class SyntheticFleet {
             }
         }
         join(bootstrap);
-        Map<String, Object> settings = Map.of(
-                "bootstrap.servers", bootstrap, "compression.type", "zstd", "linger.ms", "20", "batch.size", "262144");
-        try (KafkaProducer<byte[], byte[]> producer =
-                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (KafkaProducer<byte[], byte[]> producer = producer(bootstrap)) {
             for (int application = 0; application < applications; application += 10) {
                 partitions(application)
                         .forEach(each -> producer.send(
                                 new ProducerRecord<>(each.topic(), each.partition(), null, new byte[10])));
             }
+        }
+        writePushesTo(bootstrap);
+    }
+
+    /** Writes ten minutes of pushes to a real broker. */
+    void writePushesTo(String bootstrap) {
+        try (KafkaProducer<byte[], byte[]> producer = producer(bootstrap)) {
             long nowMs = System.currentTimeMillis();
             for (long minute = 9; minute >= 0; minute--) {
                 pushes(nowMs - minute * INTERVAL_MS, record -> producer.send(record.toProducerRecord(TOPIC)));
             }
         }
     }
+
+    private static KafkaProducer<byte[], byte[]> producer(String bootstrap) {
+Map<String, Object> settings = Map.of(
+                "bootstrap.servers", bootstrap, "compression.type", "zstd", "linger.ms", "20", "batch.size", "262144");
+return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+}
 
     private static void createTopicsAndOffsets(Admin admin, List<Integer> batch) throws Exception {
         admin.createTopics(batch.stream()

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.view.InstanceRow;
 import static dev.clienttelemetry.cli.web.Html.link;
 
 import dev.clienttelemetry.cli.doctor.Finding;
@@ -54,6 +55,8 @@ final class ApplicationPage {
     private static Page of(Evaluation evaluation, Location location, ApplicationRow row) {
         Application application = evaluation.application(row);
         List<Finding> findings = evaluation.view().findings(application);
+        List<InstanceRow> instances = evaluation.view().instances(application).stream()
+                .sorted(Tables.stableOrder(each -> each.state() + " " + each.clientId() + " " + each.kind())).toList();
         Element versions = Tables.firstLinks(
                 row.software(),
                 software -> link(
@@ -70,7 +73,7 @@ final class ApplicationPage {
                 .add(Charts.lastHour(evaluation, application, findings))
                 .add(partitions(evaluation, application, findings).render(location))
                 .add(new FlowPicture(evaluation, location).of(application.id()))
-                .add(Tables.instances(evaluation.view().instances(application)).render(location));
+                .add(Tables.instances(instances).render(location));
     }
 
     private static Table<Row> partitions(Evaluation evaluation, Application application, List<Finding> findings) {

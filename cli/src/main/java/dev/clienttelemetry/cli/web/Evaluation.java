@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.doctor.Severity;
+import java.util.Comparator;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.fleet.Application;
@@ -30,6 +32,8 @@ final class Evaluation {
     private final Diagnosis diagnosis;
     private final Map<String, Instant> starts;
     private final FleetView view;
+    private final List<ApplicationRow> applications;
+    private final List<TopicRow> topics;
     private final SearchPage.Index search;
     private final Map<String, List<ApplicationRow>> applicationsByName;
     private final Map<String, TopicRow> topicsByName = new HashMap<>();
@@ -62,6 +66,13 @@ final class Evaluation {
                         .add(finding);
             }
         }
+        applications = view.applications().stream().sorted(Tables.stableOrder(ApplicationRow::application)).toList();
+        topics = view.topics().stream().sorted(Comparator.comparing(this::severity)).toList();
+    }
+
+    private Severity severity(TopicRow topic) {
+        List<Finding> findings = findingsOfTopic(topic.topic());
+        return findings.isEmpty() ? Severity.ADVICE : findings.get(0).severity();
     }
 
     private static void index(Map<ApplicationId, List<TopicFlow>> index, TopicFlow flow) {
@@ -86,6 +97,16 @@ final class Evaluation {
 
     Instant start(Finding finding) {
         return Objects.requireNonNull(starts.get(finding.key()));
+    }
+
+    /** Returns all topics, by severity and name. */
+    List<TopicRow> topics() {
+        return topics;
+    }
+
+    /** Returns all applications, by severity and name. */
+    List<ApplicationRow> applications() {
+        return applications;
     }
 
     /** Returns the applications with a name, one for each principal. */

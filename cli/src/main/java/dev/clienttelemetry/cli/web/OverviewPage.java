@@ -40,7 +40,7 @@ final class OverviewPage {
                     .total("Instances", Formats.number(view.instances().size()))
                     .total("Topics", Formats.number(view.topics().size()))
                     .add(new FindingList(evaluation, location).render(findings))
-                    .add(Tables.applications(evaluation, view.applications()).render(location));
+                    .add(Tables.applications(evaluation, evaluation.applications()).render(location));
         }
         return page.add(notPushing(evaluation).render(location));
     }
@@ -68,7 +68,7 @@ final class OverviewPage {
                         tag("p", step.message()),
                         tag("pre", step.command()),
                         coverage.gaps().stream()
-                                .map(gap -> tag("p.muted", gap.message()))
+                                .distinct().map(gap -> tag("p.muted", gap.message()))
                                 .toList()));
     }
 
@@ -84,7 +84,7 @@ final class OverviewPage {
                         software.notPushingReason()));
             }
         }
-        for (ApplicationRow row : evaluation.view().applications()) {
+        for (ApplicationRow row : evaluation.applications()) {
             if (row.membersNotPushing() > 0) {
                 rows.add(new NotPushing(
                         row.application(),

@@ -76,7 +76,7 @@ final class SoftwarePage {
 
     private static Page version(Evaluation evaluation, Location location, SoftwareRow software) {
         Set<ApplicationId> users = new HashSet<>(software.applications());
-        List<ApplicationRow> applications = evaluation.view().applications().stream()
+        List<ApplicationRow> applications = evaluation.applications().stream()
                 .filter(row -> users.contains(new ApplicationId(row.application(), row.principal())))
                 .toList();
         return new Page(name(software), "Client software")

@@ -185,6 +185,7 @@ final class Table<T> {
                 // The style sheet may cut it off.
                 cell.attr("title", cell.text());
             }
+            cell.attr("data-heading", column.heading());
             line.appendChild(line.childNodeSize() == 0 ? cell.tagName("th").attr("scope", "row") : cell);
         }
         return line;

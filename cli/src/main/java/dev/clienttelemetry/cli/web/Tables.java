@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.view.ClientRow;
+import java.util.Objects;
 import static dev.clienttelemetry.cli.web.Html.link;
 import static dev.clienttelemetry.cli.web.Html.tag;
 
@@ -24,6 +26,11 @@ final class Tables {
             Comparator.nullsLast(Comparator.<Severity>naturalOrder());
 
     private Tables() {}
+
+    /** Sorts by severity and name. An order by lag or rate would move the rows under the pointer at each refresh. */
+    static <T extends ClientRow> Comparator<T> stableOrder(Function<T, String> name) {
+        return Comparator.comparing((T row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE)).thenComparing(name);
+    }
 
     static Table<ApplicationRow> applications(Evaluation evaluation, List<ApplicationRow> rows) {
         return new Table<>("applications", "Applications", rows)

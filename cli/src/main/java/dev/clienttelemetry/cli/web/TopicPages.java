@@ -12,7 +12,7 @@ final class TopicPages {
     private TopicPages() {}
 
     static Page all(Evaluation evaluation, Location location) {
-        List<TopicRow> topics = evaluation.view().topics();
+        List<TopicRow> topics = evaluation.topics();
         return new Page("Topics", topics.isEmpty() ? "No topic is known yet." : "Who writes and who reads each topic")
                 .add(Tables.topics(evaluation, topics).render(location));
     }

@@ -7,7 +7,7 @@ export function clock(date) {
 }
 
 function number(value, notation) {
-    return value?.toLocaleString('en', {notation, maximumFractionDigits: value < 100 || notation ? 1 : 0}) ?? '–';
+    return value?.toLocaleString('en', {notation, maximumFractionDigits: value < 10 || notation ? 2 : value < 100 ? 1 : 0}) ?? '–';
 }
 
 function colour(name) {

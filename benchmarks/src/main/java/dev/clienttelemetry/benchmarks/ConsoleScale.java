@@ -1,0 +1,149 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.benchmarks;
+
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.RuleSettings;
+import dev.clienttelemetry.cli.fleet.Fleet;
+import dev.clienttelemetry.cli.fleet.FleetReader;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.source.ClusterSource;
+import dev.clienttelemetry.cli.source.Source;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.web.Console;
+import dev.clienttelemetry.cli.web.ServerSettings;
+import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Measures the console with 10,000 instances of 1,000 applications. Run it with the launcher's options, {@code -Xmx1g
+ * -XX:+UseSerialGC}, and one of these arguments:
+ *
+ * <ul>
+ *   <li>{@code replay}: the time to read ten minutes of pushes from a real broker;
+ *   <li>{@code MINUTES}: the heap over so many simulated minutes, in each of which 100 instances are replaced; then the
+ *       time of each view, against 500 instances.
+ * </ul>
+ */
+public final class ConsoleScale {
+    private static final int APPLICATIONS = 1000;
+    private static final int INSTANCES_PER_APPLICATION = 10;
+    private static final Duration INTERVAL = Duration.ofSeconds(15);
+    private static final int REQUESTS = 300;
+    private static final FleetSettings SETTINGS = FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
+
+    private ConsoleScale() {}
+
+    /** Runs one measurement and prints the result. */
+    public static void main(String[] args) throws Exception {
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
+        if (args[0].equals("replay")) {
+            replay();
+            return;
+        }
+        int minutes = Integer.parseInt(args[0]);
+        try (Console large = console(); Console small = console()) {
+            List<URI> largeViews = simulate(large, APPLICATIONS, minutes);
+            List<URI> smallViews = simulate(small, APPLICATIONS / 20, minutes);
+            for (int view = 0; view < largeViews.size(); view++) {
+                compare(smallViews.get(view), largeViews.get(view));
+            }
+        }
+    }
+
+    private static Console console() throws IOException {
+        return new Console(ServerSettings.loopback(0), "synthetic", new Doctor(RuleSettings.defaults())::examine, INTERVAL, Clock.systemUTC(), System.out::println);
+    }
+
+    private static void replay() throws Exception {
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0")).property("num.partitions", "6").start(); Console console = console()) {
+            new SyntheticFleet(APPLICATIONS, INSTANCES_PER_APPLICATION).writePushesTo(cluster.bootstrapServers());
+            long start = System.nanoTime();
+            Source source = ClusterSource.open(Map.of("bootstrap.servers", cluster.bootstrapServers()), SyntheticFleet.TOPIC, SETTINGS.window(), INTERVAL);
+            try (FleetReader reader = new FleetReader(source, SETTINGS, Clock.systemUTC())) {
+                Snapshot snapshot;
+                do {
+                    snapshot = reader.follow(Duration.ofSeconds(1));
+                    console.update(snapshot);
+                } while (!snapshot.coverage().loaded());
+                double seconds = (System.nanoTime() - start) / 1e9;
+                long pushes = snapshot.coverage().pushes();
+                System.out.printf("%d pushes of %d instances in %.1f s: %.0f times as fast as the fleet writes%n",
+                        pushes, snapshot.instances().size(), seconds, pushes / seconds / (APPLICATIONS * INSTANCES_PER_APPLICATION / 60.0));
+            }
+        }
+    }
+
+    /** Returns the addresses of the views. */
+    private static List<URI> simulate(Console console, int applications, int minutes) {
+        SyntheticFleet clients = new SyntheticFleet(applications, INSTANCES_PER_APPLICATION);
+        Fleet fleet = new Fleet(SETTINGS);
+        long startMs = System.currentTimeMillis();
+        for (long minute = 1; minute <= minutes; minute++) {
+            long minuteMs = startMs + minute * SyntheticFleet.INTERVAL_MS;
+            clients.replace(applications / 10);
+            fleet.add(new TopicStatus(minuteMs, 0, 0, null));
+            clients.pushes(minuteMs, record -> fleet.add(new TopicRecord(record)));
+            long cpuBefore = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            for (long timeMs = minuteMs; timeMs < minuteMs + SyntheticFleet.INTERVAL_MS; timeMs += INTERVAL.toMillis()) {
+                fleet.add(clients.sample(timeMs));
+                Snapshot snapshot = fleet.snapshot(timeMs);
+                console.update(snapshot);
+                if (applications == APPLICATIONS && minute % 10 == 0 && timeMs == minuteMs) {
+                    report(minute, snapshot, ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuBefore);
+                }
+            }
+        }
+        // Both fleets have replaced the instances of this application equally long ago.
+        String instance = fleet.snapshot(startMs + (minutes + 1L) * SyntheticFleet.INTERVAL_MS).instances().values().stream()
+                .filter(each -> each.isActive() && each.clientId().equals(SyntheticFleet.name(0) + "-consumer-0")).findAny().orElseThrow().id();
+        return Stream.of("./", "./?applications.sort=-lag", "application?name=" + SyntheticFleet.name(0), "instance?id=" + instance,
+                "topics", "topic?name=" + SyntheticFleet.topic(0), "software", "search?q=" + SyntheticFleet.name(0))
+                .map(console.address()::resolve).toList();
+    }
+
+    private static void report(long minute, Snapshot snapshot, long evaluationNanos) {
+        System.gc();
+        System.out.printf("minute %d: heap %d MiB, %d instances, %d evicted, evaluation %d ms of CPU%n",
+                minute, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
+                snapshot.instances().size(), snapshot.coverage().evicted(), evaluationNanos / 1_000_000);
+    }
+
+    /** Alternates between the two consoles, so that warm-up and other load affect both alike. */
+    private static void compare(URI small, URI large) throws IOException {
+        double[] smallMs = new double[REQUESTS];
+        double[] largeMs = new double[REQUESTS];
+        for (int i = -REQUESTS; i < REQUESTS; i++) {
+            smallMs[Math.max(0, i)] = time(small);
+            largeMs[Math.max(0, i)] = time(large);
+        }
+        System.out.printf("%-40s median %.2f ms at 500, %.2f ms at 10,000: %.1f%n", large.toURL().getFile(), median(smallMs), median(largeMs), median(largeMs) / median(smallMs));
+    }
+
+    private static double time(URI view) throws IOException {
+        long start = System.nanoTime();
+        try (InputStream in = view.toURL().openStream()) {
+            in.readAllBytes();
+        }
+        return (System.nanoTime() - start) / 1e6;
+    }
+
+    private static double median(double[] values) {
+        Arrays.sort(values);
+        return values[values.length / 2];
+    }
+}
