@@ -20,7 +20,7 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- Jetty needs SLF4J 2. The plugin uses the broker's SLF4J 1. -->
+        <!-- Jetty is built against SLF4J 2. The plugin uses the broker's SLF4J 1. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
     </properties>
 

@@ -44,7 +44,8 @@ public final class ConsoleScale {
     private static final int INSTANCES_PER_APPLICATION = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(15);
     private static final int REQUESTS = 300;
-    private static final FleetSettings SETTINGS = FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
+    private static final FleetSettings SETTINGS =
+            FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
 
     private ConsoleScale() {}
 
@@ -56,7 +57,8 @@ public final class ConsoleScale {
             return;
         }
         int minutes = Integer.parseInt(args[0]);
-        try (Console large = console(); Console small = console()) {
+        try (Console large = console();
+                Console small = console()) {
             List<URI> largeViews = simulate(large, APPLICATIONS, minutes);
             List<URI> smallViews = simulate(small, APPLICATIONS / 20, minutes);
             for (int view = 0; view < largeViews.size(); view++) {
@@ -66,14 +68,27 @@ public final class ConsoleScale {
     }
 
     private static Console console() throws IOException {
-        return new Console(ServerSettings.loopback(0), "synthetic", new Doctor(RuleSettings.defaults())::examine, INTERVAL, Clock.systemUTC(), System.out::println);
+        return new Console(
+                ServerSettings.loopback(0),
+                "synthetic",
+                new Doctor(RuleSettings.defaults())::examine,
+                INTERVAL,
+                Clock.systemUTC(),
+                System.out::println);
     }
 
     private static void replay() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0")).property("num.partitions", "6").start(); Console console = console()) {
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                        .property("num.partitions", "6")
+                        .start();
+                Console console = console()) {
             new SyntheticFleet(APPLICATIONS, INSTANCES_PER_APPLICATION).writePushesTo(cluster.bootstrapServers());
             long start = System.nanoTime();
-            Source source = ClusterSource.open(Map.of("bootstrap.servers", cluster.bootstrapServers()), SyntheticFleet.TOPIC, SETTINGS.window(), INTERVAL);
+            Source source = ClusterSource.open(
+                    Map.of("bootstrap.servers", cluster.bootstrapServers()),
+                    SyntheticFleet.TOPIC,
+                    SETTINGS.window(),
+                    INTERVAL);
             try (FleetReader reader = new FleetReader(source, SETTINGS, Clock.systemUTC())) {
                 Snapshot snapshot;
                 do {
@@ -82,8 +97,12 @@ public final class ConsoleScale {
                 } while (!snapshot.coverage().loaded());
                 double seconds = (System.nanoTime() - start) / 1e9;
                 long pushes = snapshot.coverage().pushes();
-                System.out.printf("%d pushes of %d instances in %.1f s: %.0f times as fast as the fleet writes%n",
-                        pushes, snapshot.instances().size(), seconds, pushes / seconds / (APPLICATIONS * INSTANCES_PER_APPLICATION / 60.0));
+                System.out.printf(
+                        "%d pushes of %d instances in %.1f s: %.0f times as fast as the fleet writes%n",
+                        pushes,
+                        snapshot.instances().size(),
+                        seconds,
+                        pushes / seconds / (APPLICATIONS * INSTANCES_PER_APPLICATION / 60.0));
             }
         }
     }
@@ -99,7 +118,9 @@ public final class ConsoleScale {
             fleet.add(new TopicStatus(minuteMs, 0, 0, null));
             clients.pushes(minuteMs, record -> fleet.add(new TopicRecord(record)));
             long cpuBefore = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            for (long timeMs = minuteMs; timeMs < minuteMs + SyntheticFleet.INTERVAL_MS; timeMs += INTERVAL.toMillis()) {
+            for (long timeMs = minuteMs;
+                    timeMs < minuteMs + SyntheticFleet.INTERVAL_MS;
+                    timeMs += INTERVAL.toMillis()) {
                 fleet.add(clients.sample(timeMs));
                 Snapshot snapshot = fleet.snapshot(timeMs);
                 console.update(snapshot);
@@ -109,18 +130,35 @@ public final class ConsoleScale {
             }
         }
         // Both fleets have replaced the instances of this application equally long ago.
-        String instance = fleet.snapshot(startMs + (minutes + 1L) * SyntheticFleet.INTERVAL_MS).instances().values().stream()
-                .filter(each -> each.isActive() && each.clientId().equals(SyntheticFleet.name(0) + "-consumer-0")).findAny().orElseThrow().id();
-        return Stream.of("./", "./?applications.sort=-lag", "application?name=" + SyntheticFleet.name(0), "instance?id=" + instance,
-                "topics", "topic?name=" + SyntheticFleet.topic(0), "software", "search?q=" + SyntheticFleet.name(0))
-                .map(console.address()::resolve).toList();
+        String instance =
+                fleet.snapshot(startMs + (minutes + 1L) * SyntheticFleet.INTERVAL_MS).instances().values().stream()
+                        .filter(each ->
+                                each.isActive() && each.clientId().equals(SyntheticFleet.name(0) + "-consumer-0"))
+                        .findAny()
+                        .orElseThrow()
+                        .id();
+        return Stream.of(
+                        "./",
+                        "./?applications.sort=-lag",
+                        "application?name=" + SyntheticFleet.name(0),
+                        "instance?id=" + instance,
+                        "topics",
+                        "topic?name=" + SyntheticFleet.topic(0),
+                        "software",
+                        "search?q=" + SyntheticFleet.name(0))
+                .map(console.address()::resolve)
+                .toList();
     }
 
     private static void report(long minute, Snapshot snapshot, long evaluationNanos) {
         System.gc();
-        System.out.printf("minute %d: heap %d MiB, %d instances, %d evicted, evaluation %d ms of CPU%n",
-                minute, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
-                snapshot.instances().size(), snapshot.coverage().evicted(), evaluationNanos / 1_000_000);
+        System.out.printf(
+                "minute %d: heap %d MiB, %d instances, %d evicted, evaluation %d ms of CPU%n",
+                minute,
+                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
+                snapshot.instances().size(),
+                snapshot.coverage().evicted(),
+                evaluationNanos / 1_000_000);
     }
 
     /** Alternates between the two consoles, so that warm-up and other load affect both alike. */
@@ -131,7 +169,9 @@ public final class ConsoleScale {
             smallMs[Math.max(0, i)] = time(small);
             largeMs[Math.max(0, i)] = time(large);
         }
-        System.out.printf("%-40s median %.2f ms at 500, %.2f ms at 10,000: %.1f%n", large.toURL().getFile(), median(smallMs), median(largeMs), median(largeMs) / median(smallMs));
+        System.out.printf(
+                "%-40s median %.2f ms at 500, %.2f ms at 10,000: %.1f%n",
+                large.toURL().getFile(), median(smallMs), median(largeMs), median(largeMs) / median(smallMs));
     }
 
     private static double time(URI view) throws IOException {

@@ -259,10 +259,10 @@ final class SyntheticFleet {
     }
 
     private static KafkaProducer<byte[], byte[]> producer(String bootstrap) {
-Map<String, Object> settings = Map.of(
+        Map<String, Object> settings = Map.of(
                 "bootstrap.servers", bootstrap, "compression.type", "zstd", "linger.ms", "20", "batch.size", "262144");
-return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
-}
+        return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    }
 
     private static void createTopicsAndOffsets(Admin admin, List<Integer> batch) throws Exception {
         admin.createTopics(batch.stream()

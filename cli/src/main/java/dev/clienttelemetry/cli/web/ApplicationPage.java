@@ -4,13 +4,13 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.view.InstanceRow;
 import static dev.clienttelemetry.cli.web.Html.link;
 
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.GroupRow;
+import dev.clienttelemetry.cli.view.InstanceRow;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +56,8 @@ final class ApplicationPage {
         Application application = evaluation.application(row);
         List<Finding> findings = evaluation.view().findings(application);
         List<InstanceRow> instances = evaluation.view().instances(application).stream()
-                .sorted(Tables.stableOrder(each -> each.state() + " " + each.clientId() + " " + each.kind())).toList();
+                .sorted(Tables.stableOrder(each -> each.state() + " " + each.clientId() + " " + each.kind()))
+                .toList();
         Element versions = Tables.firstLinks(
                 row.software(),
                 software -> link(

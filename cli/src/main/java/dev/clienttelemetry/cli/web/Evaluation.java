@@ -4,10 +4,9 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.doctor.Severity;
-import java.util.Comparator;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Severity;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.view.ApplicationRow;
@@ -16,6 +15,7 @@ import dev.clienttelemetry.cli.view.TopicRow;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +66,12 @@ final class Evaluation {
                         .add(finding);
             }
         }
-        applications = view.applications().stream().sorted(Tables.stableOrder(ApplicationRow::application)).toList();
-        topics = view.topics().stream().sorted(Comparator.comparing(this::severity)).toList();
+        applications = view.applications().stream()
+                .sorted(Tables.stableOrder(ApplicationRow::application))
+                .toList();
+        topics = view.topics().stream()
+                .sorted(Comparator.comparing(this::severity))
+                .toList();
     }
 
     private Severity severity(TopicRow topic) {

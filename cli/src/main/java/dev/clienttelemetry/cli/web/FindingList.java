@@ -87,8 +87,7 @@ final class FindingList {
                 application == null
                         ? tag("span", finding.subject())
                         : link(Location.named("application", application), application),
-                tag("span", finding.title()),
-                tag("code.muted", finding.rule()));
+                tag("span", finding.title()));
         Element facts = tag(
                 "dl.labels",
                 Html.fact("group", finding.groupId()),
@@ -100,7 +99,10 @@ final class FindingList {
         return tag(
                 "article.finding." + tone,
                 tag("div", title, tag("p", finding.evidence()), consequences(finding.consequences()), facts),
-                tag("p.remedy", tag("strong", "What to do"), finding.remedy()));
+                tag(
+                        "p.remedy",
+                        tag("span", tag("strong", "What to do"), tag("code", finding.rule())),
+                        finding.remedy()));
     }
 
     private static @Nullable Element consequences(List<String> all) {

@@ -104,7 +104,8 @@ final class FlowPicture {
         }
         List<Edge> worstFirst = flows.stream()
                 .map(this::edge)
-                .sorted(Comparator.comparing(Edge::severity).thenComparing(edge -> edge.flow().application()))
+                .sorted(Comparator.comparing(Edge::severity)
+                        .thenComparing(edge -> edge.flow().application()))
                 .toList();
         Pager<Edge> pager = new Pager<>(direction, worstFirst, PAGE_SIZE, location);
         int height = pager.items().size() * ROW_HEIGHT;

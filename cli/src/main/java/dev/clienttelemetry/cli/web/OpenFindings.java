@@ -5,12 +5,14 @@
 package dev.clienttelemetry.cli.web;
 
 import dev.clienttelemetry.cli.doctor.Finding;
+import dev.clienttelemetry.cli.doctor.Severity;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -36,12 +38,19 @@ final class OpenFindings {
             Instant start = previous != null ? previous.start() : Objects.requireNonNullElse(finding.since(), now);
             next.putIfAbsent(finding.key(), new Open(finding, start, 0));
         }
+        Set<String> harmed = found.stream()
+                .filter(finding -> finding.severity() != Severity.ADVICE)
+                .map(Finding::subject)
+                .collect(Collectors.toSet());
         int limit = outage ? EVALUATIONS_TO_CLOSE_DURING_OUTAGE : EVALUATIONS_TO_CLOSE;
         open.forEach((key, previous) -> {
             Open current = next.get(key);
             boolean improved = current == null
                     || current.finding().severity().compareTo(previous.finding().severity()) > 0;
-            if (improved && previous.misses() + 1 < limit) {
+            // Advice on an undecided trend ends when a rule has decided it.
+            boolean decided = previous.finding().severity() == Severity.ADVICE
+                    && harmed.contains(previous.finding().subject());
+            if (improved && !decided && previous.misses() + 1 < limit) {
                 next.put(key, new Open(previous.finding(), previous.start(), previous.misses() + 1));
             }
         });

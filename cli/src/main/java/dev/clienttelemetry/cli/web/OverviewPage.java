@@ -40,7 +40,8 @@ final class OverviewPage {
                     .total("Instances", Formats.number(view.instances().size()))
                     .total("Topics", Formats.number(view.topics().size()))
                     .add(new FindingList(evaluation, location).render(findings))
-                    .add(Tables.applications(evaluation, evaluation.applications()).render(location));
+                    .add(Tables.applications(evaluation, evaluation.applications())
+                            .render(location));
         }
         return page.add(notPushing(evaluation).render(location));
     }
@@ -68,7 +69,8 @@ final class OverviewPage {
                         tag("p", step.message()),
                         tag("pre", step.command()),
                         coverage.gaps().stream()
-                                .distinct().map(gap -> tag("p.muted", gap.message()))
+                                .distinct()
+                                .map(gap -> tag("p.muted", gap.message()))
                                 .toList()));
     }
 

@@ -30,7 +30,10 @@ final class SoftwarePage {
     }
 
     static String name(SoftwareRow row) {
-        return Formats.name(row.softwareName() + " " + row.softwareVersion());
+        // Kafka says "unknown" for both if a client does not name its software.
+        return row.softwareName().equals("unknown") && row.softwareVersion().equals("unknown")
+                ? "unknown software"
+                : Formats.name(row.softwareName() + " " + row.softwareVersion());
     }
 
     static Page of(Evaluation evaluation, Location location) {

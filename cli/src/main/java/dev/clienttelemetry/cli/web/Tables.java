@@ -4,18 +4,18 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.view.ClientRow;
-import java.util.Objects;
 import static dev.clienttelemetry.cli.web.Html.link;
 import static dev.clienttelemetry.cli.web.Html.tag;
 
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.doctor.Severity;
 import dev.clienttelemetry.cli.view.ApplicationRow;
+import dev.clienttelemetry.cli.view.ClientRow;
 import dev.clienttelemetry.cli.view.InstanceRow;
 import dev.clienttelemetry.cli.view.TopicRow;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,8 @@ final class Tables {
 
     /** Sorts by severity and name. An order by lag or rate would move the rows under the pointer at each refresh. */
     static <T extends ClientRow> Comparator<T> stableOrder(Function<T, String> name) {
-        return Comparator.comparing((T row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE)).thenComparing(name);
+        return Comparator.comparing((T row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE))
+                .thenComparing(name);
     }
 
     static Table<ApplicationRow> applications(Evaluation evaluation, List<ApplicationRow> rows) {

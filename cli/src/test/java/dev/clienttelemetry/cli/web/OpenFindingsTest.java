@@ -13,8 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OpenFindingsTest {
-    private static final List<Finding> CRITICAL = finding(Severity.CRITICAL);
-    private static final List<Finding> ADVICE = finding(Severity.ADVICE);
+    private static final List<Finding> CRITICAL = finding("partition-stuck", Severity.CRITICAL);
+    private static final List<Finding> ADVICE = finding("partition-stuck", Severity.ADVICE);
 
     private final OpenFindings open = new OpenFindings();
     private Instant now = Instant.EPOCH;
@@ -51,6 +51,13 @@ class OpenFindingsTest {
         assertThat(evaluate(1, List.of(), false)).isEmpty();
     }
 
+    @Test
+    void aDiagnosisReplacesTheAdviceOnItsSubject() {
+        evaluate(1, finding("lag-grows", Severity.ADVICE), false);
+
+        assertThat(evaluate(1, CRITICAL, false)).isEqualTo(CRITICAL);
+    }
+
     private List<Finding> evaluate(int times, List<Finding> found, boolean outage) {
         List<Finding> result = List.of();
         for (int i = 0; i < times; i++) {
@@ -60,10 +67,10 @@ class OpenFindingsTest {
         return result;
     }
 
-    private static List<Finding> finding(Severity severity) {
+    private static List<Finding> finding(String rule, Severity severity) {
         List<String> none = List.of();
         return List.of(new Finding(
-                "partition-stuck",
+                rule,
                 severity,
                 "group billing",
                 "",

@@ -51,7 +51,7 @@ final class Shop implements AutoCloseable {
     private static final String PAYMENTS = "payments";
     private static final String SHIPMENTS = "shipments";
     private static final int PARTITIONS = 3;
-    private static final int MALFORMED_PAYMENT = 400;
+    private static final int MALFORMED_PAYMENT = 200;
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -131,6 +131,8 @@ final class Shop implements AutoCloseable {
     private void notifications(int instance) {
         Map<String, Object> settings = settings("notifications", instance);
         settings.put("max.poll.records", 10);
+        // A consumer counts records only when it has processed a whole fetch.
+        settings.put("max.partition.fetch.bytes", 512);
         consume(settings, SHIPMENTS, new StringDeserializer(), shipment -> work(50));
     }
 
