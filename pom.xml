@@ -210,7 +210,7 @@
             </dependency>
             <dependency>
                 <groupId>io.prometheus</groupId>
-                <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+                <artifactId>prometheus-metrics-exposition-textformats</artifactId>
                 <version>${prometheus-metrics.version}</version>
             </dependency>
             <dependency>

@@ -48,7 +48,7 @@
         </dependency>
         <dependency>
             <groupId>io.prometheus</groupId>
-            <artifactId>prometheus-metrics-exporter-httpserver</artifactId>
+            <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         </dependency>
         <dependency>
             <groupId>io.prometheus</groupId>
@@ -248,12 +248,9 @@
                                 <filter>
                                     <artifact>io.opentelemetry:opentelemetry-exporter-otlp</artifact>
                                     <excludes>
-                                        <!-- For declarative configuration, whose API is not bundled. -->
-                                        <exclude>META-INF/services/*.ComponentProvider</exclude>
-                                        <!-- The plugin exports neither traces nor logs. -->
-                                        <exclude>META-INF/services/*.ConfigurableSpanExporterProvider</exclude>
-                                        <exclude>META-INF/services/*.ConfigurableLogRecordExporterProvider</exclude>
-                                        <exclude>io/opentelemetry/exporter/otlp/internal/*ComponentProvider*.class</exclude>
+                                        <!-- The plugin uses its parser of settings, but none of its exporters. -->
+                                        <exclude>META-INF/services/**</exclude>
+                                        <exclude>io/opentelemetry/exporter/otlp/internal/*Provider*.class</exclude>
                                     </excludes>
                                 </filter>
                                 <filter>

@@ -173,14 +173,6 @@ public final class ApplicationMetrics {
         });
     }
 
-    /** Returns the cumulative metrics of the last interval. */
-    public Collection<MetricData> scrape() {
-        IntervalData data = new IntervalData(scope, snapshot.interval(), false);
-        return applications.values().stream()
-                .flatMap(one -> data.of(one.values()).stream())
-                .toList();
-    }
-
     /** Returns the snapshot of the last interval, which all scrapes share. */
     public ApplicationSnapshot snapshot() {
         return snapshot;

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.connection;
 
+import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.NearestName;
@@ -75,7 +76,7 @@ public final class ClientSettings {
      * @param kind the kind of client
      * @param broker the broker's whole configuration, values as Strings or parsed
      * @param clientId the client id that the client gets
-     * @throws ConfigException as of {@link #of}, and if Kafka does not accept a value
+     * @throws ConfigException like {@link #of}, and if Kafka does not accept a value
      */
     public static Map<String, Object> check(PluginClient kind, Map<String, ?> broker, String clientId) {
         Map<String, Object> settings = of(kind, broker, clientId);
@@ -85,7 +86,7 @@ public final class ClientSettings {
         try {
             addresses = kind.parse(settings).getList(BOOTSTRAP_SERVERS);
         } catch (ConfigException e) {
-            throw new ConfigException(failure.text(e));
+            throw new ConfigException("In " + kind.prefix() + "*: " + Causes.text(e));
         }
         for (String address : addresses) {
             if (Utils.getPort(address) == null) {
@@ -141,6 +142,9 @@ public final class ClientSettings {
             putSsl(settings, listener);
         }
         settings.putAll(own);
+        if (ConfigText.of(settings.get(SECURITY_PROTOCOL)).toUpperCase(Locale.ROOT).endsWith("SSL")) {
+            settings.putIfAbsent("ssl.engine.factory.class", RenewingSslEngineFactory.class);
+        }
         // The broker's reporters already run, and this client would push its metrics to the plugin that created it.
         settings.put("metric.reporters", List.of());
         putIfKnown(settings, "enable.metrics.push", "false");

@@ -1,5 +1,6 @@
-/**
- * Connections of Kafka's clients to a cluster: the settings of the clients that the plugin creates, and the reasons why
- * a client failed. Used by all code that creates a client; uses only {@code message}.
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
  */
+/** The settings of the Kafka clients that the plugin creates. Uses only {@code core}. */
 package dev.clienttelemetry.connection;

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import java.io.IOException;
+import java.time.Duration;
 import dev.clienttelemetry.application.ApplicationMetrics;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.prometheus.PrometheusEndpoint;
@@ -44,7 +46,7 @@ final class Expositions {
         this.exported = new CollectingReader(temporalityPreference);
     }
 
-    void open(ServiceIdentity identity, @Nullable PrometheusSettings prometheus, ApplicationMetrics applications) {
+    void open(ServiceIdentity identity, @Nullable PrometheusSettings prometheus, ApplicationMetrics applications, Timer timer) {
         if (isBroker()) {
             onClose.add(new JmxExposition(metrics)::close);
         }
@@ -55,12 +57,13 @@ final class Expositions {
             CollectingReader scraped = new CollectingReader("cumulative");
             onClose.add(new OpenTelemetryExposition(metrics, scraped, addresses, identity)::close);
             try {
-                onClose.add(
-                        0,
-                        PrometheusEndpoint.open(prometheus, identity, scraped::collect, applications::scrape)::close);
-            } catch (PrometheusEndpoint.CannotListenException e) {
-                // The broker starts without the endpoint.
-                LOG.error(e.getMessage());
+                PrometheusEndpoint endpoint = new PrometheusEndpoint(prometheus, identity.resource(), scraped::collect, applications::snapshot, System::nanoTime);
+                onClose.add(0, endpoint::close);
+                timer.every(Duration.ofSeconds(1), endpoint::abortSlowScrapes);
+            } catch (IOException e) {
+                LOG.error("Prometheus cannot scrape this broker, because listening on {}, port {} failed: {}."
+                        + " Check {} and {}. An OpenTelemetry agent also uses port 9464 by default",
+                        prometheus.host(), prometheus.port(), e.getMessage(), PrometheusSettings.HOST_KEY, PrometheusSettings.PORT_KEY);
             }
         }
     }

@@ -113,9 +113,7 @@ public final class Pipeline implements AutoCloseable {
         SubscriptionSynchronizer synchronizer =
                 config.subscriptions() == null ? null : SubscriptionSynchronizer.create(config.subscriptions());
         try {
-            Pipeline pipeline = new Pipeline(config, compressed, otel, synchronizer, exporters.apply(config, otel));
-            otel.warnings().forEach(LOG::warn);
-            return pipeline;
+            return new Pipeline(config, compressed, otel, synchronizer, exporters.apply(config, otel));
         } catch (RuntimeException e) {
             if (synchronizer != null) {
                 synchronizer.close();
@@ -143,7 +141,7 @@ public final class Pipeline implements AutoCloseable {
         warmUp = new WarmUp(conversion, WarmUp.DELAY);
         warmUp.start();
         try {
-            expositions.open(identity, config.prometheus(), started);
+            expositions.open(identity, config.prometheus(), started, timer);
         } catch (RuntimeException | LinkageError unexpected) {
             // The host's start matters more than these metrics.
             LOG.warn("The plugin's own metrics are not available", unexpected);
@@ -284,13 +282,6 @@ public final class Pipeline implements AutoCloseable {
                             .collect(Collectors.joining(" and to ")),
                     labels.isEmpty() ? "none" : labels.stream().map(Label::key).collect(Collectors.joining(", ")),
                     config.serviceName());
-        }
-        List<String> fromElsewhere = otel.fromElsewhere();
-        if (!fromElsewhere.isEmpty()) {
-            LOG.info(
-                    "Not from server.properties, and perhaps meant for an OpenTelemetry agent in the same process: {}. To"
-                            + " override one, set it in server.properties; an empty value counts too",
-                    String.join(", ", fromElsewhere));
         }
     }
 

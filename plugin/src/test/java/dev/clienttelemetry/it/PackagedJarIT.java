@@ -109,9 +109,6 @@ class PackagedJarIT {
         List<String> services = names("").stream()
                 .filter(name -> name.matches("META-INF/services/.+"))
                 .toList();
-        assertThat(services)
-                .contains("META-INF/services/" + SHADED
-                        + "io.opentelemetry.sdk.autoconfigure.spi.metrics.ConfigurableMetricExporterProvider");
         try (URLClassLoader loader = brokerLoader()) {
             for (String file : services) {
                 Class<?> service = loader.loadClass(file.substring("META-INF/services/".length()));

@@ -65,8 +65,8 @@ class SettingsIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             bootstrap.servers | localhost | Invalid address localhost in client.telemetry.admin.bootstrap.servers: a port from 1 to 65535 is missing
-            request.timeout.ms | abc | Invalid value abc for client.telemetry.admin.request.timeout.ms: Not a number
-            security.protocol | SASL | Invalid value SASL for client.telemetry.admin.security.protocol: String must be one of
+            request.timeout.ms | abc | In client.telemetry.admin.*: Invalid value abc for configuration request.timeout.ms: Not a number
+            security.protocol | SASL | In client.telemetry.admin.*: Invalid value SASL for configuration security.protocol: String must be one of
             """)
     void aWrongSettingOfTheAdminClientDoesToo(String key, String value, String message) {
         rightProperties.put("config.providers", "telemetry");

@@ -105,10 +105,10 @@ class ReporterTest {
             start(reporter, Map.of());
         }
 
-        assertThat(log.lines("Not from server.properties"))
+        assertThat(log.lines("To override it"))
                 .singleElement()
                 .asString()
-                .contains("otel.exporter.otlp.headers (from the system property otel.exporter.otlp.headers)")
+                .contains("otel.exporter.otlp.headers (from a system property)")
                 .doesNotContain("s3cret");
     }
 

@@ -4,6 +4,12 @@
  */
 package dev.clienttelemetry.reporter;
 
+import java.util.List;
+import java.util.ArrayList;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import dev.clienttelemetry.memory.Heap;
+import dev.clienttelemetry.testing.client.HostilePushes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -42,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The exporter {@code prometheus}, alone and beside OTLP. */
 @Timeout(120)
 class ScrapesTest {
+    private static final String BROKER = "kafka_cluster_id=\"cluster-1\",kafka_node_id=\"7\"";
     private static final byte[] PAYLOAD = PushPayloadTest.resource("/payloads/java-4.4.0-producer-1.otlp");
     private static final RequestContext CONTEXT =
             RequestClientTest.context("app", "10.1.2.3", 5000, "alice", "apache-kafka-java", "4.4.0");
@@ -69,6 +76,10 @@ class ScrapesTest {
     }
 
     private BrokerReceiver start(String exporters) {
+        return start(exporters, Map.of());
+    }
+
+    private BrokerReceiver start(String exporters, Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "otel.exporter.otlp.protocol",
                 "http/protobuf",
@@ -79,6 +90,8 @@ class ScrapesTest {
         if (exporters.contains("prometheus")) {
             settings.put("client.telemetry.prometheus.port", String.valueOf(port));
         }
+        settings.put("client.telemetry.applications.interval.ms", "500");
+        settings.putAll(more);
         pipeline = Pipeline.create(new ClientTelemetryConfig(settings), false);
         pipeline.metrics().show(shown);
         BrokerReceiver pushes = new BrokerReceiver();
@@ -105,8 +118,8 @@ class ScrapesTest {
 
         await().untilAsserted(() -> assertThat(scrape().lines())
                 .contains(
-                        "client_telemetry_push_received_total 1.0",
-                        "client_telemetry_push_delivered_total{client_telemetry_exporter=\"otlp\"} 1.0")
+                        "client_telemetry_push_received_total{" + BROKER + "} 1.0",
+                        "client_telemetry_push_delivered_total{client_telemetry_exporter=\"otlp\"," + BROKER + "} 1.0")
                 .anyMatch(line -> line.startsWith("otel_sdk_exporter_metric_data_point_exported_total{")
                         && line.contains("server_address=\"127.0.0.1\"")));
     }
@@ -122,7 +135,7 @@ class ScrapesTest {
                         () -> assertThat(shown.value(Instrument.PUSHES_EMPTY)).isEqualTo(2));
         assertThat(shown.value(Instrument.PUSHES)).isEqualTo(2);
         assertThat(shown.value(Instrument.BUFFER_BYTES)).isZero();
-        await().untilAsserted(() -> assertThat(scrape().lines()).contains("client_telemetry_push_empty_total 2.0"));
+        await().untilAsserted(() -> assertThat(scrape().lines()).contains("client_telemetry_push_empty_total{" + BROKER + "} 2.0"));
         pipeline.close();
         assertThat(requests).isEmpty();
         assertThat(log.lines("sends no metrics of single clients")).hasSize(1);
@@ -131,7 +144,7 @@ class ScrapesTest {
     }
 
     @Test
-    void aPortInUseCostsTheScrapesAlone() throws Exception {
+    void otherExportersWorkIfThePortIsInUse() throws Exception {
         try (ServerSocket other = new ServerSocket(port, 1, InetAddress.getByName("localhost"))) {
             BrokerReceiver pushes = start("otlp,prometheus");
             pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), PAYLOAD), 1000);
@@ -146,7 +159,68 @@ class ScrapesTest {
                         "localhost, port " + port,
                         "client.telemetry.prometheus.host",
                         "client.telemetry.prometheus.port",
-                        "An OpenTelemetry agent takes port 9464 by default, too");
+                        "agent");
+    }
+
+    @Test
+    void setsNoSystemProperty() throws Exception {
+        start("prometheus");
+        scrape();
+
+        assertThat(System.getProperties().stringPropertyNames()).noneMatch(name -> name.startsWith("jdk.httpserver.max") || name.startsWith("sun.net.httpserver.max"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost, 0", "0.0.0.0, 1"})
+    void warnsIfOtherHostsCanOpenUnlimitedConnections(String host, int warnings) {
+        start("prometheus", Map.of("client.telemetry.prometheus.host", host));
+
+        assertThat(log.lines("-Djdk.httpserver.maxConnections")).hasSize(warnings);
+    }
+
+    @Test
+    void scrapersThatDoNotReadHoldLittleMemory() throws Exception {
+        BrokerReceiver pushes = start("prometheus", Map.of("client.telemetry.state.max.bytes", "100000000"));
+        for (int i = 0; i < 12; i++) {
+            pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), HostilePushes.LONG_TOPICS.payload(i)), 300_000);
+        }
+        await().until(() -> scrape().lines().count() > 12 * 900);
+        long before = Heap.retainedBytes();
+
+        List<Socket> scrapers = new ArrayList<>();
+        try {
+            for (int i = 0; i < 8; i++) {
+                Socket scraper = new Socket("localhost", port);
+                scrapers.add(scraper);
+                scraper.getOutputStream().write("GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertThat(new String(scraper.getInputStream().readNBytes(100_000), StandardCharsets.UTF_8)).startsWith("HTTP/1.1 200");
+            }
+
+            assertThat(Heap.retainedBytes() - before).isLessThan(16 << 20);
+        } finally {
+            for (Socket scraper : scrapers) {
+                scraper.close();
+            }
+        }
+    }
+
+    @Test
+    void collidingNamesOfOnePrincipalLeaveTheSeriesOfAnotherIntact() throws Exception {
+        BrokerReceiver pushes = start("prometheus", HostilePushes.SETTINGS);
+        byte[] consumer = PushPayloadTest.resource("/payloads/java-4.4.0-consumer-1.otlp");
+        RequestContext hostile = RequestClientTest.context("a\"\n# EOF", "10.1.2.4", 5000, "mallory", "x", "1");
+
+        await().untilAsserted(() -> {
+            pushes.push(hostile, Push.of(Uuid.randomUuid(), HostilePushes.COLLISIONS.payload(0)), 300_000);
+            pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), consumer), 300_000);
+            List<String> withoutValues = scrape().lines().map(line -> line.substring(0, line.lastIndexOf(' '))).toList();
+
+            assertThat(withoutValues)
+                    .doesNotHaveDuplicates()
+                    .anyMatch(line -> line.matches(".*_h1_histogram_count\\{.*mallory.*"))
+                    .anyMatch(line -> line.matches("kafka_application_instances\\{.*alice.*"))
+                    .anyMatch(line -> line.matches(".*_records_lag_max\\{.*alice.*"));
+        });
     }
 
     @ParameterizedTest

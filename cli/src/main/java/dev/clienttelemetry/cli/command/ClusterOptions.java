@@ -92,7 +92,7 @@ final class ClusterOptions {
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
-            if (!ConnectionFailure.isUnknownHost(e)) {
+            if (!failure.isUnknownHost(e)) {
                 throw notCreated(e, failure);
             }
         }
@@ -131,7 +131,7 @@ final class ClusterOptions {
         try {
             return new AdminClientConfig(settings);
         } catch (KafkaException e) {
-            throw new SettingsException(failure.text(e));
+            throw new SettingsException("In --command-config: " + failure.text(e));
         }
     }
 
@@ -160,7 +160,7 @@ final class ClusterOptions {
      */
     private static ClusterException notCreated(KafkaException e, ConnectionFailure failure) {
         String text = failure.text(e);
-        if (ConnectionFailure.isUnknownHost(e)) {
+        if (failure.isUnknownHost(e)) {
             return new ClusterException(text, e);
         }
         throw new SettingsException("Invalid settings of Kafka's client: " + text);

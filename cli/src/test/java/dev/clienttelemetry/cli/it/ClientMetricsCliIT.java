@@ -169,13 +169,13 @@ class ClientMetricsCliIT {
             assertThat(failure(sasl, ""))
                     .contains("The security protocol is PLAINTEXT: check that it is the listener's");
             assertThat(failure(sasl, guest.replace("guest-secret", "wrong")))
-                    .isEqualTo("Authentication failed at " + sasl
-                            + ": Invalid username or password. Check sasl.jaas.config in" + " --command-config.\n");
+                    .isEqualTo("Cannot log in at " + sasl
+                            + ": Authentication failed: Invalid username or password. Check sasl.jaas.config in" + " --command-config.\n");
             assertThat(failure(
                             sasl,
                             guest.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-256")
                                     .replace("plain.PlainLogin", "scram.ScramLogin")))
-                    .contains("Authentication failed at " + sasl + ": ", "SCRAM-SHA-256");
+                    .contains("Cannot log in at " + sasl + ": ", "SCRAM-SHA-256");
             assertThat(failure(sasl, guest))
                     .contains("The cluster does not allow it", "DESCRIBE_CONFIGS", "ALTER_CONFIGS");
             Files.writeString(

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.core.connection;
 
+import org.jspecify.annotations.Nullable;
 import dev.clienttelemetry.core.connection.ListenerProbe.Found;
 import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
 import dev.clienttelemetry.core.message.Causes;
@@ -30,10 +31,6 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
  */
 public final class ConnectionFailure {
     private static final String BOOTSTRAP = "bootstrap.servers";
-    /** How Kafka's ConfigException names a setting. */
-    private static final Pattern CONFIGURATION = Pattern.compile("(?<= )configuration \"?([a-z.]+)\"?");
-
-    private static final Pattern INVALID_ADDRESS = Pattern.compile("Invalid (?:url|port) in bootstrap\\.servers: (.*)");
 
     private final String bootstrapServers;
     private final String securityProtocol;
@@ -45,7 +42,7 @@ public final class ConnectionFailure {
      * Creates the explanation of failures of one client.
      *
      * @param bootstrapServers the addresses that the client was given
-     * @param securityProtocol the client's security protocol; null for Kafka's default
+     * @param securityProtocol the client's security protocol, if it is set
      * @param settingName returns how the operator writes a setting of the client, for example
      *     {@code client.telemetry.admin.sasl.jaas.config} for {@code sasl.jaas.config}
      * @param permission the permissions that the principal needs, for example {@code WRITE on the topic}
@@ -53,7 +50,7 @@ public final class ConnectionFailure {
      */
     public ConnectionFailure(
             String bootstrapServers,
-            String securityProtocol,
+            @Nullable String securityProtocol,
             UnaryOperator<String> settingName,
             String permission,
             ListenerProbe probe) {
@@ -82,39 +79,14 @@ public final class ConnectionFailure {
                     || at instanceof DisconnectException) {
                 return unreachable(at);
             }
-            if (at instanceof ConfigException) {
-                return invalid((ConfigException) at);
-            }
         }
-        return Causes.text(failure);
+        return isUnknownHost(failure) ? cannotReach() + "unknown host. Check the name in " + settingName.apply(BOOTSTRAP) + ", and DNS." : Causes.text(failure);
     }
 
     /** Returns whether a client could not be created because none of the hosts can be resolved. */
-    public static boolean isUnknownHost(KafkaException failure) {
-        for (Throwable at = failure; at != null; at = at.getCause()) {
-            if (at instanceof ConfigException && isUnknownHost(at.getMessage())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean isUnknownHost(String message) {
-        return message.startsWith("No resolvable bootstrap urls");
-    }
-
-    private String invalid(ConfigException e) {
-        if (isUnknownHost(e.getMessage())) {
-            return cannotReach() + "unknown host. Check the name in " + settingName.apply(BOOTSTRAP) + ", and DNS.";
-        }
-        Matcher address = INVALID_ADDRESS.matcher(e.getMessage());
-        if (address.matches()) {
-            return invalidAddress(address.group(1));
-        }
-        String text = Causes.text(e);
-        return CONFIGURATION
-                .matcher(text)
-                .replaceAll(match -> Matcher.quoteReplacement(settingName.apply(match.group(1))));
+    public boolean isUnknownHost(Throwable failure) {
+        // A client wraps the failures that occur after it has parsed its settings.
+        return failure.getCause() instanceof ConfigException && allUnknown(probe.look(bootstrapServers));
     }
 
     /**
@@ -147,15 +119,15 @@ public final class ConnectionFailure {
             }
         }
         if (cause instanceof SslAuthenticationException) {
-            return "The TLS handshake with " + bootstrapServers + " failed: "
-                    + reason(cause, "SSL handshake failed: ") + ". Check "
+            return cannotReach()
+                    + Causes.text(cause) + ". Check "
                     + settingName.apply("ssl.truststore.location")
                     + ", the client's certificate if brokers require one, and that the address is a name in the broker's"
                     + " certificate.";
         }
         if (cause instanceof AuthenticationException) {
             boolean mechanism = cause instanceof UnsupportedSaslMechanismException;
-            return "Authentication failed at " + bootstrapServers + ": " + reason(cause, "Authentication failed: ")
+            return "Cannot log in at " + bootstrapServers + ": " + Causes.text(cause)
                     + ". Check " + settingName.apply(mechanism ? "sasl.mechanism" : "sasl.jaas.config") + ".";
         }
         if (found.stream().anyMatch(one -> one.problem().isEmpty())) {
@@ -167,16 +139,14 @@ public final class ConnectionFailure {
     }
 
     private static String problems(List<Found> found) {
-        boolean onlyUnknown = found.stream().allMatch(one -> one.listener() == Listener.UNKNOWN_HOST);
         return found.stream()
                         .map(one -> (found.size() > 1 ? one.address() + " " : "") + one.problem())
                         .collect(Collectors.joining("; "))
-                + (onlyUnknown ? ". Check the name, and DNS." : ". Check that a broker listens there.");
+                + (allUnknown(found) ? ". Check the name, and DNS." : ". Check that a broker listens there.");
     }
 
-    private static String reason(Throwable cause, String alreadySaid) {
-        String text = Causes.text(cause);
-        return text.startsWith(alreadySaid) ? text.substring(alreadySaid.length()) : text;
+    private static boolean allUnknown(List<Found> found) {
+        return !found.isEmpty() && found.stream().allMatch(one -> one.listener() == Listener.UNKNOWN_HOST);
     }
 
     private String cannotReach() {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.core.connection;
 
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -74,7 +75,7 @@ public final class ListenerProbe {
      *
      * @param bootstrapServers addresses separated by commas
      */
-    public static String addressWithoutPort(String bootstrapServers) {
+    public static @Nullable String addressWithoutPort(String bootstrapServers) {
         List<String> addresses = addresses(bootstrapServers);
         return addresses.isEmpty()
                 ? bootstrapServers
@@ -103,7 +104,7 @@ public final class ListenerProbe {
      * @return why none of them accepts a connection; null if one does, and also if no host can be resolved, which
      *     Kafka's client reports itself
      */
-    public String refusal(String bootstrapServers) {
+    public @Nullable String refusal(String bootstrapServers) {
         List<String> refused = new ArrayList<>();
         for (String address : addresses(bootstrapServers)) {
             Found found = hasPort(address) ? look(address, new byte[0]) : null;

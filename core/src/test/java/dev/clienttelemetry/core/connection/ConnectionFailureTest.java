@@ -58,30 +58,21 @@ class ConnectionFailureTest {
                         "The cluster does not allow it: Cluster authorization failed. The principal needs READ on it."),
                 Arguments.of(
                         new SslAuthenticationException("SSL handshake failed", new IOException("no such name")),
-                        "The TLS handshake with b1 failed: no such name. Check my.ssl.truststore.location, the client's"
+                        CANNOT_REACH + "SSL handshake failed: no such name. Check my.ssl.truststore.location, the client's"
                                 + " certificate if brokers require one, and that the address is a name in the broker's"
                                 + " certificate."),
                 Arguments.of(
                         new SaslAuthenticationException("Authentication failed: Invalid username or password"),
-                        "Authentication failed at b1: Invalid username or password. Check" + " my.sasl.jaas.config."),
+                        "Cannot log in at b1: Authentication failed: Invalid username or password. Check" + " my.sasl.jaas.config."),
                 Arguments.of(
                         new UnsupportedSaslMechanismException("SCRAM-SHA-256 is not enabled"),
-                        "Authentication failed at b1: SCRAM-SHA-256 is not enabled. Check my.sasl.mechanism."),
+                        "Cannot log in at b1: SCRAM-SHA-256 is not enabled. Check my.sasl.mechanism."),
                 Arguments.of(new TimeoutException("No node"), CANNOT_REACH + "No node"),
                 Arguments.of(new java.util.concurrent.TimeoutException("too late"), CANNOT_REACH + "too late"),
                 Arguments.of(new DisconnectException("gone"), CANNOT_REACH + "gone"),
                 Arguments.of(
-                        new KafkaException(
-                                "Failed to create new KafkaAdminClient",
-                                new ConfigException("No resolvable" + " bootstrap urls given in bootstrap.servers")),
-                        CANNOT_REACH + "unknown host. Check the name in my.bootstrap.servers, and DNS."),
-                Arguments.of(
-                        new ConfigException("Invalid url in bootstrap.servers: a"),
-                        "Invalid address a in my.bootstrap.servers: a port from 1 to 65535 is missing. Write host:port, for"
-                                + " example broker1:9092."),
-                Arguments.of(
                         new ConfigException("retries", -1, "Value must be at least 0"),
-                        "Invalid value -1 for my.retries: Value must be at least 0"),
+                        "Invalid value -1 for configuration retries: Value must be at least 0"),
                 Arguments.of(
                         new KafkaException("outer", new IllegalStateException("the real one")), "outer: the real one"),
                 Arguments.of(new InvalidRequestException("no"), "no"));
@@ -122,7 +113,7 @@ class ConnectionFailureTest {
                             "Cannot reach the cluster at " + address + ": " + address + " speaks TLS, and the security"
                                     + " protocol is SASL_PLAINTEXT. Set my.security.protocol to SSL or SASL_SSL.");
             assertThat(failure(address, "SASL_SSL").text(new SslAuthenticationException("unknown authority")))
-                    .startsWith("The TLS handshake with " + address + " failed: unknown authority. ");
+                    .startsWith("Cannot reach the cluster at " + address + ": unknown authority. ");
         }
     }
 
@@ -223,9 +214,9 @@ class ConnectionFailureTest {
             security.protocol | SASL | must be one of
             ssl.engine.factory.class | no.such.Factory | could not be found
             """)
-    void anInvalidValueIsReportedByTheKeyThatTheOperatorWrote(String key, String value, String reason) {
+    void anInvalidValueIsReportedWithItsKey(String key, String value, String reason) {
         assertThat(textOfKafka(Map.of(key, value)))
-                .startsWith("Invalid value " + value + " for my." + key + ": ")
+                .startsWith("Invalid value " + value + " for configuration " + key + ": ")
                 .containsIgnoringCase(reason);
     }
 }

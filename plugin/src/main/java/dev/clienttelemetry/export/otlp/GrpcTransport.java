@@ -25,37 +25,34 @@ import okio.BufferedSource;
 /** OTLP over gRPC: one unary call for each request, framed as the "gRPC over HTTP2" specification says. */
 final class GrpcTransport extends OtlpTransport {
     private static final MediaType GRPC = MediaType.get("application/grpc");
+    private static final String METHOD = "/opentelemetry.proto.collector.metrics.v1.MetricsService/Export";
     private static final int FRAME_HEADER_BYTES = 5;
 
     private final Clock clock;
 
-    GrpcTransport(SenderSettings settings, Headers extraHeaders, Reachability reachability, Clock clock) {
+    GrpcTransport(OtlpSettings settings, Reachability reachability, Clock clock) {
         super(
-                OtlpProtocol.GRPC,
                 settings.url().isHttps()
                         ? List.of(Protocol.HTTP_2, Protocol.HTTP_1_1)
                         : List.of(Protocol.H2_PRIOR_KNOWLEDGE),
                 settings,
-                extraHeaders,
                 reachability);
         this.clock = clock;
     }
 
     @Override
-    void addHeaders(Request.Builder request) {
-        request.header("te", "trailers")
+    void prepare(Request.Builder request) {
+        request.url(settings().url().newBuilder().encodedPath(METHOD).build()).header("te", "trailers")
                 .header("grpc-timeout", settings().timeout().toMillis() + "m")
                 // Otherwise OkHttp offers gzip for the whole body, which gRPC does not have: it compresses messages.
                 .header("accept-encoding", "identity");
-        Compressor compressor = settings().compressor();
-        if (compressor != null) {
-            request.header("grpc-encoding", compressor.getEncoding());
+        if (settings().gzip()) {
+            request.header("grpc-encoding", "gzip");
         }
     }
 
     @Override
     RequestBody body(MessageWriter message) {
-        Compressor compressor = settings().compressor();
         return new RequestBody() {
             @Override
             public MediaType contentType() {
@@ -64,7 +61,7 @@ final class GrpcTransport extends OtlpTransport {
 
             @Override
             public long contentLength() {
-                return compressor == null ? FRAME_HEADER_BYTES + message.getContentLength() : -1;
+                return settings().gzip() ? -1 : FRAME_HEADER_BYTES + message.getContentLength();
             }
 
             @Override
@@ -74,13 +71,13 @@ final class GrpcTransport extends OtlpTransport {
 
             @Override
             public void writeTo(BufferedSink sink) throws IOException {
-                if (compressor == null) {
+                if (!settings().gzip()) {
                     sink.writeByte(0).writeInt(message.getContentLength());
                     message.writeMessage(sink.outputStream());
                 } else {
                     // The frame says the compressed length first.
                     try (Buffer compressed = new Buffer()) {
-                        HttpTransport.compress(compressor, message, compressed.outputStream());
+                        gzip(message, compressed.outputStream());
                         sink.writeByte(1).writeInt((int) compressed.size());
                         sink.writeAll(compressed);
                     }
@@ -90,7 +87,7 @@ final class GrpcTransport extends OtlpTransport {
     }
 
     @Override
-    ExportResult answer(Response response) throws IOException {
+    ExportResult interpret(Response response) throws IOException {
         if (response.code() != 200) {
             return notGrpc(response);
         }
@@ -147,7 +144,7 @@ final class GrpcTransport extends OtlpTransport {
         if (source.request(FRAME_HEADER_BYTES)) {
             boolean compressed = source.readByte() != 0;
             int length = source.readInt();
-            if (!compressed && length > 0 && length <= MAX_ANSWER_BYTES && source.request(length)) {
+            if (!compressed && length > 0 && length <= MAX_RESPONSE_BYTES && source.request(length)) {
                 message = source.readByteArray(length);
             }
         }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import okhttp3.HttpUrl;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
@@ -31,27 +32,23 @@ final class HttpTransport extends OtlpTransport {
 
     private final Clock clock;
 
-    HttpTransport(SenderSettings settings, Headers extraHeaders, Reachability reachability, Clock clock) {
+    HttpTransport(OtlpSettings settings, Reachability reachability, Clock clock) {
         super(
-                OtlpProtocol.HTTP_PROTOBUF,
                 List.of(Protocol.HTTP_2, Protocol.HTTP_1_1),
                 settings,
-                extraHeaders,
                 reachability);
         this.clock = clock;
     }
 
     @Override
-    void addHeaders(Request.Builder request) {
-        Compressor compressor = settings().compressor();
-        if (compressor != null) {
-            request.header("content-encoding", compressor.getEncoding());
+    void prepare(Request.Builder request) {
+        if (settings().gzip()) {
+            request.header("content-encoding", "gzip");
         }
     }
 
     @Override
     RequestBody body(MessageWriter message) {
-        Compressor compressor = settings().compressor();
         return new RequestBody() {
             @Override
             public MediaType contentType() {
@@ -60,7 +57,7 @@ final class HttpTransport extends OtlpTransport {
 
             @Override
             public long contentLength() {
-                return compressor == null ? message.getContentLength() : -1;
+                return settings().gzip() ? -1 : message.getContentLength();
             }
 
             /** Keeps OkHttp from retrying by itself after a 408, or a 503 with Retry-After: 0. */
@@ -72,44 +69,27 @@ final class HttpTransport extends OtlpTransport {
             @Override
             public void writeTo(BufferedSink sink) throws IOException {
                 OutputStream out = sink.outputStream();
-                if (compressor == null) {
+                if (!settings().gzip()) {
                     message.writeMessage(out);
                 } else {
-                    compress(compressor, message, out);
+                    gzip(message, out);
                 }
             }
         };
     }
 
-    /** Writes the compressed message; leaves the stream open, as OkHttp closes it itself. */
-    static void compress(Compressor compressor, MessageWriter message, OutputStream out) throws IOException {
-        OutputStream open = new FilterOutputStream(out) {
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                out.write(bytes, offset, length);
-            }
-
-            @Override
-            public void close() throws IOException {
-                flush();
-            }
-        };
-        try (OutputStream compressed = compressor.compress(open)) {
-            message.writeMessage(compressed);
-        }
-    }
-
     @Override
-    ExportResult answer(Response response) throws IOException {
+    ExportResult interpret(Response response) throws IOException {
         if (response.isSuccessful()) {
             return success(response, bounded(response.body().source()));
         }
         if (response.isRedirect()) {
+ HttpUrl target = settings().url().resolve(response.header("location", ""));
             return ExportResult.of(
                     ExportResult.Outcome.ENDPOINT_REFUSES,
                     Integer.toString(response.code()),
                     "HTTP " + response.code() + ": redirected to "
-                            + Quoted.line(OtlpSettings.shown(response.header("location", "")))
+                            + (target == null ? "an invalid URL" : Quoted.line(OtlpSettings.shown(target)))
                             + "; set otel.exporter.otlp.endpoint to that address");
         }
         return OtlpResponses.http(
@@ -132,7 +112,7 @@ final class HttpTransport extends OtlpTransport {
                 return partial.answer();
             }
         } else if ((lower.isEmpty() || lower.startsWith("application/x-protobuf"))
-                && (body.length == MAX_ANSWER_BYTES || PartialSuccess.isResponse(body))) {
+                && (body.length == MAX_RESPONSE_BYTES || PartialSuccess.isResponse(body))) {
             return PartialSuccess.parse(body).answer();
         }
         return ExportResult.of(
@@ -161,8 +141,8 @@ final class HttpTransport extends OtlpTransport {
     }
 
     private static byte[] bounded(BufferedSource source) throws IOException {
-        source.request(MAX_ANSWER_BYTES);
+        source.request(MAX_RESPONSE_BYTES);
         return source.getBuffer()
-                .readByteArray(Math.min(MAX_ANSWER_BYTES, source.getBuffer().size()));
+                .readByteArray(Math.min(MAX_RESPONSE_BYTES, source.getBuffer().size()));
     }
 }

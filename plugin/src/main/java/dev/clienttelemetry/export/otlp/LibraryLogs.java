@@ -27,16 +27,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Redirects the log records of the bundled libraries from java.util.logging to SLF4J, as one line each, and the same
- * line at most once a minute. A broker would print them to stderr with stack traces. Failures to send go to DEBUG,
- * because {@link Reachability} logs them.
+ * line at most once a minute. A broker would print them to stderr with stack traces.
  *
  * <p>The loggers are named by packages of classes that the build relocates, so in a broker only this plugin logs to
  * them.
  */
 public final class LibraryLogs extends Handler {
     private static final int MAX_KIND_LENGTH = 80;
-    private static final Set<String> LOG_FAILURES_TO_SEND =
-            Set.of(HttpExporter.class.getName(), GrpcExporter.class.getName(), PeriodicMetricReader.class.getName());
 
     /** Strong references: java.util.logging discards unreferenced loggers together with their handlers. */
     private static final List<Logger> ROUTED = new ArrayList<>();
@@ -76,7 +73,7 @@ public final class LibraryLogs extends Handler {
         Throwable thrown = logged.getThrown();
         String line = thrown == null ? message : message + " (" + Quoted.line(thrown.toString()) + ")";
         org.slf4j.Logger target = LoggerFactory.getLogger(logger);
-        if (LOG_FAILURES_TO_SEND.contains(logger) || logged.getLevel().intValue() < Level.INFO.intValue()) {
+        if (logged.getLevel().intValue() < Level.INFO.intValue()) {
             target.debug("{}", line);
             return;
         }

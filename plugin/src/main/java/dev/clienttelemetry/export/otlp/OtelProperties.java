@@ -4,6 +4,14 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.HashMap;
+import java.util.Objects;
+import java.util.function.Function;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
@@ -20,322 +28,157 @@ import java.util.TreeSet;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Merges the {@code otel.*} settings into one map: {@code server.properties} over system properties over environment
- * variables. A setting in {@code server.properties}, in its general form ({@code otel.exporter.otlp.endpoint}) or in
- * the form for metrics ({@code otel.exporter.otlp.metrics.endpoint}), hides both forms from elsewhere, also if it is
- * empty. The map has only the settings of the OTLP metrics exporter, {@code otel.resource.attributes} and
- * {@code otel.metric.export.interval}. Settings for an OpenTelemetry agent in the same process
- * ({@code otel.sdk.disabled}, {@code otel.config.file} and so on) have no effect. Immutable.
- *
- * <p>The getters throw {@link ConfigException}, which names the key and a valid value.
+ * Merges the {@code otel.*} settings: {@code server.properties} wins over system properties, and those win over environment
+ * variables. The last two may be meant for an OpenTelemetry agent in the same process, so an invalid value there is only a
+ * warning. Messages never show a value. Immutable.
  */
 public final class OtelProperties {
     static final String GENERAL = "otel.exporter.otlp.";
-    static final String METRICS = "otel.exporter.otlp.metrics.";
-    static final String TEMPORALITY = METRICS + "temporality.preference";
+    static final String METRICS = GENERAL + "metrics.";
+
+    private static final Logger LOG = LoggerFactory.getLogger(OtelProperties.class);
+    private static final String TEMPORALITY = METRICS + "temporality.preference";
     private static final String RESOURCE_ATTRIBUTES = "otel.resource.attributes";
     private static final String EXPORT_INTERVAL = "otel.metric.export.interval";
-
+    private static final String SERVER = "server.properties";
     private static final String CUMULATIVE = "cumulative";
-    private static final Duration DEFAULT_EXPORT_INTERVAL = Duration.ofMinutes(1);
-    private static final Duration MAX_EXPORT_INTERVAL = Duration.ofDays(1);
+    private static final List<String> OPTIONS = List.of("endpoint", "protocol", "headers", "timeout", "compression", "certificate", "client.key", "client.certificate");
 
-    /** The options with a general form and a form for metrics. */
-    private static final Set<String> OPTIONS = Set.of(
-            "endpoint",
-            "protocol",
-            "headers",
-            "timeout",
-            "compression",
-            "certificate",
-            "client.key",
-            "client.certificate");
-
-    private static final Set<String> OTHERS = Set.of(TEMPORALITY, RESOURCE_ATTRIBUTES, EXPORT_INTERVAL);
-
-    private static final Set<String> TEMPORALITIES = Set.of(CUMULATIVE, "delta", "lowmemory");
-
-    /**
-     * A value and its origin.
-     *
-     * @param value not empty, without blanks around it
-     * @param origin for messages; empty for {@code server.properties}
-     */
-    private record Setting(String value, String origin) {}
-
-    /** An invalid setting. */
-    static final class InvalidConfigException extends ConfigException {
-        private static final long serialVersionUID = 1;
-
-        private final String key;
-
-        private InvalidConfigException(String key, String message) {
-            super(message);
-            this.key = key;
+    /** A value that is not empty. Its methods throw an unchecked exception if it is invalid. */
+    record Setting(String key, String value, String origin) {
+        ConfigProperties asProperties() {
+            return DefaultConfigProperties.createFromMap(Map.of(key, value));
         }
 
-        String key() {
-            return key;
+        String oneOf(String... valid) {
+            String lowerCase = value.toLowerCase(Locale.ROOT);
+            require(List.of(valid).contains(lowerCase));
+            return lowerCase;
+        }
+
+        Duration durationUpTo(Duration max) {
+            Duration duration = asProperties().getDuration(key, Duration.ZERO);
+            require(duration.toMillis() >= 1 && duration.compareTo(max) <= 0);
+            return duration;
+        }
+
+        void require(boolean valid) {
+            if (!valid) {
+                throw new IllegalArgumentException(key);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return key + " (from " + origin + ")";
         }
     }
 
     private final Map<String, Setting> settings;
-    private final DefaultConfigProperties values;
-    private final List<String> warnings;
+    private final String temporalityPreference;
+    private final Duration exportInterval;
+    private final Map<String, String> resourceAttributes;
 
-    private OtelProperties(Map<String, Setting> settings, List<String> warnings) {
+    private OtelProperties(Map<String, Setting> settings) {
         this.settings = settings;
-        this.warnings = List.copyOf(warnings);
-        Map<String, String> map = new LinkedHashMap<>();
-        settings.forEach((key, setting) -> map.put(key, setting.value()));
-        this.values = DefaultConfigProperties.createFromMap(map);
+        this.temporalityPreference = parse(TEMPORALITY, "cumulative, delta or lowmemory", OtelProperties::temporality).orElse(CUMULATIVE);
+        this.exportInterval = parse(EXPORT_INTERVAL, "a duration from 1ms to 24h", s -> s.durationUpTo(Duration.ofDays(1))).orElse(Duration.ofMinutes(1));
+        this.resourceAttributes = parse(RESOURCE_ATTRIBUTES, "key=value pairs separated by commas", s -> s.asProperties().getMap(s.key())).orElse(Map.of());
     }
 
     /**
-     * Merges the settings. An invalid setting that is not from {@code server.properties} is ignored with a warning,
-     * because it may be meant for an OpenTelemetry agent in the same process.
+     * Merges the sources, and parses the settings that apply to all exporters.
      *
-     * @param serverProperties the broker's settings; keys other than {@code otel.*} are ignored
-     * @param systemProperties system properties
-     * @param environment environment variables under their own names, such as {@code OTEL_EXPORTER_OTLP_ENDPOINT}
+     * @throws ConfigException if such a setting in {@code serverProperties} is invalid
      */
-    public static OtelProperties of(
-            Map<String, ?> serverProperties, Map<?, ?> systemProperties, Map<String, String> environment) {
-        Map<String, Setting> server = new LinkedHashMap<>();
-        List<String> warnings = new ArrayList<>();
-        serverProperties.forEach((key, value) -> {
-            String name = normalized(key);
-            if (isKnown(name)) {
-                server.put(
-                        name, new Setting(value == null ? "" : value.toString().strip(), ""));
-            } else if (name.startsWith("otel.")) {
-                warnings.add(ineffective(name));
-            }
-        });
-        Map<String, Setting> merged = new TreeMap<>();
-        environment.forEach((key, value) ->
-                put(merged, normalized(key).replace('_', '.'), value, " (from the environment variable " + key + ")"));
-        systemProperties.forEach((key, value) ->
-                put(merged, normalized(String.valueOf(key)), value, " (from the system property " + key + ")"));
-        server.keySet().forEach(name -> {
-            String option = optionOf(name);
-            merged.remove(name);
-            if (option != null) {
-                merged.remove(GENERAL + option);
-                merged.remove(METRICS + option);
-            }
-        });
-        merged.putAll(server);
-        merged.values().removeIf(setting -> setting.value().isEmpty());
-        return new OtelProperties(merged, warnings).withoutInvalidFromElsewhere();
-    }
-
-    private static void put(Map<String, Setting> settings, String name, Object value, String origin) {
-        if (isKnown(name) && value instanceof String text && !text.isBlank()) {
-            settings.put(name, new Setting(text.strip(), origin));
+    public static OtelProperties of(Map<String, String> serverProperties, Map<?, ?> systemProperties, Map<String, String> environment) {
+        Map<String, Setting> merged = new HashMap<>();
+        environment.forEach((key, value) -> put(merged, key.replace('_', '.'), value, "the environment variable " + key));
+        systemProperties.forEach((key, value) -> put(merged, key.toString(), value.toString(), "a system property"));
+        for (String key : serverProperties.keySet()) {
+            warnIfUnknown(normalized(key));
+            // Either form of an option hides both forms from the other sources, even if it is empty.
+            String general = normalized(key).replace(METRICS, GENERAL);
+            merged.keySet().removeIf(other -> other.replace(METRICS, GENERAL).equals(general));
         }
+        serverProperties.forEach((key, value) -> put(merged, key, value, SERVER));
+        return new OtelProperties(merged);
     }
 
-    /** An invalid setting in {@code server.properties} stays: it stops the start when the connection is opened. */
-    private OtelProperties withoutInvalidFromElsewhere() {
-        try {
-            OtlpSettings.check(this);
-            return this;
-        } catch (InvalidConfigException invalid) {
-            if (origin(invalid.key()).isEmpty()) {
-                return this;
-            }
-            Map<String, Setting> rest = new TreeMap<>(settings);
-            rest.remove(invalid.key());
-            List<String> more = new ArrayList<>(warnings);
-            more.add("Ignored, because it is not from server.properties and this plugin cannot use it: "
-                    + invalid.getMessage());
-            return new OtelProperties(rest, more).withoutInvalidFromElsewhere();
-        }
-    }
-
-    /**
-     * Returns a line for the log for each setting that has no effect or probably an unintended one: unknown
-     * {@code otel.*} keys of {@code server.properties}, invalid settings from elsewhere, and a temporality from
-     * elsewhere. Without secrets.
-     */
-    public List<String> warnings() {
-        List<String> all = new ArrayList<>(warnings);
-        String temporality = temporalityPreference();
-        if (!temporality.equals(CUMULATIVE) && !origin(TEMPORALITY).isEmpty()) {
-            all.add(TEMPORALITY + "=" + temporality + " applies to the metrics of all clients, but it is not from"
-                    + " server.properties" + origin(TEMPORALITY) + ". Set it in server.properties, to " + temporality
-                    + " or to " + CUMULATIVE);
-        }
-        return all;
-    }
-
-    /**
-     * Returns each effective setting that is not from {@code server.properties}: its key and its origin, without its
-     * value.
-     */
-    public List<String> fromElsewhere() {
-        Set<String> keys = new TreeSet<>(OTHERS);
-        for (String option : OPTIONS) {
-            keys.add(keyOf(option));
-        }
-        return keys.stream()
-                .filter(key -> !origin(key).isEmpty())
-                .map(key -> key + origin(key))
-                .toList();
-    }
-
-    /**
-     * Returns {@code otel.exporter.otlp.metrics.temporality.preference}: {@code cumulative} (the default),
-     * {@code delta} or {@code lowmemory}.
-     *
-     * @throws ConfigException for any other value
-     */
+    /** Returns {@code cumulative}, {@code delta} or {@code lowmemory}. */
     public String temporalityPreference() {
-        String value = getString(TEMPORALITY);
-        if (value == null) {
-            return CUMULATIVE;
+        return temporalityPreference;
+    }
+
+    /** Returns how often the plugin's own metrics are exported. */
+    public Duration exportInterval() {
+        return exportInterval;
+    }
+
+    /** Returns {@code otel.resource.attributes}. The values are still percent-encoded. */
+    public Map<String, String> resourceAttributes() {
+        return resourceAttributes;
+    }
+
+    /**
+     * Parses an option of the OTLP exporter. Its form for metrics wins over its general form.
+     *
+     * @param expected describes the valid values
+     * @param parser throws any unchecked exception for an invalid value
+     */
+    <T> Optional<T> option(String name, String expected, Function<Setting, T> parser) {
+        return parse(METRICS + name, expected, parser).or(() -> parse(GENERAL + name, expected, parser));
+    }
+
+    boolean hasOption(String name) {
+        return settings.containsKey(METRICS + name) || settings.containsKey(GENERAL + name);
+    }
+
+    private <T> Optional<T> parse(String key, String expected, Function<Setting, T> parser) {
+        Setting setting = settings.get(key);
+        if (setting == null) {
+            return Optional.empty();
         }
-        String preference = value.toLowerCase(Locale.ROOT);
-        if (!TEMPORALITIES.contains(preference)) {
-            throw invalid(TEMPORALITY, value, "must be cumulative, delta or lowmemory");
+        try {
+            T value = parser.apply(setting);
+            if (!setting.origin().equals(SERVER)) {
+                LOG.info("Using {}. To override it, set it in {}; an empty value also counts", setting, SERVER);
+            }
+            return Optional.of(value);
+        } catch (RuntimeException mayQuoteSecrets) {
+            if (setting.origin().equals(SERVER)) {
+                throw new ConfigException("Invalid value for configuration " + key + ": must be " + expected);
+            }
+            LOG.warn("Ignoring {}: for this plugin it must be {}", setting, expected);
+            return Optional.empty();
+        }
+    }
+
+    private static String temporality(Setting setting) {
+        String preference = setting.oneOf(CUMULATIVE, "delta", "lowmemory");
+        if (!preference.equals(CUMULATIVE) && !setting.origin().equals(SERVER)) {
+            LOG.warn("{} changes the counters of all clients to {}. Set it in {}", setting, preference, SERVER);
         }
         return preference;
     }
 
-    /**
-     * Returns {@code otel.metric.export.interval}, how often the plugin's own metrics are sent: from 1 ms to a day, one
-     * minute by default.
-     *
-     * @throws ConfigException for any other value
-     */
-    public Duration exportInterval() {
-        Duration interval = duration(EXPORT_INTERVAL, MAX_EXPORT_INTERVAL);
-        return interval == null ? DEFAULT_EXPORT_INTERVAL : interval;
-    }
-
-    /**
-     * Returns {@code otel.resource.attributes}, with the values percent-encoded as they are written.
-     *
-     * @throws ConfigException if it is not a list of key=value pairs
-     */
-    public Map<String, String> resourceAttributes() {
-        return getMap(RESOURCE_ATTRIBUTES);
-    }
-
-    /** Returns a duration from 1 ms to a maximum, or null if it is not set. */
-    Duration duration(String key, Duration max) {
-        Duration duration;
-        try {
-            duration = values.getDuration(key);
-        } catch (ConfigurationException | ArithmeticException e) {
-            throw invalid(
-                    key, getString(key), "must be a number of milliseconds, or a number with ms, s, m or h behind it");
-        }
-        if (duration != null && (duration.compareTo(max) > 0 || duration.compareTo(Duration.ofMillis(1)) < 0)) {
-            throw invalid(key, getString(key), "must be between 1 ms and " + max.toHours() + " h");
-        }
-        return duration;
-    }
-
-    /** Returns the key of an option: that for metrics if it is set, else the general one. */
-    String keyOf(String option) {
-        return settings.containsKey(METRICS + option) ? METRICS + option : GENERAL + option;
-    }
-
-    /** Returns the value of an option, or null. */
-    String option(String option) {
-        return getString(keyOf(option));
-    }
-
-    /** Returns an exception about a value that may be shown. */
-    ConfigException invalid(String key, String shown, String what) {
-        return new InvalidConfigException(key, new ConfigException(key, shown, what + origin(key)).getMessage());
-    }
-
-    /** Returns an exception about a value that may be secret. */
-    ConfigException invalid(String key, String what) {
-        return new InvalidConfigException(key, "Invalid value for configuration " + key + ": " + what + origin(key));
-    }
-
-    /** Returns a value, or null if it is not set. */
-    String getString(String key) {
-        return values.getString(key);
-    }
-
-    /** Returns the pairs of a setting; empty if it is not set. */
-    Map<String, String> getMap(String key) {
-        try {
-            return values.getMap(key);
-        } catch (ConfigurationException e) {
-            // OpenTelemetry's message shows the whole value.
-            List<String> pairs = values.getList(key);
-            int number = 1;
-            while (number < pairs.size() && isPair(pairs.get(number - 1))) {
-                number++;
-            }
-            throw invalid(key, "must be key=value pairs with commas between them; number " + number + " is not one");
+    private static void put(Map<String, Setting> settings, String key, String value, String origin) {
+        String name = normalized(key);
+        if (name.startsWith("otel.") && !value.isBlank()) {
+            settings.put(name, new Setting(name, value.strip(), origin));
         }
     }
 
-    private static boolean isPair(String text) {
-        int equals = text.indexOf('=');
-        return equals > 0
-                && !text.substring(0, equals).isBlank()
-                && !text.substring(equals + 1).isBlank();
-    }
-
-    /** Returns the settings as OpenTelemetry reads them. */
-    DefaultConfigProperties values() {
-        return values;
-    }
-
-    private String origin(String key) {
-        Setting setting = settings.get(key);
-        return setting == null ? "" : setting.origin();
-    }
-
-    private static String ineffective(String name) {
-        String nearest = nearestKnown(name);
-        return Quoted.line(name) + " has no effect here"
-                + (nearest != null ? "; did you mean " + nearest + "?" : ": " + whatHasAnEffect(name));
-    }
-
-    private static boolean isKnown(String name) {
-        return OTHERS.contains(name) || optionOf(name) != null;
-    }
-
-    private static String optionOf(String name) {
-        String option;
-        if (name.startsWith(METRICS)) {
-            option = name.substring(METRICS.length());
-        } else if (name.startsWith(GENERAL)) {
-            option = name.substring(GENERAL.length());
-        } else {
-            return null;
+    private static void warnIfUnknown(String key) {
+        List<String> known = new ArrayList<>(List.of(TEMPORALITY, RESOURCE_ATTRIBUTES, EXPORT_INTERVAL));
+        OPTIONS.forEach(option -> known.addAll(List.of(GENERAL + option, METRICS + option)));
+        if (!known.contains(key)) {
+            String nearest = NearestName.correctionOf(key, known);
+            LOG.warn("{} has no effect on this plugin{}", Quoted.line(key), nearest == null ? "" : "; did you mean " + nearest + "?");
         }
-        return OPTIONS.contains(option) ? option : null;
     }
 
-    /** Returns a key in the form in which OpenTelemetry compares keys. */
     private static String normalized(String key) {
         return key.toLowerCase(Locale.ROOT).replace('-', '.');
-    }
-
-    private static String whatHasAnEffect(String name) {
-        return name.startsWith(GENERAL)
-                ? "of the settings of the OTLP exporter only " + String.join(", ", new TreeSet<>(OPTIONS))
-                        + " (each also for metrics) and metrics.temporality.preference have"
-                : "of the otel.* settings only those of the OTLP metrics exporter, " + RESOURCE_ATTRIBUTES + " and "
-                        + EXPORT_INTERVAL + " have";
-    }
-
-    private static String nearestKnown(String name) {
-        Set<String> known = new TreeSet<>(OTHERS);
-        for (String option : OPTIONS) {
-            known.add(GENERAL + option);
-            known.add(METRICS + option);
-        }
-        return NearestName.correctionOf(name, known);
     }
 }

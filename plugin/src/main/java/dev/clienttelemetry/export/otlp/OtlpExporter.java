@@ -37,44 +37,34 @@ import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Sends each batch to the OTLP endpoint as one request. OpenTelemetry's own exporter reads the configuration (protocol,
- * headers, TLS, compression, timeout). Thread-safe.
- */
+/** Sends each batch to the OTLP endpoint as one request. Thread-safe. */
 public final class OtlpExporter implements Exporter {
     private static final Logger LOG = LoggerFactory.getLogger(OtlpExporter.class);
 
-    private final OtelProperties properties;
     private final OtlpSettings settings;
     private final Reachability reachability;
     private final OtlpTransport transport;
 
-    private OtlpExporter(OtelProperties properties, OtlpSettings settings) {
-        this.properties = properties;
+    private OtlpExporter(OtlpSettings settings) {
         this.settings = settings;
-        this.reachability = new Reachability("OTLP endpoint " + settings.shownEndpoint(), LOG, System::nanoTime);
-        Senders senders = new Senders();
-        exporter(senders);
-        this.transport = senders.transport;
+        this.reachability = new Reachability("OTLP endpoint " + OtlpSettings.shown(settings.url()), LOG, System::nanoTime);
+        this.transport = OtlpTransport.create(settings, reachability);
     }
 
     /**
      * Checks the configuration and prepares the connection without connecting.
      *
-     * @param properties the configuration
-     * @throws ConfigException naming the key, the value (unless it may be secret) and a valid value
+     * @throws ConfigException if a setting is invalid
      */
     public static OtlpExporter open(OtelProperties properties) {
-        OtlpSettings settings = OtlpSettings.check(properties);
-        settings.warnings().forEach(LOG::warn);
-        return new OtlpExporter(properties, settings);
+        return new OtlpExporter(OtlpSettings.parse(properties));
     }
 
     @Override
     public Descriptor descriptor() {
-        HttpUrl url = transport.settings().url();
+        HttpUrl url = settings.url();
         return new Descriptor(
-                "otlp", settings.description(), InetSocketAddress.createUnresolved(url.host(), url.port()), true, 0);
+                "otlp", settings.toString(), InetSocketAddress.createUnresolved(url.host(), url.port()), true, 0);
     }
 
     @Override
@@ -99,7 +89,6 @@ public final class OtlpExporter implements Exporter {
         }
     }
 
-    /** Returns the state of the endpoint by the answers to all requests, also those with the plugin's own metrics. */
     @Override
     public Reachability reachability() {
         return reachability;
@@ -112,121 +101,5 @@ public final class OtlpExporter implements Exporter {
 
     OtlpTransport transport() {
         return transport;
-    }
-
-    private MetricExporter exporter(Senders senders) {
-        try {
-            return provider().createExporter(new ExporterProperties(exporterValues(), senders));
-        } catch (ConfigurationException | IllegalArgumentException | IllegalStateException e) {
-            // Everything else was checked before with better messages; this is about certificates and keys.
-            throw new ConfigException("Invalid otel.exporter.otlp.* configuration: " + Quoted.line(e.getMessage())
-                    + (e.getCause() == null
-                            ? ""
-                            : " (" + Quoted.line(e.getCause().toString()) + ")"));
-        }
-    }
-
-    private ConfigProperties exporterValues() {
-        if (settings.endpoint() == null) {
-            return properties.values();
-        }
-        return properties.values().withOverrides(Map.of(properties.keyOf("endpoint"), settings.endpoint()));
-    }
-
-    private static ConfigurableMetricExporterProvider provider() {
-        for (ConfigurableMetricExporterProvider provider :
-                ServiceLoader.load(ConfigurableMetricExporterProvider.class, OtlpExporter.class.getClassLoader())) {
-            if (provider.getName().equals("otlp")) {
-                return provider;
-            }
-        }
-        throw new IllegalStateException("OpenTelemetry's OTLP exporter is missing in the jar");
-    }
-
-    private Headers extraHeaders() {
-        String version = OtlpExporter.class.getPackage().getImplementationVersion();
-        Headers.Builder extra = new Headers.Builder()
-                .set("User-Agent", "kafka-client-telemetry" + (version == null ? "" : "/" + version));
-        if (settings.credentials() != null) {
-            extra.set("Authorization", settings.credentials());
-        }
-        return extra.build();
-    }
-
-    /** Receives the settings that OpenTelemetry's exporter passes to a sender, and builds the transport. That exporter never sends. */
-    private final class Senders implements HttpSenderProvider, GrpcSenderProvider, ComponentLoader {
-        private OtlpTransport transport;
-
-        @Override
-        public HttpSender createSender(HttpSenderConfig config) {
-            HttpTransport http = new HttpTransport(
-                    SenderSettings.of(config, settings.query()), extraHeaders(), reachability, Clock.systemUTC());
-            transport = http;
-            return unused(HttpSender.class);
-        }
-
-        @Override
-        public GrpcSender createSender(GrpcSenderConfig config) {
-            GrpcTransport grpc =
-                    new GrpcTransport(SenderSettings.of(config), extraHeaders(), reachability, Clock.systemUTC());
-            transport = grpc;
-            return unused(GrpcSender.class);
-        }
-
-        @Override
-        public <T> Iterable<T> load(Class<T> service) {
-            return service.isInstance(this) ? List.of(service.cast(this)) : List.of();
-        }
-    }
-
-    /** The settings for OpenTelemetry's exporter, which finds our senders through the component loader. */
-    private record ExporterProperties(ConfigProperties values, ComponentLoader getComponentLoader)
-            implements ConfigProperties {
-        @Override
-        public String getString(String name) {
-            return values.getString(name);
-        }
-
-        @Override
-        public Boolean getBoolean(String name) {
-            return values.getBoolean(name);
-        }
-
-        @Override
-        public Integer getInt(String name) {
-            return values.getInt(name);
-        }
-
-        @Override
-        public Long getLong(String name) {
-            return values.getLong(name);
-        }
-
-        @Override
-        public Double getDouble(String name) {
-            return values.getDouble(name);
-        }
-
-        @Override
-        public Duration getDuration(String name) {
-            return values.getDuration(name);
-        }
-
-        @Override
-        public List<String> getList(String name) {
-            return values.getList(name);
-        }
-
-        @Override
-        public Map<String, String> getMap(String name) {
-            return values.getMap(name);
-        }
-    }
-
-    private static <T> T unused(Class<T> sender) {
-        return sender.cast(java.lang.reflect.Proxy.newProxyInstance(
-                sender.getClassLoader(), new Class<?>[] {sender}, (proxy, method, arguments) -> {
-                    throw new UnsupportedOperationException();
-                }));
     }
 }

@@ -4,6 +4,14 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Clock;
+import java.io.OutputStream;
+import java.util.zip.GZIPOutputStream;
+import java.security.GeneralSecurityException;
+import org.slf4j.LoggerFactory;
+import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.metrics.Instrument;
@@ -38,54 +46,32 @@ import okhttp3.Response;
  * flight.
  */
 abstract class OtlpTransport implements AutoCloseable {
-    /** The maximum length of an answer that is read. */
-    static final int MAX_ANSWER_BYTES = 256 * 1024;
+    /** The maximum length of a response that is read. */
+    static final int MAX_RESPONSE_BYTES = 256 * 1024;
 
-    /**
-     * Headers that the sender or the protocol sets, so that the configuration cannot: the encoding of body and answer,
-     * and those of one connection (RFC 9110, 7.6.1), which HTTP/2 does not have.
-     */
-    private static final Set<String> OWN_HEADERS = Set.of(
-            "accept-encoding",
-            "connection",
-            "content-encoding",
-            "content-length",
-            "content-type",
-            "encoding",
-            "grpc-accept-encoding",
-            "grpc-encoding",
-            "grpc-timeout",
-            "keep-alive",
-            "proxy-connection",
-            "te",
-            "trailer",
-            "transfer-encoding",
-            "upgrade");
+    private static final long MAX_CONNECT_MILLIS = 10_000;
 
-    private static final String OTEL_USER_AGENT = "OTel-OTLP-Exporter-Java/";
-
-    private final OtlpProtocol protocol;
-    private final SenderSettings settings;
+    private final RateLimitedLog limitedLog = new RateLimitedLog(LoggerFactory.getLogger(OtlpTransport.class), System::nanoTime);
+    private final OtlpSettings settings;
     private final Reachability reachability;
     private final Headers headers;
     private final ConnectionPool connections = new ConnectionPool(8, 1, TimeUnit.MINUTES);
     private final OtlpSocketFactory sockets;
-    private final OkHttpClient client;
     private final ExecutorService threads;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-    private final AtomicReference<Connection> silent = new AtomicReference<>();
+    private final AtomicReference<Connection> timedOut = new AtomicReference<>();
     private volatile boolean closed;
 
-    OtlpTransport(
-            OtlpProtocol protocol,
-            List<Protocol> protocols,
-            SenderSettings settings,
-            Headers extraHeaders,
-            Reachability reachability) {
-        this.protocol = protocol;
+    @GuardedBy("this")
+    private OkHttpClient client;
+
+    @GuardedBy("this")
+    private String tlsVersion = "";
+
+    OtlpTransport(List<Protocol> protocols, OtlpSettings settings, Reachability reachability) {
         this.settings = settings;
         this.reachability = reachability;
-        this.headers = headers(settings.headers(), extraHeaders);
+        this.headers = withUserAgent(settings.headers());
         this.sockets = new OtlpSocketFactory(settings.timeout());
         this.client = client(protocols, settings, connections, sockets);
         AtomicInteger number = new AtomicInteger();
@@ -97,18 +83,22 @@ abstract class OtlpTransport implements AutoCloseable {
                 });
     }
 
+    static OtlpTransport create(OtlpSettings settings, Reachability reachability) {
+        return settings.protocol() == OtlpProtocol.GRPC ? new GrpcTransport(settings, reachability, Clock.systemUTC()) : new HttpTransport(settings, reachability, Clock.systemUTC());
+    }
+
     private static OkHttpClient client(
-            List<Protocol> protocols, SenderSettings settings, ConnectionPool connections, OtlpSocketFactory sockets) {
+            List<Protocol> protocols, OtlpSettings settings, ConnectionPool connections, OtlpSocketFactory sockets) {
         Duration timeout = settings.timeout();
         // Read and write time out shortly before the call does. Only a read or write timeout makes OkHttp check with a
         // ping whether an HTTP/2 connection is alive; after a call timeout a dead one would stay in the pool, and the
-        // next request would hang. Only then does it read an answer that came before the whole body was written.
+        // next request would hang. Only then does it read a response that came before the whole body was written.
         long slack = Math.min(1_000, timeout.toMillis() / 10);
         Duration stall = timeout.minusMillis(slack);
-        OkHttpClient.Builder builder = new OkHttpClient.Builder()
+        return new OkHttpClient.Builder()
                 .protocols(protocols)
                 .callTimeout(timeout)
-                .connectTimeout(min(stall, settings.connectTimeout()))
+                .connectTimeout(Math.min(stall.toMillis(), MAX_CONNECT_MILLIS), TimeUnit.MILLISECONDS)
                 .readTimeout(stall)
                 .writeTimeout(stall)
                 .retryOnConnectionFailure(false)
@@ -116,40 +106,47 @@ abstract class OtlpTransport implements AutoCloseable {
                 .followSslRedirects(false)
                 .connectionPool(connections)
                 .socketFactory(sockets)
-                .eventListenerFactory(call -> call.request().tag(CallTrace.class));
-        if (settings.sslContext() != null && settings.trustManager() != null) {
-            builder.sslSocketFactory(settings.sslContext().getSocketFactory(), settings.trustManager());
-        }
-        return builder.build();
+                .eventListenerFactory(call -> call.request().tag(CallTrace.class)).build();
     }
 
-    private static Headers headers(Map<String, List<String>> configured, Headers extra) {
-        Headers.Builder builder = new Headers.Builder();
-        configured.forEach((name, values) -> {
-            if (!isOwnHeader(name)) {
-                values.stream()
-                        .filter(value -> !value.startsWith(OTEL_USER_AGENT))
-                        .forEach(value -> builder.add(name, value));
+    private static Headers withUserAgent(Headers configured) {
+        String version = OtlpTransport.class.getPackage().getImplementationVersion();
+        String name = "kafka-client-telemetry" + (version == null ? "" : "/" + version);
+        return configured.get("User-Agent") != null ? configured : configured.newBuilder().set("User-Agent", name).build();
+    }
+
+    /** Returns a client with the latest valid TLS files. */
+    private synchronized OkHttpClient currentClient() throws IOException, GeneralSecurityException {
+        try {
+            String version = settings.tls().version();
+            if (!version.equals(tlsVersion)) {
+                client = settings.tls().applyTo(client);
+                tlsVersion = version;
             }
-        });
-        for (String name : extra.names()) {
-            if (builder.get(name) == null) {
-                builder.set(name, extra.get(name));
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            if (tlsVersion.isEmpty()) {
+                // The JVM's default trust must not replace the configured one.
+                throw e;
             }
+            limitedLog.warn("tls", "Cannot load the changed TLS files " + settings.tls().paths() + ", so the previous ones stay in use: " + Causes.text(e));
         }
-        return builder.build();
+        return client;
     }
 
-    /** Returns whether a header of this name is not taken from the configuration. */
-    static boolean isOwnHeader(String name) {
-        return OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT));
+    /** Writes the compressed message. Leaves the stream open, because OkHttp closes it. */
+    static void gzip(MessageWriter message, OutputStream out) throws IOException {
+        try (GZIPOutputStream compressed = new GZIPOutputStream(out) {
+            @Override
+            public void close() {
+                def.end();
+            }
+        }) {
+            message.writeMessage(compressed);
+            compressed.finish();
+        }
     }
 
-    private static Duration min(Duration a, Duration b) {
-        return b == null || b.isZero() || a.compareTo(b) < 0 ? a : b;
-    }
-
-    final SenderSettings settings() {
+    final OtlpSettings settings() {
         return settings;
     }
 
@@ -162,7 +159,7 @@ abstract class OtlpTransport implements AutoCloseable {
      */
     final void send(MessageWriter message, boolean ownMetrics, Consumer<ExportResult> onResult) {
         try {
-            threads.execute(() -> deliver(onResult, answer(message, ownMetrics)));
+            threads.execute(() -> deliver(onResult, exchangeOrFail(message, ownMetrics)));
         } catch (RejectedExecutionException e) {
             onResult.accept(ExportResult.of(ExportResult.Outcome.CANCELLED, Instrument.CANCELLED, "closed"));
         } catch (OutOfMemoryError e) {
@@ -171,18 +168,17 @@ abstract class OtlpTransport implements AutoCloseable {
         }
     }
 
-    private static void deliver(Consumer<ExportResult> onResult, ExportResult answer) {
+    private static void deliver(Consumer<ExportResult> onResult, ExportResult result) {
         try {
-            onResult.accept(answer);
+            onResult.accept(result);
         } catch (Throwable t) {
-            // Out of memory, or a logger that throws in OpenTelemetry's exporter. The JVM would print it to stderr if
-            // it ended the thread.
+            // The JVM would print it to stderr if it ended the thread.
             return;
         }
     }
 
-    /** Sends a request and always returns an answer: without one the batch would stay in flight forever. */
-    private ExportResult answer(MessageWriter message, boolean ownMetrics) {
+    /** Sends a request and always returns a result: without one the batch would stay in flight forever. */
+    private ExportResult exchangeOrFail(MessageWriter message, boolean ownMetrics) {
         try {
             return exchange(message, ownMetrics);
         } catch (Throwable t) {
@@ -192,34 +188,34 @@ abstract class OtlpTransport implements AutoCloseable {
     }
 
     private ExportResult exchange(MessageWriter message, boolean ownMetrics) {
-        CallTrace trace = new CallTrace(silent);
+        CallTrace trace = new CallTrace(timedOut);
         long processedBefore = reachability.processed();
-        ExportResult answer;
+        ExportResult result;
         try {
             Request.Builder request = new Request.Builder()
                     .url(settings.url())
                     .headers(headers)
                     .tag(CallTrace.class, trace)
                     .post(body(message));
-            addHeaders(request);
-            answer = exchange(client.newCall(request.build()), trace);
-            if (answer.outcome() != ExportResult.Outcome.ACCEPTED) {
-                answer = trace.throughProxy(answer);
+            prepare(request);
+            result = exchange(currentClient().newCall(request.build()), trace);
+            if (result.outcome() != ExportResult.Outcome.ACCEPTED) {
+                result = trace.throughProxy(result);
             }
         } catch (Throwable t) {
             // The endpoint's state must include it.
-            answer = ExportResult.unexpected(t);
+            result = ExportResult.unexpected(t);
         }
-        if (closed && answer.outcome() != ExportResult.Outcome.ACCEPTED) {
-            return answer.withOutcome(ExportResult.Outcome.CANCELLED, "");
+        if (closed && result.outcome() != ExportResult.Outcome.ACCEPTED) {
+            return result.withOutcome(ExportResult.Outcome.CANCELLED, "");
         }
         try {
-            reachability.answered(answer, processedBefore, ownMetrics);
+            reachability.answered(result, processedBefore, ownMetrics);
         } catch (RuntimeException | Error e) {
-            // Its log failed. The batch still needs its answer.
-            return answer;
+            // Its log failed. The batch still needs its result.
+            return result;
         }
-        return answer;
+        return result;
     }
 
     private ExportResult exchange(Call call, CallTrace trace) {
@@ -228,25 +224,25 @@ abstract class OtlpTransport implements AutoCloseable {
             call.cancel();
         }
         try (Response response = call.execute()) {
-            return answer(response);
+            return interpret(response);
         } catch (IOException e) {
-            return trace.failed(e, protocol, settings.timeout().toMillis());
+            return trace.failed(e, settings);
         } finally {
             calls.remove(call);
         }
     }
 
-    /** Adds the headers that the protocol asks for. */
-    abstract void addHeaders(Request.Builder request);
+    /** Adds what the protocol requires. */
+    abstract void prepare(Request.Builder request);
 
     /** Returns the body of the request. */
     abstract RequestBody body(MessageWriter message);
 
-    /** Reads the answer. */
-    abstract ExportResult answer(Response response) throws IOException;
+    /** Interprets the response. */
+    abstract ExportResult interpret(Response response) throws IOException;
 
     /**
-     * Cancels the requests in flight and frees threads and sockets. Waits a moment for the threads to end. Repeatable.
+     * Cancels the requests in flight and frees threads and sockets. Waits a moment for the threads to end. Idempotent.
      */
     @Override
     public final void close() {

@@ -4,17 +4,23 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import dev.clienttelemetry.export.ApplicationSnapshot;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpExchange;
+import java.net.InetSocketAddress;
+import java.net.HttpURLConnection;
+import java.io.OutputStream;
+import java.io.BufferedOutputStream;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;
-import io.prometheus.metrics.config.PrometheusProperties;
-import io.prometheus.metrics.exporter.httpserver.HTTPServer;
-import io.prometheus.metrics.exporter.httpserver.HttpErrorHandlingPolicy;
-import io.prometheus.metrics.expositionformats.internal.PrometheusProtobufWriterImpl;
-import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -24,122 +30,116 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves metrics to Prometheus at {@value #PATH}: as protobuf with created timestamps and native histograms, as OpenMetrics text,
- * or as Prometheus text, whichever the scraper asks for.
- *
- * <p>Prometheus' Java client serves, on the JDK's HTTP server. {@link ScrapeThreads} and a bound on connections limit what slow or
- * hostile scrapers take of the broker.
+ * Streams metrics to scrapers with the JDK's HTTP server. Sets none of that server's system properties, because they
+ * affect all servers in the process. Thread-safe.
  */
 public final class PrometheusEndpoint implements AutoCloseable {
-    /** The path that is scraped. */
-    public static final String PATH = "/metrics";
-
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusEndpoint.class);
+    private static final String PATH = "/metrics";
     private static final String MAX_CONNECTIONS = "jdk.httpserver.maxConnections";
-    /** Named, because the library looks it up by its name, and the packaged jar has only classes that others refer to. */
-    private static final Class<?> PROTOBUF_WRITER = PrometheusProtobufWriterImpl.class;
+    private static final int BUFFER_BYTES = 16 * 1024;
 
-    private final InetAddress host;
-    private final HTTPServer server;
-
-    static {
-        // Each takes a file descriptor of the broker. The server has this limit as a system property only.
-        if (System.getProperty(MAX_CONNECTIONS) == null) {
-            System.setProperty(MAX_CONNECTIONS, "100");
-        }
-    }
-
-    /** The configured address cannot be listened at. The message says what to change. */
-    public static final class CannotListenException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        CannotListenException(String message, Throwable cause) {
-            super(message, cause);
-        }
-    }
-
-    private PrometheusEndpoint(InetAddress host, HTTPServer server) {
-        this.host = host;
-        this.server = server;
-    }
+    private final Resource resource;
+    private final Supplier<Collection<MetricData>> own;
+    private final Supplier<ApplicationSnapshot> applications;
+    private final RateLimitedLog limitedLog;
+    private final ScrapeThreads threads;
+    private final HttpServer server;
 
     /**
-     * Listens until {@link #close}.
+     * Listens until {@link #close}. Several threads call the suppliers.
      *
-     * @param settings the address
-     * @param identity describes the plugin's own metrics; becomes {@code target_info}
-     * @param own collects the plugin's own metrics, cumulative; called by several threads
-     * @param applications collects application metrics, cumulative; attributes of their resources become labels; called by several
-     *     threads
-     * @throws CannotListenException if the address cannot be listened at
+     * @param resource describes the plugin's own metrics
+     * @param own collects the plugin's own metrics, cumulative
+     * @throws IOException if the address is unknown or in use
      */
-    public static PrometheusEndpoint open(
-            PrometheusSettings settings,
-            ServiceIdentity identity,
-            Supplier<Collection<MetricData>> own,
-            Supplier<Collection<MetricData>> applications) {
-        RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
-        PrometheusRegistry registry = new PrometheusRegistry();
-        registry.register((MultiCollector) () -> collect(identity.resource(), own, applications, limitedLog));
-        ExecutorService threads = new ScrapeThreads();
-        try {
-            InetAddress host = InetAddress.getByName(settings.host());
-            // The default configuration, not that of the environment, which is meant for an agent.
-            HTTPServer server = HTTPServer.builder(
-                            PrometheusProperties.builder().build())
-                    .inetAddress(host)
-                    .port(settings.port())
-                    .registry(registry)
-                    .executorService(threads)
-                    .registerHealthHandler(false)
-                    .errorHandlingPolicy(HttpErrorHandlingPolicy.builder()
-                            .errorReporter(failure -> log(failure, limitedLog))
-                            .build())
-                    .buildAndStart();
-            PrometheusEndpoint endpoint = new PrometheusEndpoint(host, server);
-            LOG.info("Prometheus can scrape application metrics and the plugin's own at {}", endpoint.url());
-            return endpoint;
-        } catch (IOException | SecurityException e) {
-            threads.shutdown();
-            throw new CannotListenException(
-                    "Prometheus cannot scrape this broker, because listening at " + settings.host() + ", port "
-                            + settings.port() + " failed: " + e.getMessage() + ". Set " + PrometheusSettings.PORT_KEY
-                            + " to a free port and " + PrometheusSettings.HOST_KEY
-                            + " to a name or an address of this host."
-                            + " An OpenTelemetry agent takes port 9464 by default, too",
-                    e);
+    public PrometheusEndpoint(PrometheusSettings settings, Resource resource, Supplier<Collection<MetricData>> own, Supplier<ApplicationSnapshot> applications, LongSupplier nanoClock) throws IOException {
+        this.resource = resource;
+        this.own = own;
+        this.applications = applications;
+        this.limitedLog = new RateLimitedLog(LOG, nanoClock);
+        this.threads = new ScrapeThreads(nanoClock);
+        InetAddress host = InetAddress.getByName(settings.host());
+        this.server = HttpServer.create(new InetSocketAddress(host, settings.port()), 0);
+        server.createContext(PATH, this::handle);
+        server.setExecutor(threads);
+        // The server's thread is a daemon only if a daemon starts it.
+        CompletableFuture.runAsync(server::start, threads).join();
+        LOG.info("Prometheus can scrape {} on {}, port {}", PATH, settings.host(), port());
+        if (!host.isLoopbackAddress() && Integer.getInteger(MAX_CONNECTIONS, 0) <= 0) {
+            LOG.warn("Other hosts can open any number of connections to port {}, and each takes a file descriptor."
+                    + " Add -D{}=100 to the JVM's options (KAFKA_OPTS)", port(), MAX_CONNECTIONS);
         }
     }
 
-    private static MetricSnapshots collect(
-            Resource resource,
-            Supplier<Collection<MetricData>> own,
-            Supplier<Collection<MetricData>> applications,
-            RateLimitedLog limitedLog) {
-        MetricFamilies families = new MetricFamilies(limitedLog);
-        families.addTarget(resource);
-        families.add(own.get());
-        families.addWithResourceLabels(applications.get());
-        return families.snapshots();
-    }
-
-    private static void log(Exception failure, RateLimitedLog limitedLog) {
-        if (failure instanceof IOException) {
-            LOG.debug("A scraper closed its connection", failure);
-        } else {
-            limitedLog.error("A scrape failed", failure);
+    /** Closes the connections of scrapes that exceed their time. To be called about once a second. */
+    public void abortSlowScrapes() {
+        if (threads.abortSlow()) {
+            limitedLog.warn("slow", "Aborted a scrape that took too long. Check who connects to port " + port() + ", or select fewer client.telemetry.applications.metrics");
         }
     }
 
-    /** Returns where metrics are served, such as {@code http://127.0.0.1:9464/metrics}. */
-    public String url() {
-        String address = host.getHostAddress();
-        return "http://" + (address.contains(":") ? '[' + address + ']' : address) + ':' + server.getPort() + PATH;
-    }
-
-    /** Stops listening and closes all connections; does not wait for a collection. Repeatable. */
+    /** Stops listening and closes all connections, without waiting for scrapes. Idempotent. */
     @Override
     public void close() {
-        server.close();
+        threads.shutdownNow();
+        server.stop(0);
+    }
+
+    int port() {
+        return server.getAddress().getPort();
+    }
+
+    /** After an exception the server closes the connection without the last chunk, so the scraper sees the failure. */
+    private void handle(HttpExchange exchange) throws IOException {
+        ExpositionFormatWriter format = FamilyWriter.format(header(exchange, "Accept"));
+        exchange.getResponseHeaders().set("Content-Type", format.getContentType());
+        if (exchange.getRequestMethod().equals("HEAD")) {
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, -1);
+        } else if (header(exchange, "Accept-Encoding").contains("gzip")) {
+            exchange.getResponseHeaders().set("Content-Encoding", "gzip");
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+            try (FastGzip gzip = new FastGzip(exchange.getResponseBody())) {
+                write(format, gzip);
+                gzip.finish();
+            }
+        } else {
+            exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
+            write(format, exchange.getResponseBody());
+        }
+        // Unlike HttpExchange.close, this lets the server see a failure and forget the connection.
+        exchange.getResponseBody().close();
+    }
+
+    private void write(ExpositionFormatWriter format, OutputStream body) throws IOException {
+        OutputStream buffered = new BufferedOutputStream(body, BUFFER_BYTES);
+        FamilyWriter writer = new FamilyWriter(format, buffered);
+        Scrape scrape = new Scrape(writer);
+        try {
+            scrape.writeOwn(resource, own.get());
+            scrape.writeApplications(applications.get());
+            writer.finish();
+        } catch (RuntimeException | Error unexpected) {
+            limitedLog.error("A scrape failed", unexpected);
+            throw new IOException(unexpected);
+        }
+        buffered.flush();
+    }
+
+    private static String header(HttpExchange exchange, String name) {
+        return String.join(",", exchange.getRequestHeaders().getOrDefault(name, List.of()));
+    }
+
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+
+        /** Frees the native memory, but does not complete the response. */
+        @Override
+        public void close() {
+            def.end();
+        }
     }
 }

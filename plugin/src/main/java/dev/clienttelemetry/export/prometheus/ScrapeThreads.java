@@ -4,63 +4,65 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Serves a few requests at once, each on a thread. If all threads are busy, a further request ends the one that has taken longest:
- * scrapers that stall keep nobody out.
- */
+/** Bounds the number and the duration of scrapes. The HTTP server closes the connection of a rejected request. */
 final class ScrapeThreads extends ThreadPoolExecutor {
-    /** How many requests are served at once. Each holds its response in memory. */
-    static final int MAX = 8;
+    static final int MAX_ACTIVE = 8;
+    static final int MAX_WAITING = 32;
+    static final Duration MAX_DURATION = Duration.ofSeconds(60);
 
-    /** Only until the interrupted thread is free. */
-    private static final int MAX_WAITING = 16;
+    /** Half of Prometheus' default timeout, so that a waiting scrape can still succeed. */
+    static final Duration MAX_DURATION_IF_OTHERS_WAIT = Duration.ofSeconds(5);
 
-    /** The threads that serve requests, in the order in which these began. */
-    private final Set<Thread> busy = new LinkedHashSet<>();
+    private final LongSupplier nanoClock;
 
-    ScrapeThreads() {
-        super(MAX, MAX, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
+    /** The active threads, oldest request first. */
+    @GuardedBy("this")
+    private final Map<Thread, Long> startNanos = new LinkedHashMap<>();
+
+    ScrapeThreads(LongSupplier nanoClock) {
+        super(MAX_ACTIVE, MAX_ACTIVE, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), task -> {
             Thread thread = new Thread(task, "client-telemetry-scrape");
             thread.setDaemon(true);
             return thread;
         });
+        this.nanoClock = nanoClock;
         allowCoreThreadTimeOut(true);
     }
 
-    @Override
-    public void execute(Runnable request) {
-        super.execute(request);
-        endLongest();
-    }
-
-    @Override
-    protected void beforeExecute(Thread thread, Runnable request) {
-        synchronized (busy) {
-            busy.add(thread);
-        }
-        endLongest();
-    }
-
-    /** Ends as many requests as wait. */
-    private void endLongest() {
-        synchronized (busy) {
-            if (busy.size() == MAX) {
-                // An interrupt closes the connection that the thread reads from or writes to.
-                busy.stream().limit(getQueue().size()).forEach(Thread::interrupt);
+    /** Aborts the requests that exceed their time, and returns whether there were any. */
+    synchronized boolean abortSlow() {
+        int waiting = startNanos.size() == MAX_ACTIVE ? getQueue().size() : 0;
+        int aborted = 0;
+        for (Map.Entry<Thread, Long> active : startNanos.entrySet()) {
+            Duration limit = aborted < waiting ? MAX_DURATION_IF_OTHERS_WAIT : MAX_DURATION;
+            if (nanoClock.getAsLong() - active.getValue() >= limit.toNanos()) {
+                // An interrupt closes the channel that the thread reads or writes.
+                active.getKey().interrupt();
+                aborted++;
             }
         }
+        return aborted > 0;
     }
 
     @Override
-    protected void afterExecute(Runnable request, Throwable failure) {
-        synchronized (busy) {
-            busy.remove(Thread.currentThread());
-        }
+    protected synchronized void beforeExecute(Thread thread, Runnable request) {
+        startNanos.put(thread, nanoClock.getAsLong());
+    }
+
+    @Override
+    protected synchronized void afterExecute(Runnable request, @Nullable Throwable failure) {
+        startNanos.remove(Thread.currentThread());
     }
 }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OtlpTransportConnectionTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aRefusedConnectionIsCalledThat(OtlpProtocol protocol) throws IOException {
+    void aRefusedConnectionIsExplained(OtlpProtocol protocol) throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
@@ -41,10 +41,10 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
     }
 
     @Test
-    void anUnknownHostIsCalledThat() {
+    void anUnknownHostIsExplained() {
         try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, "http://no-such-host.invalid:4317", Map.of())) {
             for (int i = 0; i < 2; i++) {
-                assertThat(send(connection, payload()).detail()).isEqualTo("unknown host: no-such-host.invalid");
+                assertThat(send(connection, payload()).detail()).isEqualTo("unknown host");
             }
         }
     }
@@ -58,7 +58,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void theWrongProtocolIsCalledThat(OtlpProtocol protocol) {
+    void theWrongProtocolIsExplained(OtlpProtocol protocol) {
         String other = protocol == OtlpProtocol.GRPC
                 ? receiver.httpEndpoint().toString()
                 : receiver.grpcEndpoint().toString();
@@ -68,7 +68,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
             assertThat(answer.outcome())
                     .as(answer.detail())
                     .isIn(ExportResult.Outcome.RETRY, ExportResult.Outcome.TIMEOUT);
-            assertThat(answer.detail()).contains("does the endpoint speak " + protocol.description() + "?");
+            assertThat(answer.detail()).contains("the endpoint speaks " + protocol.description());
         }
     }
 
@@ -84,14 +84,14 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
                     });
                     OtlpExporter connection = openAt(
                             protocol, hostile.endpoint().toString(), Map.of("otel.exporter.otlp.timeout", "20s"))) {
-                // Where it breaks, and how the system calls that, is by chance.
+                // The stage and the exception vary from run to run.
                 for (int i = 0; i < 30; i++) {
                     ExportResult answer = send(connection, payload());
 
                     assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                     assertThat(answer.detail())
                             .startsWith("the connection broke before an answer")
-                            .contains("does the endpoint speak " + protocol.description() + "?");
+                            .contains("the endpoint speaks " + protocol.description());
                 }
             }
         }

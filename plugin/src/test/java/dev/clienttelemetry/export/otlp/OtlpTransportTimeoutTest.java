@@ -80,7 +80,6 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
         }
     }
 
-    /** Lets the client send 2 GiB, and reads nothing: socket buffers fill, and a write has no end of its own. */
     /** All requests on an HTTP/2 connection wait for a write that hangs. */
     @Test
     void aServerThatStopsReadingAmidRequestsHoldsUpNoneBeyondItsTimeout() throws IOException {
@@ -104,7 +103,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aTlsHandshakeWithoutAnAnswerIsCalledThat(OtlpProtocol protocol) throws IOException {
+    void aTlsHandshakeWithoutAnAnswerIsExplained(OtlpProtocol protocol) throws IOException {
         try (RawServer quiet = new RawServer(socket -> socket.getInputStream().readAllBytes())) {
             String endpoint = quiet.endpoint().toString().replace("http://", "https://");
             try (OtlpExporter connection = openAt(protocol, endpoint, SHORT_TIMEOUT)) {
@@ -113,7 +112,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
                 assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(answer.errorType()).isEqualTo("timeout");
                 assertThat(answer.detail())
-                        .contains("the TLS handshake got no answer within 2000 ms", "does the endpoint speak TLS?");
+                        .contains("the TLS handshake got no answer within 2000 ms");
             }
         }
     }

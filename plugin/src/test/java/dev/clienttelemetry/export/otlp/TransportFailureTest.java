@@ -55,22 +55,11 @@ class TransportFailureTest {
 
     private OtlpTransport transport(OtlpProtocol protocol, Reachability reachability) {
         boolean grpc = protocol == OtlpProtocol.GRPC;
-        HttpUrl url = HttpUrl.get(
-                grpc
-                        ? receiver.grpcEndpoint() + "/opentelemetry.proto.collector.metrics.v1.MetricsService/Export"
-                        : receiver.httpEndpoint() + "/v1/metrics");
-        SenderSettings settings = new SenderSettings(
-                url,
-                Map.of(),
-                null,
-                Duration.ofMinutes(2),
-                Duration.ofMinutes(2),
-                null,
-                null,
-                RetryPolicy.getDefault());
-        return grpc
-                ? new GrpcTransport(settings, Headers.of(), reachability, Clock.systemUTC())
-                : new HttpTransport(settings, Headers.of(), reachability, Clock.systemUTC());
+        Map<String, String> settings = Map.of(
+                "otel.exporter.otlp.protocol", protocol.configured(),
+                "otel.exporter.otlp.endpoint", String.valueOf(grpc ? receiver.grpcEndpoint() : receiver.httpEndpoint()),
+                "otel.exporter.otlp.timeout", "2m");
+        return OtlpTransport.create(OtlpSettings.parse(OtelProperties.of(settings, Map.of(), Map.of())), reachability);
     }
 
     private static ExportResult send(OtlpTransport transport, MessageWriter payload) {
@@ -136,7 +125,7 @@ class TransportFailureTest {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void noThreadDiesOfWhatIsDoneWithAnAnswer(OtlpProtocol protocol) {
+    void aFailingCallbackKillsNoThread(OtlpProtocol protocol) {
         Reachability reachability =
                 new Reachability("endpoint", org.slf4j.LoggerFactory.getLogger("test"), System::nanoTime);
         OtlpTransport transport = transport(protocol, reachability);

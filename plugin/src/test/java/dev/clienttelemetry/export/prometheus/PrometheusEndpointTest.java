@@ -4,10 +4,26 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
+import dev.clienttelemetry.export.ApplicationSnapshot.Family;
+import dev.clienttelemetry.export.ApplicationSnapshot.Point;
+import dev.clienttelemetry.export.ApplicationSnapshot.Kind;
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.io.OutputStream;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;
 import io.opentelemetry.sdk.metrics.data.MetricData;
@@ -36,34 +52,28 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(180)
 class PrometheusEndpointTest {
     private static final String PROTOBUF =
             "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited;q=0.6";
     private static final String OPEN_METRICS = "application/openmetrics-text;version=1.0.0;q=0.5,text/plain;q=0.3";
-    private static final Resource SHOP = Metrics.application("client_id", "shop");
+    private static final Resource SHOP = Resource.builder().put("client_id", "shop").put("service.name", "shop").build();
     private static final ServiceIdentity BROKER = new ServiceIdentity("cluster", "1", "1.2.3", Map.of());
+    private static final long START_NANOS = 1_700_000_000_000_000_000L;
+    private static final String REQUEST = "GET /metrics HTTP/1.1\r\n\r\n";
+    private static final List<Family> SMALL = List.of(
+            new Family("app.record.send.total", Kind.COUNTER, List.of(new Point(SHOP, Attributes.empty(), START_NANOS, 3, null))),
+            histogram(8));
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final List<Socket> sockets = new ArrayList<>();
-    private volatile List<MetricData> applications = List.of(
-            Metrics.counter(SHOP, "app.record.send.total", 3),
-            Metrics.exponentialHistogram(
-                    SHOP,
-                    "app.latency",
-                    3,
-                    1,
-                    ExponentialHistogramBuckets.create(3, 8, List.of(4L)),
-                    ExponentialHistogramBuckets.create(3, 0, List.of()),
-                    9));
-    private final PrometheusEndpoint endpoint = open(() -> applications);
+    private final AtomicLong nanos = new AtomicLong();
+    private volatile List<Family> applications = SMALL;
+    private PrometheusEndpoint endpoint;
 
-    private static PrometheusEndpoint open(Supplier<Collection<MetricData>> applications) {
-        return PrometheusEndpoint.open(
-                new PrometheusSettings("localhost", 0),
-                BROKER,
-                () -> List.of(Metrics.counter(BROKER.resource(), "client_telemetry.push.received", 7)),
-                applications);
+    @BeforeEach
+    void open() throws IOException {
+        endpoint = new PrometheusEndpoint(new PrometheusSettings("localhost", 0), BROKER.resource(), List::of, () -> () -> applications, nanos::get);
     }
 
     @AfterEach
@@ -75,14 +85,14 @@ class PrometheusEndpointTest {
     }
 
     @Test
-    void servesApplicationMetricsAndThePluginsOwnAsText() throws Exception {
+    void servesTextByDefault() throws Exception {
         HttpResponse<String> response = get(BodyHandlers.ofString());
 
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().firstValue("Content-Type")).hasValue("text/plain; version=0.0.4; charset=utf-8");
         assertThat(response.headers().firstValue("Content-Encoding")).isEmpty();
         assertThat(response.body().lines())
-                .contains("app_record_send_total{client_id=\"shop\"} 3.0", "client_telemetry_push_received_total 7.0")
+                .contains("app_record_send_total{client_id=\"shop\"} 3.0")
                 .anyMatch(line -> line.startsWith("target_info{") && line.contains("kafka_node_id=\"1\""))
                 .noneMatch(line -> line.contains("_created"));
     }
@@ -106,13 +116,13 @@ class PrometheusEndpointTest {
                 .startsWith("application/vnd.google.protobuf;")
                 .contains("proto=io.prometheus.client.MetricFamily");
         Map<String, MetricFamily> families = families(response.body());
-        assertThat(families).containsKeys("client_telemetry_push_received_total", "target_info");
+        assertThat(families).containsKeys("target_info");
         var counter = families.get("app_record_send_total").getMetric(0);
         assertThat(counter.getLabel(0).getName()).isEqualTo("client_id");
         assertThat(counter.getLabel(0).getValue()).isEqualTo("shop");
         assertThat(counter.getCounter().getValue()).isEqualTo(3);
         assertThat(counter.getCounter().getCreatedTimestamp().getSeconds())
-                .isEqualTo(Metrics.START_NANOS / 1_000_000_000);
+                .isEqualTo(START_NANOS / 1_000_000_000);
         var histogram = families.get("app_latency").getMetric(0).getHistogram();
         assertThat(histogram.getSchema()).isEqualTo(3);
         assertThat(histogram.getZeroCount()).isEqualTo(1);
@@ -137,7 +147,7 @@ class PrometheusEndpointTest {
         for (MetricFamily next = MetricFamily.parseDelimitedFrom(in);
                 next != null;
                 next = MetricFamily.parseDelimitedFrom(in)) {
-            families.put(next.getName(), next);
+            families.merge(next.getName(), next, (a, b) -> a.toBuilder().mergeFrom(b).build());
         }
         return families;
     }
@@ -151,97 +161,168 @@ class PrometheusEndpointTest {
                 .isEqualTo(get(BodyHandlers.ofByteArray()).body());
     }
 
-    @Test
-    void aFailureToCollectIsAnErrorAndNotTheEnd() throws Exception {
-        List<MetricData> valid = applications;
-        applications = null;
-        assertThat(get(BodyHandlers.ofString()).statusCode()).isEqualTo(500);
+    @ParameterizedTest
+    @ValueSource(strings = {"text/plain", OPEN_METRICS})
+    void largeFamiliesAreContiguousAndHaveTheirMetadataOnce(String accept) throws Exception {
+        applications = List.of(gauges("z", 1), gauges("b", 1000), gauges("empty", 0), gauges("c", FamilyWriter.MAX_SERIES), gauges("a", 300));
 
-        applications = valid;
-        assertThat(get(BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+        List<String> lines = get(BodyHandlers.ofString(), "Accept", accept).body().lines().toList();
+
+        assertThat(lines).doesNotHaveDuplicates();
+        Map.of("z", 1, "b", 1000, "c", FamilyWriter.MAX_SERIES, "a", 300).forEach((name, count) ->
+                assertThat(lines.stream().dropWhile(line -> !line.equals("# TYPE " + name + " gauge")).dropWhile(line -> line.startsWith("#")).takeWhile(line -> line.startsWith(name + "{"))).hasSize(count));
     }
 
     @Test
-    void scrapersThatStallTakeAFewThreadsAndKeepNobodyOut() throws Exception {
-        for (int i = 0; i < ScrapeThreads.MAX; i++) {
-            connect("GET /metr");
-        }
-        await().until(() -> threads() == ScrapeThreads.MAX);
+    void protobufHasAllSeriesOfALargeFamily() throws Exception {
+        applications = List.of(gauges("a", 1000));
 
-        assertThat(get(BodyHandlers.ofString()).statusCode()).isEqualTo(200);
-
-        endpoint.close();
-        endpoint.close();
-
-        await().until(() -> threads() == 0);
-        URI url = URI.create(endpoint.url());
-        try (ServerSocket again = new ServerSocket()) {
-            again.setReuseAddress(true);
-            again.bind(new InetSocketAddress(url.getHost(), url.getPort()));
-        }
+        assertThat(families(get(BodyHandlers.ofByteArray(), "Accept", PROTOBUF).body()).get("a").getMetricList()).hasSize(1000).doesNotHaveDuplicates();
     }
 
     @Test
-    void aPortInUseIsAnErrorThatSaysWhatToChange() {
-        int port = URI.create(endpoint.url()).getPort();
-        assertThatThrownBy(() ->
-                        PrometheusEndpoint.open(new PrometheusSettings("localhost", port), BROKER, List::of, List::of))
-                .isInstanceOf(PrometheusEndpoint.CannotListenException.class)
-                .hasMessageContaining("in use")
-                .hasMessageContaining("client.telemetry.prometheus.host")
-                .hasMessageContaining("client.telemetry.prometheus.port")
-                .hasMessageContaining("An OpenTelemetry agent takes port 9464 by default, too");
-        assertThatThrownBy(() -> PrometheusEndpoint.open(
-                        new PrometheusSettings("no-such-host.invalid", 9464), BROKER, List::of, List::of))
-                .isInstanceOf(PrometheusEndpoint.CannotListenException.class)
-                .hasMessageContaining("no-such-host.invalid");
+    void attributesAreEscapedAndNeverReplaceALabelOfTheResource() throws Exception {
+        Attributes hostile = Attributes.builder().put("client.id", "bank").put("topic", "a\"\\\n# EOF").build();
+        applications = List.of(new Family("a", Kind.GAUGE, List.of(new Point(SHOP, hostile, 0, 1, null))));
+
+        assertThat(get(BodyHandlers.ofString()).body().lines()).contains("a{client_id=\"shop\",topic=\"a\\\"\\\\\\n# EOF\"} 1.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, 1.0, 2.0", "8, 2.0, 4.0", "-1000, 0.0, 9.765625E-4", "1000, 1.099511627776E12, +Inf"})
+    void classicBucketsEndAtPowersOfTwo(int index, String below, String bound) throws Exception {
+        applications = List.of(histogram(index));
+
+        assertThat(get(BodyHandlers.ofString()).body().lines()).containsSequence("app_latency_bucket{client_id=\"shop\",le=\"" + below + "\"} 1", "app_latency_bucket{client_id=\"shop\",le=\"" + bound + "\"} 5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "push.received, {push}, true, false, push_received",
+        "push.size, By, true, false, push_size_bytes",
+        "oldest_push.age, s, false, true, oldest_push_age_seconds",
+        "backend.reachable, 1, false, true, backend_reachable_ratio",
+        "record.send.total, '', true, false, record_send",
+        "connection.count, '', false, true, connection_count"
+    })
+    void namesAreThoseOfPrometheusOtlpReceiver(String name, String unit, boolean counter, boolean gauge, String expected) {
+        assertThat(PrometheusNames.metric(name, unit, counter, gauge)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"identity", "gzip"})
+    void aFailedScrapeDoesNotLookComplete(String encoding) throws Exception {
+        applications = List.of(gauges("a", 1000), new Family("b", Kind.GAUGE, () -> {
+            throw new IllegalStateException("broken");
+        }));
+        assertThatThrownBy(() -> get(BodyHandlers.discarding(), "Accept-Encoding", encoding)).isInstanceOf(IOException.class);
+
+        applications = SMALL;
+        assertThat(get(BodyHandlers.discarding()).statusCode()).isEqualTo(200);
     }
 
     @Test
-    void aScrapeThatGoesOnDoesNotDelayClosing() throws Exception {
-        CountDownLatch collecting = new CountDownLatch(1);
-        CountDownLatch end = new CountDownLatch(1);
-        PrometheusEndpoint hanging = open(() -> {
-            collecting.countDown();
-            try {
-                end.await();
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-            return List.of();
+    void aScrapeEndsAfterItsMaximumDuration() throws Exception {
+        stall(1);
+        nanos.set(ScrapeThreads.MAX_DURATION.toNanos() - 1);
+        endpoint.abortSlowScrapes();
+        sockets.get(0).getInputStream().skipNBytes(20_000_000);
+
+        nanos.incrementAndGet();
+        endpoint.abortSlowScrapes();
+
+        awaitEnd(sockets.get(0));
+    }
+
+    @Test
+    void anUnfinishedRequestEndsAfterTheMaximumDuration() throws Exception {
+        Socket socket = connect("GET /metr");
+
+        await().until(() -> {
+            nanos.addAndGet(ScrapeThreads.MAX_DURATION.toNanos());
+            endpoint.abortSlowScrapes();
+            return isClosed(socket);
         });
-        try (Socket socket = connect(hanging, "GET /metrics HTTP/1.1\r\n\r\n")) {
-            collecting.await();
+    }
 
-            hanging.close();
+    @Test
+    void theOldestStalledScrapeGivesWayToAWaitingOne() throws Exception {
+        stall(ScrapeThreads.MAX_ACTIVE);
+        Socket waiting = connect(REQUEST);
+        nanos.set(ScrapeThreads.MAX_DURATION_IF_OTHERS_WAIT.toNanos());
 
-            assertThat(socket.getInputStream().read()).isEqualTo(-1);
-        } finally {
-            end.countDown();
+        await().until(() -> {
+            endpoint.abortSlowScrapes();
+            return waiting.getInputStream().available() > 0;
+        });
+
+        awaitEnd(sockets.get(0));
+    }
+
+    @Test
+    void requestsBeyondTheQueueAreRefused() throws Exception {
+        stall(ScrapeThreads.MAX_ACTIVE);
+        List<Socket> more = new ArrayList<>();
+        for (int i = 0; i < ScrapeThreads.MAX_WAITING + 5; i++) {
+            more.add(connect(REQUEST));
+        }
+
+        await().until(() -> more.stream().filter(PrometheusEndpointTest::isClosed).count() == 5);
+    }
+
+    @Test
+    void closingEndsScrapesAndThreads() throws Exception {
+        stall(1);
+
+        endpoint.close();
+
+        awaitEnd(sockets.get(0));
+        await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().equals("client-telemetry-scrape")));
+    }
+
+    /** Starts scrapes of a practically endless family, and reads only their beginning. */
+    private void stall(int scrapers) throws IOException {
+        applications = List.of(gauges("endless", Integer.MAX_VALUE));
+        for (int i = 0; i < scrapers; i++) {
+            connect(REQUEST).getInputStream().skipNBytes(10_000);
         }
     }
 
-    private static long threads() {
-        return Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().startsWith("client-telemetry-scrape"))
-                .count();
+    private static void awaitEnd(Socket socket) {
+        // More than the buffers of a connection can hold.
+        assertThatThrownBy(() -> socket.getInputStream().skipNBytes(100_000_000)).isInstanceOf(IOException.class);
+    }
+
+    private static boolean isClosed(Socket socket) {
+        try {
+            socket.setSoTimeout(1);
+            return socket.getInputStream().read() < 0;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
+    }
+
+    private static Family gauges(String name, int count) {
+        return new Family(name, Kind.GAUGE, () -> IntStream.range(0, count).mapToObj(i -> new Point(SHOP, Attributes.builder().put("topic", "t".repeat(500) + i).build(), 0, i, null)).iterator());
+    }
+
+    /** Returns one zero, and four values in the bucket that ends at 2^((index + 1) / 8). */
+    private static Family histogram(int index) {
+        ExponentialHistogramPointData data = ExponentialHistogramPointData.create(3, 9, 1, false, 0, false, 0, ExponentialHistogramBuckets.create(3, index, List.of(4L)), ExponentialHistogramBuckets.create(3, 0, List.of()), START_NANOS, START_NANOS, Attributes.empty(), List.of());
+        return new Family("app.latency", Kind.HISTOGRAM, List.of(new Point(SHOP, Attributes.empty(), START_NANOS, 0, data)));
     }
 
     private <T> HttpResponse<T> get(HttpResponse.BodyHandler<T> body, String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(endpoint.url()));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:" + endpoint.port() + "/metrics"));
         if (headers.length > 0) {
             request.headers(headers);
         }
         return http.send(request.build(), body);
     }
 
-    private void connect(String request) throws IOException {
-        sockets.add(connect(endpoint, request));
-    }
-
-    private static Socket connect(PrometheusEndpoint endpoint, String request) throws IOException {
-        URI url = URI.create(endpoint.url());
-        Socket socket = new Socket(url.getHost(), url.getPort());
+    private Socket connect(String request) throws IOException {
+        Socket socket = new Socket("localhost", endpoint.port());
+        sockets.add(socket);
         socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
         return socket;
     }

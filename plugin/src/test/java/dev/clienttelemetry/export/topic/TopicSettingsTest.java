@@ -141,4 +141,11 @@ class TopicSettingsTest {
         complete.put("value.serializer", "org.apache.kafka.common.serialization.ByteArraySerializer");
         return complete;
     }
+
+    @Test
+    void theAdminClientGetsTheKeysOfCustomLoginClasses() {
+        Map<String, Object> producer = TopicSettings.producer(Map.of("oauth.client.id", "broker"), 64 << 20);
+
+        assertThat(new TopicSettings("t", true, 1, 1, -1, -1, producer).admin()).containsEntry("oauth.client.id", "broker").doesNotContainKeys("acks", "retries");
+    }
 }

@@ -65,7 +65,8 @@ public final class ReceiverTls {
         return trustManagers == null ? null : trustManagers.clone();
     }
 
-    SSLContext context() {
+    /** Returns a new context with these certificates. */
+    public SSLContext context() {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keyManagers, trustManagers, null);
