@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.connection;
 
-import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.message.NearestName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -142,7 +142,9 @@ public final class ClientSettings {
             putSsl(settings, listener);
         }
         settings.putAll(own);
-        if (ConfigText.of(settings.get(SECURITY_PROTOCOL)).toUpperCase(Locale.ROOT).endsWith("SSL")) {
+        if (ConfigText.of(settings.get(SECURITY_PROTOCOL))
+                .toUpperCase(Locale.ROOT)
+                .endsWith("SSL")) {
             settings.putIfAbsent("ssl.engine.factory.class", RenewingSslEngineFactory.class);
         }
         // The broker's reporters already run, and this client would push its metrics to the plugin that created it.

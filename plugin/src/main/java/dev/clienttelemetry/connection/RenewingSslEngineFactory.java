@@ -4,17 +4,16 @@
  */
 package dev.clienttelemetry.connection;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import org.jspecify.annotations.Nullable;
 import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import java.security.KeyStore;
-import java.util.Map;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import org.apache.kafka.common.security.auth.SslEngineFactory;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -22,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * and the plugin's clients live as long as the broker. Thread-safe.
  */
 public final class RenewingSslEngineFactory implements SslEngineFactory {
-    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(RenewingSslEngineFactory.class), System::nanoTime);
+    private final RateLimitedLog log =
+            new RateLimitedLog(LoggerFactory.getLogger(RenewingSslEngineFactory.class), System::nanoTime);
     private volatile Map<String, Object> configs = Map.of();
     private volatile DefaultSslEngineFactory current = new DefaultSslEngineFactory();
 

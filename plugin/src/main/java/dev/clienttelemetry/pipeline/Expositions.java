@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import java.io.IOException;
-import java.time.Duration;
 import dev.clienttelemetry.application.ApplicationMetrics;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.prometheus.PrometheusEndpoint;
@@ -19,6 +17,8 @@ import dev.clienttelemetry.metrics.JmxExposition;
 import dev.clienttelemetry.metrics.OpenTelemetryExposition;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,11 @@ final class Expositions {
         this.exported = new CollectingReader(temporalityPreference);
     }
 
-    void open(ServiceIdentity identity, @Nullable PrometheusSettings prometheus, ApplicationMetrics applications, Timer timer) {
+    void open(
+            ServiceIdentity identity,
+            @Nullable PrometheusSettings prometheus,
+            ApplicationMetrics applications,
+            Timer timer) {
         if (isBroker()) {
             onClose.add(new JmxExposition(metrics)::close);
         }
@@ -57,13 +61,19 @@ final class Expositions {
             CollectingReader scraped = new CollectingReader("cumulative");
             onClose.add(new OpenTelemetryExposition(metrics, scraped, addresses, identity)::close);
             try {
-                PrometheusEndpoint endpoint = new PrometheusEndpoint(prometheus, identity.resource(), scraped::collect, applications::snapshot, System::nanoTime);
+                PrometheusEndpoint endpoint = new PrometheusEndpoint(
+                        prometheus, identity.resource(), scraped::collect, applications::snapshot, System::nanoTime);
                 onClose.add(0, endpoint::close);
                 timer.every(Duration.ofSeconds(1), endpoint::abortSlowScrapes);
             } catch (IOException e) {
-                LOG.error("Prometheus cannot scrape this broker, because listening on {}, port {} failed: {}."
-                        + " Check {} and {}. An OpenTelemetry agent also uses port 9464 by default",
-                        prometheus.host(), prometheus.port(), e.getMessage(), PrometheusSettings.HOST_KEY, PrometheusSettings.PORT_KEY);
+                LOG.error(
+                        "Prometheus cannot scrape this broker, because listening on {}, port {} failed: {}."
+                                + " Check {} and {}. An OpenTelemetry agent also uses port 9464 by default",
+                        prometheus.host(),
+                        prometheus.port(),
+                        e.getMessage(),
+                        PrometheusSettings.HOST_KEY,
+                        PrometheusSettings.PORT_KEY);
             }
         }
     }

@@ -85,7 +85,15 @@ abstract class BrokerReporter implements MetricsReporter {
         RequestClient.prepare();
         receiver.connect(pipeline);
         warnOfJars(BrokerReporter.class.getClassLoader());
-        if (config.isJmxReporterMissing() && kafkaMajorVersion() >= 4) {
+        RunningKafka kafka = RunningKafka.detect();
+        if (kafka.decompressesWithoutLimit()) {
+            LOG.warn(
+                    "Kafka {} decompresses client telemetry without a limit, before any plugin sees it. While a"
+                            + " telemetry plugin is installed, any client that can connect can exhaust this broker's heap."
+                            + " Upgrade to Kafka 4.2.2, 4.3.1, 4.4.0 or later, or trust all clients; see SECURITY.md",
+                    kafka.version());
+        }
+        if (config.isJmxReporterMissing() && kafka.isAtLeast(4, 0, 0)) {
             LOG.warn(
                     "metric.reporters does not name org.apache.kafka.common.metrics.JmxReporter, its default since Kafka 4.0, so"
                             + " most of the broker's JMX metrics are missing. Add it to the list unless that is intended");
@@ -173,15 +181,6 @@ abstract class BrokerReporter implements MetricsReporter {
                     "The plugin is on the class path {} times, and the first one is used: {}. Delete all but one",
                     jars.size(),
                     String.join(", ", jars));
-        }
-    }
-
-    private static int kafkaMajorVersion() {
-        String version = RunningKafka.version();
-        try {
-            return version == null ? 0 : Integer.parseInt(version.split("\\.")[0]);
-        } catch (NumberFormatException unknown) {
-            return 0;
         }
     }
 }

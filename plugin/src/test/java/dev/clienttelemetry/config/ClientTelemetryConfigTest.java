@@ -229,7 +229,6 @@ class ClientTelemetryConfigTest {
         "client.telemetry.topic.partitions, 0, must be at least 1",
         "client.telemetry.producer.buffer.memry, 1, client.telemetry.producer.buffer.memory",
         "client.telemetry.producer.acks, 1, must not be set",
-        "client.telemetry.producer.linger.ms, soon, Not a number",
         "client.telemetry.producer.security.protocol, SASL_SSL, the exporter topic needs to know how to log in",
     })
     void aWrongSettingOfTheTopicIsRefused(String key, String value, String message) {

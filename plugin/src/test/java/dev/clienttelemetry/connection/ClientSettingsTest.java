@@ -166,11 +166,11 @@ class ClientSettingsTest {
         "security.protocol,''",
         "ssl.engine.factory.class,no.such.Factory",
     })
-    void anInvalidValueIsRefusedAtTheStartByItsWholeKey(String key, String value) {
+    void anInvalidValueIsRefusedAtTheStartWithItsPrefixAndKey(String key, String value) {
         assertThatThrownBy(() -> ClientSettings.check(PluginClient.ADMIN, broker(Map.of(key, value)), "id"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageStartingWith("Invalid value " + value + " for ")
-                .hasMessageContaining("client.telemetry.admin." + key + ": ");
+                .hasMessageStartingWith("In client.telemetry.admin.*: Invalid value " + value)
+                .hasMessageContaining(key + ": ");
     }
 
     @Test
@@ -210,7 +210,7 @@ class ClientSettingsTest {
         own.put("security.protocol", "${file:" + values + ":ms}");
         assertThatThrownBy(() -> ClientSettings.check(PluginClient.ADMIN, broker(own), "id"))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("client.telemetry.admin.security.protocol");
+                .hasMessageContainingAll("client.telemetry.admin.", "security.protocol");
     }
 
     private static Map<String, String> broker(Map<String, String> own) {

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
@@ -31,16 +30,26 @@ class KeyStoreRenewalTest {
     void newConnectionsPresentTheLastValidKeyStore(PluginClient kind, @TempDir Path directory) throws Exception {
         Certificates authority = new Certificates(directory);
         Path keyStore = authority.issue("first").keyStore();
-        try (SSLServerSocket listener = (SSLServerSocket) authority.mutualTls().context().getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (SSLServerSocket listener = (SSLServerSocket) authority
+                .mutualTls()
+                .context()
+                .getServerSocketFactory()
+                .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listener.setNeedClientAuth(true);
             listener.setSoTimeout(60_000);
             Map<String, String> broker = Map.of(
-                    "listeners", "SSL://127.0.0.1:" + listener.getLocalPort(),
-                    "inter.broker.listener.name", "SSL",
-                    "ssl.keystore.location", keyStore.toString(),
-                    "ssl.keystore.password", new String(authority.password()),
-                    "ssl.truststore.location", authority.trustStore().toString(),
-                    "ssl.truststore.password", new String(authority.password()));
+                    "listeners",
+                    "SSL://127.0.0.1:" + listener.getLocalPort(),
+                    "inter.broker.listener.name",
+                    "SSL",
+                    "ssl.keystore.location",
+                    keyStore.toString(),
+                    "ssl.keystore.password",
+                    new String(authority.password()),
+                    "ssl.truststore.location",
+                    authority.trustStore().toString(),
+                    "ssl.truststore.password",
+                    new String(authority.password()));
             Runnable close = start(kind, ClientSettings.of(kind, broker, "renewal"));
             try {
                 assertThat(nextPeer(listener)).isEqualTo("CN=first");

@@ -10,8 +10,11 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaVersion;
+import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
+import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +44,7 @@ class MatrixIT {
             List.of(System.getProperty("matrix").split(","));
 
     private static final String NEWEST = AppInfoParser.getVersion();
+    private static final byte GZIP = 1;
     private static final int RECORDS = 500;
     private static final String SENT = "org.apache.kafka.producer.record.send.total";
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
@@ -54,7 +59,8 @@ class MatrixIT {
     /** System property: the page {@code compatibility.md}, or empty. */
     private static final String PAGE = System.getProperty("matrix.page");
 
-    private static final String TABLE = "|---|---|---|---|---|";
+    private static final String TABLE = "|---|---|---|---|---|---|";
+    private static final String NO_LIMIT = "decompresses client telemetry without a limit";
     private static final List<String> ROWS = new ArrayList<>();
 
     /** One broker. */
@@ -97,6 +103,7 @@ class MatrixIT {
     @MethodSource
     void thePackagedJarWorks(Row row) throws Exception {
         List<String> missing;
+        boolean limited;
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
                 .version(row.kafka())
                 .reporter(row.reporter())
@@ -124,18 +131,38 @@ class MatrixIT {
                 assertThat(jmx.ours())
                         .contains("ClientMetricsPluginErrorCount", "ClientMetricsBackendReachable,exporter=");
             }
-            broker.node().stop();
             assertThat(suspicious(broker.node().log())).isEmpty();
+            limited = limitsDecompression(broker, row);
+            assertThat(broker.node().log().contains(NO_LIMIT))
+                    .as("the warning at the start")
+                    .isEqualTo(!limited);
+            broker.node().stop();
+            assertThat(suspicious(broker.node().log())).noneMatch(line -> line.contains("dev.clienttelemetry"));
             assertThat(broker.node().log()).contains("no push was pending");
             assertThat(broker.node().standardError()).doesNotContain("dev.clienttelemetry");
         }
         ROWS.add(String.format(
-                "| %s | `%s` | %d | %s | %s |",
+                "| %s | `%s` | %d | %s | %s | %s |",
                 row.kafka(),
                 row.reporter().replaceAll(".*\\.", ""),
                 row.jdk(),
                 row.kafka().equals(NEWEST) ? NEWEST : row.kafka() + ", " + NEWEST,
-                missing.isEmpty() ? "none" : "`" + String.join("`, `", missing) + "`"));
+                missing.isEmpty() ? "none" : "`" + String.join("`, `", missing) + "`",
+                limited ? "yes" : "**no**"));
+    }
+
+    /** Pushes valid OTLP that is twice as large as telemetry.max.bytes after decompression. */
+    private static boolean limitsDecompression(BrokerWithPlugin broker, Row row) throws IOException {
+        byte[] large = MetricsData.newBuilder()
+                .addResourceMetrics(ResourceMetrics.newBuilder().setSchemaUrl("x".repeat(2 << 20)))
+                .build()
+                .toByteArray();
+        try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "large")) {
+            client.subscribe();
+            Errors error = client.push(RawClient.gzip(large), GZIP, false);
+            // Kafka 3.7 leaves decompression to the plugin, which drops such a push without an error: see OldBrokerIT.
+            return error != Errors.NONE || !KafkaVersion.of(row.kafka()).isAtLeast(3, 8);
+        }
     }
 
     /** Has clients of a version send and read, and compares what arrives of their counters with what they counted. */
@@ -217,6 +244,7 @@ class MatrixIT {
     private static List<String> suspicious(String log) {
         return log.lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
+                .filter(line -> !line.contains(NO_LIMIT))
                 .filter(line -> line.contains("client-telemetry")
                         || line.contains("clienttelemetry")
                         || line.contains("client.telemetry")

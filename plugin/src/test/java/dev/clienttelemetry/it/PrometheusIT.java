@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.broker.FreePorts;
+import dev.clienttelemetry.testing.broker.MavenArtifacts;
+import dev.clienttelemetry.testing.client.HostilePushes;
+import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +25,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,33 +34,39 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What Prometheus itself makes of the endpoint of a running broker. Needs the directory with Debian's {@code prometheus} and
+ * A real Prometheus scrapes a running broker. Needs the directory with Debian's {@code prometheus} and
  * {@code promtool} 3 in the environment variable PROMETHEUS ({@code src/build/fetch-prometheus.sh} fetches them).
  */
+@Tag("extended")
 class PrometheusIT {
     private static final String LATENCY = "org.apache.kafka.producer.request.latency.avg";
 
     @Test
-    void prometheusScrapesABrokerThatSendsNothing(@TempDir Path directory) throws Exception {
+    void prometheusScrapesABrokerThatAlsoRunsJmxExporter(@TempDir Path directory) throws Exception {
         Path binaries = Prometheus.binaries();
         assumeTrue(binaries != null, "skipped: PROMETHEUS names no directory with prometheus and promtool");
         int port = FreePorts.next();
+        int agentPort = FreePorts.next();
+        String agent = jmxExporter(directory, agentPort);
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
                         .property("client.telemetry.exporters", "prometheus")
                         .property("client.telemetry.prometheus.port", String.valueOf(port))
                         .property("client.telemetry.applications.interval.ms", "1000")
                         .property("client.telemetry.applications.histograms", LATENCY)
+                        .property("metrics.jmx.exclude", "kafka.server:type=client-metrics,client_instance_id=.*")
+                        .cluster(cluster -> cluster.jvmOptions(agent, "-Djdk.httpserver.maxConnections=100"))
                         .start();
                 Prometheus prometheus = Prometheus.start(binaries, directory, "localhost:" + port);
                 KafkaProducer<String, String> producer = broker.producer("shop")) {
             producer.send(new ProducerRecord<>("orders", "an order")).get();
 
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(prometheus
-                            .query("client_telemetry_push_received_total > 1")
+                            .query("client_telemetry_push_received_total{kafka_node_id=\"1\"} > 1")
                             .values())
                     .hasSize(1));
             assertThat(prometheus.target()).isEqualTo("up");
@@ -87,11 +97,13 @@ class PrometheusIT {
             assertThat(promtoolFinds(binaries, directory, port).lines())
                     .allMatch(line -> line.startsWith("kafka_application_org_apache_kafka_")
                             && line.endsWith(" metric names should not contain abbreviated units"));
-            // The library's format for people needs classes of Protocol Buffers that nothing else does.
-            try (InputStream text = URI.create("http://localhost:" + port + "/metrics?debug=prometheus-protobuf")
+            assertLargeFamilyArrives(broker, prometheus);
+            try (InputStream jmx = URI.create("http://localhost:" + agentPort + "/metrics")
                     .toURL()
                     .openStream()) {
-                assertThat(text.readAllBytes()).isNotEmpty();
+                assertThat(new String(jmx.readAllBytes(), StandardCharsets.UTF_8))
+                        .contains("ClientMetricsPluginExportCount", "kafka_server_client_metrics_instance_count")
+                        .doesNotContain("client_instance_id");
             }
             // Accepted and not sent.
             assertThat(broker.requests()).isEmpty();
@@ -105,6 +117,40 @@ class PrometheusIT {
                 again.bind(new InetSocketAddress(InetAddress.getByName("localhost"), port));
             }
         }
+    }
+
+    /** Returns the JVM option for the real agent, whose HTTP server starts before the plugin's. */
+    private static String jmxExporter(Path directory, int port) throws IOException {
+        String pom = """
+                <project>
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>dev.clienttelemetry</groupId><artifactId>jmx-exporter</artifactId><version>1</version>
+                  <dependencies><dependency>
+                    <groupId>io.prometheus.jmx</groupId><artifactId>jmx_prometheus_javaagent</artifactId><version>1.0.1</version>
+                    <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+                  </dependency></dependencies>
+                  <build><plugins><plugin>
+                    <artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version>
+                  </plugin></plugins></build>
+                </project>
+                """;
+        Path jar = MavenArtifacts.layOut("jmx-exporter", pom, "jmx_exporter", List.of(), name -> {})
+                .resolve("libs/jmx_prometheus_javaagent-1.0.1.jar");
+        Path config =
+                Files.writeString(directory.resolve("jmx.yaml"), "includeObjectNames: ['kafka.server:type=?lient*,*']");
+        return "-javaagent:" + jar + "=localhost:" + port + ":" + config;
+    }
+
+    /** Such a family is several messages in protobuf. */
+    private static void assertLargeFamilyArrives(BrokerWithPlugin broker, Prometheus prometheus) throws IOException {
+        try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "wide")) {
+            client.subscribe();
+            client.push(HostilePushes.LONG_TOPICS.payload(0));
+        }
+        String query = "sum(kafka_application_org_apache_kafka_consumer_fetch_manager_records_consumed_total)";
+        await().atMost(BrokerWithPlugin.ARRIVAL)
+                .untilAsserted(
+                        () -> assertThat(prometheus.query(query).values()).containsExactly(900.0));
     }
 
     /** Opens many connections with unfinished requests, of which the broker closes most. */

@@ -4,22 +4,18 @@
  */
 package dev.clienttelemetry.reporter;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import dev.clienttelemetry.memory.Heap;
-import dev.clienttelemetry.testing.client.HostilePushes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
+import dev.clienttelemetry.memory.Heap;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.pipeline.Pipeline;
 import dev.clienttelemetry.pipeline.PushPayloadTest;
 import dev.clienttelemetry.testing.broker.FreePorts;
+import dev.clienttelemetry.testing.client.HostilePushes;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
@@ -27,11 +23,15 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -135,7 +135,8 @@ class ScrapesTest {
                         () -> assertThat(shown.value(Instrument.PUSHES_EMPTY)).isEqualTo(2));
         assertThat(shown.value(Instrument.PUSHES)).isEqualTo(2);
         assertThat(shown.value(Instrument.BUFFER_BYTES)).isZero();
-        await().untilAsserted(() -> assertThat(scrape().lines()).contains("client_telemetry_push_empty_total{" + BROKER + "} 2.0"));
+        await().untilAsserted(() ->
+                assertThat(scrape().lines()).contains("client_telemetry_push_empty_total{" + BROKER + "} 2.0"));
         pipeline.close();
         assertThat(requests).isEmpty();
         assertThat(log.lines("sends no metrics of single clients")).hasSize(1);
@@ -167,7 +168,8 @@ class ScrapesTest {
         start("prometheus");
         scrape();
 
-        assertThat(System.getProperties().stringPropertyNames()).noneMatch(name -> name.startsWith("jdk.httpserver.max") || name.startsWith("sun.net.httpserver.max"));
+        assertThat(System.getProperties().stringPropertyNames())
+                .noneMatch(name -> name.startsWith("jdk.httpserver.max") || name.startsWith("sun.net.httpserver.max"));
     }
 
     @ParameterizedTest
@@ -193,7 +195,8 @@ class ScrapesTest {
                 Socket scraper = new Socket("localhost", port);
                 scrapers.add(scraper);
                 scraper.getOutputStream().write("GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                assertThat(new String(scraper.getInputStream().readNBytes(100_000), StandardCharsets.UTF_8)).startsWith("HTTP/1.1 200");
+                assertThat(new String(scraper.getInputStream().readNBytes(100_000), StandardCharsets.UTF_8))
+                        .startsWith("HTTP/1.1 200");
             }
 
             assertThat(Heap.retainedBytes() - before).isLessThan(16 << 20);
@@ -213,7 +216,9 @@ class ScrapesTest {
         await().untilAsserted(() -> {
             pushes.push(hostile, Push.of(Uuid.randomUuid(), HostilePushes.COLLISIONS.payload(0)), 300_000);
             pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), consumer), 300_000);
-            List<String> withoutValues = scrape().lines().map(line -> line.substring(0, line.lastIndexOf(' '))).toList();
+            List<String> withoutValues = scrape().lines()
+                    .map(line -> line.substring(0, line.lastIndexOf(' ')))
+                    .toList();
 
             assertThat(withoutValues)
                     .doesNotHaveDuplicates()

@@ -170,7 +170,8 @@ class ClientMetricsCliIT {
                     .contains("The security protocol is PLAINTEXT: check that it is the listener's");
             assertThat(failure(sasl, guest.replace("guest-secret", "wrong")))
                     .isEqualTo("Cannot log in at " + sasl
-                            + ": Authentication failed: Invalid username or password. Check sasl.jaas.config in" + " --command-config.\n");
+                            + ": Authentication failed: Invalid username or password. Check sasl.jaas.config in"
+                            + " --command-config.\n");
             assertThat(failure(
                             sasl,
                             guest.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-256")

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.core.connection;
 
-import org.jspecify.annotations.Nullable;
 import dev.clienttelemetry.core.connection.ListenerProbe.Found;
 import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
 import dev.clienttelemetry.core.message.Causes;
@@ -13,16 +12,14 @@ import dev.clienttelemetry.core.message.Secrets;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Explains in one line why a client of Kafka failed and what to do about it. The line contains no secret. If the client
@@ -80,7 +77,9 @@ public final class ConnectionFailure {
                 return unreachable(at);
             }
         }
-        return isUnknownHost(failure) ? cannotReach() + "unknown host. Check the name in " + settingName.apply(BOOTSTRAP) + ", and DNS." : Causes.text(failure);
+        return isUnknownHost(failure)
+                ? cannotReach() + "unknown host. Check the name in " + settingName.apply(BOOTSTRAP) + ", and DNS."
+                : Causes.text(failure);
     }
 
     /** Returns whether a client could not be created because none of the hosts can be resolved. */
@@ -127,8 +126,8 @@ public final class ConnectionFailure {
         }
         if (cause instanceof AuthenticationException) {
             boolean mechanism = cause instanceof UnsupportedSaslMechanismException;
-            return "Cannot log in at " + bootstrapServers + ": " + Causes.text(cause)
-                    + ". Check " + settingName.apply(mechanism ? "sasl.mechanism" : "sasl.jaas.config") + ".";
+            return "Cannot log in at " + bootstrapServers + ": " + Causes.text(cause) + ". Check "
+                    + settingName.apply(mechanism ? "sasl.mechanism" : "sasl.jaas.config") + ".";
         }
         if (found.stream().anyMatch(one -> one.problem().isEmpty())) {
             return cannotReach() + "it accepts connections but did not answer in time (" + Causes.text(cause)

@@ -58,12 +58,14 @@ class ConnectionFailureTest {
                         "The cluster does not allow it: Cluster authorization failed. The principal needs READ on it."),
                 Arguments.of(
                         new SslAuthenticationException("SSL handshake failed", new IOException("no such name")),
-                        CANNOT_REACH + "SSL handshake failed: no such name. Check my.ssl.truststore.location, the client's"
+                        CANNOT_REACH
+                                + "SSL handshake failed: no such name. Check my.ssl.truststore.location, the client's"
                                 + " certificate if brokers require one, and that the address is a name in the broker's"
                                 + " certificate."),
                 Arguments.of(
                         new SaslAuthenticationException("Authentication failed: Invalid username or password"),
-                        "Cannot log in at b1: Authentication failed: Invalid username or password. Check" + " my.sasl.jaas.config."),
+                        "Cannot log in at b1: Authentication failed: Invalid username or password. Check"
+                                + " my.sasl.jaas.config."),
                 Arguments.of(
                         new UnsupportedSaslMechanismException("SCRAM-SHA-256 is not enabled"),
                         "Cannot log in at b1: SCRAM-SHA-256 is not enabled. Check my.sasl.mechanism."),

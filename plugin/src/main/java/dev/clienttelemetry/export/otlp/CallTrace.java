@@ -4,39 +4,30 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import org.jspecify.annotations.Nullable;
-import dev.clienttelemetry.export.ExportResult.Outcome;
-import java.util.Objects;
-import java.util.stream.Stream;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.ExportResult.Outcome;
 import dev.clienttelemetry.metrics.ErrorTypes;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
-import java.net.ProtocolException;
 import java.net.Proxy;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLException;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import okhttp3.Call;
 import okhttp3.Connection;
 import okhttp3.EventListener;
-import okhttp3.Handshake;
-import okhttp3.Protocol;
 import okhttp3.Response;
+import org.jspecify.annotations.Nullable;
 
 /** Explains a failed request by the stage that it reached and the type of the exception. Thread-safe. */
 final class CallTrace extends EventListener {
@@ -44,7 +35,8 @@ final class CallTrace extends EventListener {
     private static final String TIMEOUT = "timeout";
 
     private static final int MAX_CAUSES = 16;
-    private static final String CHECK_CLIENT_CERTIFICATE = "; check that otel.exporter.otlp.client.certificate is valid if the endpoint requires one, and that ";
+    private static final String CHECK_CLIENT_CERTIFICATE =
+            "; check that otel.exporter.otlp.client.certificate is valid if the endpoint requires one, and that ";
 
     private enum Stage {
         CONNECTING("no connection"),
@@ -120,9 +112,11 @@ final class CallTrace extends EventListener {
         }
         boolean stale = used != null && !newConnection && stage != Stage.READING;
         if (stale && Objects.equals(used, timedOut.get())) {
-            return ExportResult.of(Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no answer" + within);
+            return ExportResult.of(
+                    Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no answer" + within);
         }
-        return ExportResult.of(stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, ErrorTypes.of(failure), explain(failure, settings));
+        return ExportResult.of(
+                stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, ErrorTypes.of(failure), explain(failure, settings));
     }
 
     /** Names the proxy, if there is one, because the failure may be the proxy's. */
@@ -130,12 +124,20 @@ final class CallTrace extends EventListener {
         if (!(proxy.address() instanceof InetSocketAddress address)) {
             return result;
         }
-        String detail = status == HttpURLConnection.HTTP_PROXY_AUTH ? "HTTP 407; the plugin sends no credentials to a proxy" : result.detail();
-        return result.withDetail("through the proxy " + Quoted.line(address.getHostString()) + ":" + address.getPort() + " of the JVM's settings: " + detail);
+        String detail = status == HttpURLConnection.HTTP_PROXY_AUTH
+                ? "HTTP 407; the plugin sends no credentials to a proxy"
+                : result.detail();
+        return result.withDetail("through the proxy " + Quoted.line(address.getHostString()) + ":" + address.getPort()
+                + " of the JVM's settings: " + detail);
     }
 
     private String explain(IOException failure, OtlpSettings settings) {
-        String reason = causes(failure).map(Throwable::getMessage).filter(Objects::nonNull).reduce((outer, inner) -> inner).map(Quoted::line).orElse(failure.getClass().getSimpleName());
+        String reason = causes(failure)
+                .map(Throwable::getMessage)
+                .filter(Objects::nonNull)
+                .reduce((outer, inner) -> inner)
+                .map(Quoted::line)
+                .orElse(failure.getClass().getSimpleName());
         if (failure instanceof UnknownHostException) {
             return "unknown host";
         }
@@ -143,7 +145,8 @@ final class CallTrace extends EventListener {
             return reason.toLowerCase(Locale.ROOT);
         }
         if (failure instanceof SSLPeerUnverifiedException) {
-            return "TLS handshake failed: the endpoint's certificate is not for " + settings.url().host();
+            return "TLS handshake failed: the endpoint's certificate is not for "
+                    + settings.url().host();
         }
         if (causes(failure).anyMatch(CertificateException.class::isInstance)) {
             return "TLS handshake failed: " + reason + "; check otel.exporter.otlp.certificate";
@@ -157,7 +160,8 @@ final class CallTrace extends EventListener {
         }
         // With TLS 1.3, a client learns only after its handshake that its certificate was refused.
         String speaks = "the endpoint speaks " + settings.protocol().description();
-        return "the connection broke before an answer: " + reason + (tls ? CHECK_CLIENT_CERTIFICATE + speaks : "; check that " + speaks + " without TLS");
+        return "the connection broke before an answer: " + reason
+                + (tls ? CHECK_CLIENT_CERTIFICATE + speaks : "; check that " + speaks + " without TLS");
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

@@ -7,7 +7,6 @@ package dev.clienttelemetry.export.otlp;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
-import io.opentelemetry.sdk.common.export.Compressor;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.time.Clock;
@@ -42,7 +41,8 @@ final class GrpcTransport extends OtlpTransport {
 
     @Override
     void prepare(Request.Builder request) {
-        request.url(settings().url().newBuilder().encodedPath(METHOD).build()).header("te", "trailers")
+        request.url(settings().url().newBuilder().encodedPath(METHOD).build())
+                .header("te", "trailers")
                 .header("grpc-timeout", settings().timeout().toMillis() + "m")
                 // Otherwise OkHttp offers gzip for the whole body, which gRPC does not have: it compresses messages.
                 .header("accept-encoding", "identity");

@@ -4,20 +4,17 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import okhttp3.HttpUrl;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
-import io.opentelemetry.sdk.common.export.Compressor;
 import io.opentelemetry.sdk.common.export.MessageWriter;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
-import okhttp3.Headers;
+import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Protocol;
 import okhttp3.Request;
@@ -33,10 +30,7 @@ final class HttpTransport extends OtlpTransport {
     private final Clock clock;
 
     HttpTransport(OtlpSettings settings, Reachability reachability, Clock clock) {
-        super(
-                List.of(Protocol.HTTP_2, Protocol.HTTP_1_1),
-                settings,
-                reachability);
+        super(List.of(Protocol.HTTP_2, Protocol.HTTP_1_1), settings, reachability);
         this.clock = clock;
     }
 
@@ -84,7 +78,7 @@ final class HttpTransport extends OtlpTransport {
             return success(response, bounded(response.body().source()));
         }
         if (response.isRedirect()) {
- HttpUrl target = settings().url().resolve(response.header("location", ""));
+            HttpUrl target = settings().url().resolve(response.header("location", ""));
             return ExportResult.of(
                     ExportResult.Outcome.ENDPOINT_REFUSES,
                     Integer.toString(response.code()),

@@ -6,14 +6,9 @@ package dev.clienttelemetry.export.otlp;
 
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.RateLimitedLog;
-import dev.clienttelemetry.export.Reachability;
 import io.opentelemetry.common.ComponentLoader;
-import io.opentelemetry.exporter.otlp.internal.GrpcExporter;
-import io.opentelemetry.exporter.otlp.internal.HttpExporter;
-import io.opentelemetry.sdk.metrics.export.PeriodicMetricReader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.logging.Formatter;
 import java.util.logging.Handler;

@@ -4,28 +4,21 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.HashMap;
-import java.util.Objects;
-import java.util.function.Function;
-import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
-import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
+import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Merges the {@code otel.*} settings: {@code server.properties} wins over system properties, and those win over environment
@@ -42,7 +35,15 @@ public final class OtelProperties {
     private static final String EXPORT_INTERVAL = "otel.metric.export.interval";
     private static final String SERVER = "server.properties";
     private static final String CUMULATIVE = "cumulative";
-    private static final List<String> OPTIONS = List.of("endpoint", "protocol", "headers", "timeout", "compression", "certificate", "client.key", "client.certificate");
+    private static final List<String> OPTIONS = List.of(
+            "endpoint",
+            "protocol",
+            "headers",
+            "timeout",
+            "compression",
+            "certificate",
+            "client.key",
+            "client.certificate");
 
     /** A value that is not empty. Its methods throw an unchecked exception if it is invalid. */
     record Setting(String key, String value, String origin) {
@@ -81,9 +82,15 @@ public final class OtelProperties {
 
     private OtelProperties(Map<String, Setting> settings) {
         this.settings = settings;
-        this.temporalityPreference = parse(TEMPORALITY, "cumulative, delta or lowmemory", OtelProperties::temporality).orElse(CUMULATIVE);
-        this.exportInterval = parse(EXPORT_INTERVAL, "a duration from 1ms to 24h", s -> s.durationUpTo(Duration.ofDays(1))).orElse(Duration.ofMinutes(1));
-        this.resourceAttributes = parse(RESOURCE_ATTRIBUTES, "key=value pairs separated by commas", s -> s.asProperties().getMap(s.key())).orElse(Map.of());
+        this.temporalityPreference = parse(TEMPORALITY, "cumulative, delta or lowmemory", OtelProperties::temporality)
+                .orElse(CUMULATIVE);
+        this.exportInterval = parse(
+                        EXPORT_INTERVAL, "a duration from 1ms to 24h", s -> s.durationUpTo(Duration.ofDays(1)))
+                .orElse(Duration.ofMinutes(1));
+        this.resourceAttributes = parse(
+                        RESOURCE_ATTRIBUTES, "key=value pairs separated by commas", s -> s.asProperties()
+                                .getMap(s.key()))
+                .orElse(Map.of());
     }
 
     /**
@@ -91,9 +98,11 @@ public final class OtelProperties {
      *
      * @throws ConfigException if such a setting in {@code serverProperties} is invalid
      */
-    public static OtelProperties of(Map<String, String> serverProperties, Map<?, ?> systemProperties, Map<String, String> environment) {
+    public static OtelProperties of(
+            Map<String, String> serverProperties, Map<?, ?> systemProperties, Map<String, String> environment) {
         Map<String, Setting> merged = new HashMap<>();
-        environment.forEach((key, value) -> put(merged, key.replace('_', '.'), value, "the environment variable " + key));
+        environment.forEach(
+                (key, value) -> put(merged, key.replace('_', '.'), value, "the environment variable " + key));
         systemProperties.forEach((key, value) -> put(merged, key.toString(), value.toString(), "a system property"));
         for (String key : serverProperties.keySet()) {
             warnIfUnknown(normalized(key));
@@ -174,7 +183,10 @@ public final class OtelProperties {
         OPTIONS.forEach(option -> known.addAll(List.of(GENERAL + option, METRICS + option)));
         if (!known.contains(key)) {
             String nearest = NearestName.correctionOf(key, known);
-            LOG.warn("{} has no effect on this plugin{}", Quoted.line(key), nearest == null ? "" : "; did you mean " + nearest + "?");
+            LOG.warn(
+                    "{} has no effect on this plugin{}",
+                    Quoted.line(key),
+                    nearest == null ? "" : "; did you mean " + nearest + "?");
         }
     }
 

@@ -4,34 +4,16 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
-import io.opentelemetry.common.ComponentLoader;
-import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
-import io.opentelemetry.sdk.autoconfigure.spi.ConfigurationException;
-import io.opentelemetry.sdk.autoconfigure.spi.metrics.ConfigurableMetricExporterProvider;
-import io.opentelemetry.sdk.common.export.GrpcSender;
-import io.opentelemetry.sdk.common.export.GrpcSenderConfig;
-import io.opentelemetry.sdk.common.export.GrpcSenderProvider;
-import io.opentelemetry.sdk.common.export.HttpSender;
-import io.opentelemetry.sdk.common.export.HttpSenderConfig;
-import io.opentelemetry.sdk.common.export.HttpSenderProvider;
 import io.opentelemetry.sdk.common.export.MessageWriter;
-import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.time.Clock;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
-import okhttp3.Headers;
 import okhttp3.HttpUrl;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
@@ -47,7 +29,8 @@ public final class OtlpExporter implements Exporter {
 
     private OtlpExporter(OtlpSettings settings) {
         this.settings = settings;
-        this.reachability = new Reachability("OTLP endpoint " + OtlpSettings.shown(settings.url()), LOG, System::nanoTime);
+        this.reachability =
+                new Reachability("OTLP endpoint " + OtlpSettings.shown(settings.url()), LOG, System::nanoTime);
         this.transport = OtlpTransport.create(settings, reachability);
     }
 

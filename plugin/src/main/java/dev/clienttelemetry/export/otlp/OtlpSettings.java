@@ -5,43 +5,21 @@
 package dev.clienttelemetry.export.otlp;
 
 import dev.clienttelemetry.export.otlp.OtelProperties.Setting;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import okhttp3.Headers;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.BiConsumer;
+import io.opentelemetry.exporter.otlp.internal.OtlpConfigUtil;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
-import io.opentelemetry.exporter.otlp.internal.OtlpConfigUtil;
-import dev.clienttelemetry.core.message.Quoted;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import okhttp3.Credentials;
+import okhttp3.Headers;
 import okhttp3.HttpUrl;
-import org.apache.kafka.common.config.ConfigException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The parsed {@code otel.exporter.otlp.*} settings. OpenTelemetry's library parses one setting at a time, so that a failure
@@ -75,29 +53,48 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
 
     /** Parses all settings, and logs those that are probably unintended. Throws a ConfigException for an invalid one. */
     static OtlpSettings parse(OtelProperties properties) {
-        boolean grpc = properties.option("protocol", "grpc or http/protobuf", s -> s.oneOf("grpc", "http/protobuf").equals("grpc")).orElse(true);
+        boolean grpc = properties
+                .option("protocol", "grpc or http/protobuf", s -> s.oneOf("grpc", "http/protobuf")
+                        .equals("grpc"))
+                .orElse(true);
         OtlpProtocol protocol = grpc ? OtlpProtocol.GRPC : OtlpProtocol.HTTP_PROTOBUF;
         String expected = grpc
                 ? "a URL such as http://collector:4317. A path needs otel.exporter.otlp.protocol=http/protobuf"
                 : "a URL such as http://collector:4318. Only otel.exporter.otlp.metrics.endpoint may have a query";
-        HttpUrl url = properties.option("endpoint", expected, s -> endpoint(s, protocol)).orElse(HttpUrl.get(grpc ? "http://localhost:4317" : "http://localhost:4318" + HTTP_PATH));
-        Headers.Builder headers = properties.option("headers", "name=value pairs separated by commas, with percent-encoded ASCII values", OtlpSettings::parseHeaders).orElseGet(Headers.Builder::new);
+        HttpUrl url = properties
+                .option("endpoint", expected, s -> endpoint(s, protocol))
+                .orElse(HttpUrl.get(grpc ? "http://localhost:4317" : "http://localhost:4318" + HTTP_PATH));
+        Headers.Builder headers = properties
+                .option(
+                        "headers",
+                        "name=value pairs separated by commas, with percent-encoded ASCII values",
+                        OtlpSettings::parseHeaders)
+                .orElseGet(Headers.Builder::new);
         if (!(url.username() + url.password()).isEmpty() && headers.get("authorization") == null) {
             headers.set("authorization", Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
         }
-        boolean gzip = properties.option("compression", "gzip or none", s -> s.oneOf("gzip", "none").equals("gzip")).orElse(false);
-        Duration timeout = properties.option("timeout", "a duration from 1ms to 1h", s -> s.durationUpTo(Duration.ofHours(1))).orElse(Duration.ofSeconds(10));
+        boolean gzip = properties
+                .option("compression", "gzip or none", s -> s.oneOf("gzip", "none")
+                        .equals("gzip"))
+                .orElse(false);
+        Duration timeout = properties
+                .option("timeout", "a duration from 1ms to 1h", s -> s.durationUpTo(Duration.ofHours(1)))
+                .orElse(Duration.ofSeconds(10));
         TlsFiles tls = TlsFiles.parse(properties);
         if (!url.isHttps() && !tls.paths().isEmpty()) {
-            LOG.warn("Certificates have no effect, because the OTLP endpoint {} does not begin with https://", shown(url));
+            LOG.warn(
+                    "Certificates have no effect, because the OTLP endpoint {} does not begin with https://",
+                    shown(url));
         }
-        return new OtlpSettings(protocol, url.newBuilder().username("").password("").build(), headers.build(), gzip, timeout, tls);
+        return new OtlpSettings(
+                protocol, url.newBuilder().username("").password("").build(), headers.build(), gzip, timeout, tls);
     }
 
     /** Returns a URL without the parts that may be secret. */
     static String shown(HttpUrl url) {
         String text = withoutSecrets(url).fragment(null).toString();
-        return (url.encodedPath().equals("/") ? text.substring(0, text.length() - 1) : text) + (url.query() == null ? "" : "?(not shown)");
+        return (url.encodedPath().equals("/") ? text.substring(0, text.length() - 1) : text)
+                + (url.query() == null ? "" : "?(not shown)");
     }
 
     /** Describes the settings without secrets. */
@@ -113,13 +110,24 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
         boolean http = protocol == OtlpProtocol.HTTP_PROTOBUF;
         setting.require(given.query() == null || (http && setting.key().startsWith(OtelProperties.METRICS)));
         // The library refuses a query, and logs the endpoint if its port does not fit the protocol.
-        Map<String, String> values = Map.of(setting.key(), withoutSecrets(given).toString(), OtelProperties.GENERAL + "protocol", protocol.configured());
+        Map<String, String> values = Map.of(
+                setting.key(),
+                withoutSecrets(given).toString(),
+                OtelProperties.GENERAL + "protocol",
+                protocol.configured());
         HttpUrl.Builder builder = given.newBuilder();
-        parseWithLibrary(DefaultConfigProperties.createFromMap(values), complete -> builder.encodedPath(HttpUrl.get(complete).encodedPath()), (name, value) -> {});
+        parseWithLibrary(
+                DefaultConfigProperties.createFromMap(values),
+                complete -> builder.encodedPath(HttpUrl.get(complete).encodedPath()),
+                (name, value) -> {});
         HttpUrl url = builder.build();
         if (http && (url.encodedPath().equals("/") || url.encodedPath().endsWith(HTTP_PATH + HTTP_PATH))) {
-            LOG.warn("{} is probably wrong: requests are posted to {}. The path {} is added to"
-                    + " otel.exporter.otlp.endpoint, but not to otel.exporter.otlp.metrics.endpoint", setting.key(), shown(url), HTTP_PATH);
+            LOG.warn(
+                    "{} is probably wrong: requests are posted to {}. The path {} is added to"
+                            + " otel.exporter.otlp.endpoint, but not to otel.exporter.otlp.metrics.endpoint",
+                    setting.key(),
+                    shown(url),
+                    HTTP_PATH);
         }
         return url;
     }
@@ -137,8 +145,21 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
         return headers;
     }
 
-    private static void parseWithLibrary(ConfigProperties values, Consumer<String> endpoint, BiConsumer<String, String> header) {
-        OtlpConfigUtil.configureOtlpExporterBuilder(OtlpConfigUtil.DATA_TYPE_METRICS, values, loader -> {}, endpoint, header, compression -> {}, timeout -> {}, trusted -> {}, (key, chain) -> {}, retry -> {}, memoryMode -> {}, telemetryVersion -> {});
+    private static void parseWithLibrary(
+            ConfigProperties values, Consumer<String> endpoint, BiConsumer<String, String> header) {
+        OtlpConfigUtil.configureOtlpExporterBuilder(
+                OtlpConfigUtil.DATA_TYPE_METRICS,
+                values,
+                loader -> {},
+                endpoint,
+                header,
+                compression -> {},
+                timeout -> {},
+                trusted -> {},
+                (key, chain) -> {},
+                retry -> {},
+                memoryMode -> {},
+                telemetryVersion -> {});
     }
 
     private static HttpUrl.Builder withoutSecrets(HttpUrl url) {

@@ -5,11 +5,6 @@
 package dev.clienttelemetry.export.otlp;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.time.Clock;
-import java.io.OutputStream;
-import java.util.zip.GZIPOutputStream;
-import java.security.GeneralSecurityException;
-import org.slf4j.LoggerFactory;
 import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.ExportResult;
@@ -17,10 +12,11 @@ import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.metrics.Instrument;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -31,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.zip.GZIPOutputStream;
 import okhttp3.Call;
 import okhttp3.Connection;
 import okhttp3.ConnectionPool;
@@ -40,6 +37,7 @@ import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends requests with OkHttp, without retries and without following redirects. The caller bounds the requests in
@@ -51,7 +49,8 @@ abstract class OtlpTransport implements AutoCloseable {
 
     private static final long MAX_CONNECT_MILLIS = 10_000;
 
-    private final RateLimitedLog limitedLog = new RateLimitedLog(LoggerFactory.getLogger(OtlpTransport.class), System::nanoTime);
+    private final RateLimitedLog limitedLog =
+            new RateLimitedLog(LoggerFactory.getLogger(OtlpTransport.class), System::nanoTime);
     private final OtlpSettings settings;
     private final Reachability reachability;
     private final Headers headers;
@@ -84,7 +83,9 @@ abstract class OtlpTransport implements AutoCloseable {
     }
 
     static OtlpTransport create(OtlpSettings settings, Reachability reachability) {
-        return settings.protocol() == OtlpProtocol.GRPC ? new GrpcTransport(settings, reachability, Clock.systemUTC()) : new HttpTransport(settings, reachability, Clock.systemUTC());
+        return settings.protocol() == OtlpProtocol.GRPC
+                ? new GrpcTransport(settings, reachability, Clock.systemUTC())
+                : new HttpTransport(settings, reachability, Clock.systemUTC());
     }
 
     private static OkHttpClient client(
@@ -106,13 +107,16 @@ abstract class OtlpTransport implements AutoCloseable {
                 .followSslRedirects(false)
                 .connectionPool(connections)
                 .socketFactory(sockets)
-                .eventListenerFactory(call -> call.request().tag(CallTrace.class)).build();
+                .eventListenerFactory(call -> call.request().tag(CallTrace.class))
+                .build();
     }
 
     private static Headers withUserAgent(Headers configured) {
         String version = OtlpTransport.class.getPackage().getImplementationVersion();
         String name = "kafka-client-telemetry" + (version == null ? "" : "/" + version);
-        return configured.get("User-Agent") != null ? configured : configured.newBuilder().set("User-Agent", name).build();
+        return configured.get("User-Agent") != null
+                ? configured
+                : configured.newBuilder().set("User-Agent", name).build();
     }
 
     /** Returns a client with the latest valid TLS files. */
@@ -128,7 +132,10 @@ abstract class OtlpTransport implements AutoCloseable {
                 // The JVM's default trust must not replace the configured one.
                 throw e;
             }
-            limitedLog.warn("tls", "Cannot load the changed TLS files " + settings.tls().paths() + ", so the previous ones stay in use: " + Causes.text(e));
+            limitedLog.warn(
+                    "tls",
+                    "Cannot load the changed TLS files " + settings.tls().paths()
+                            + ", so the previous ones stay in use: " + Causes.text(e));
         }
         return client;
     }

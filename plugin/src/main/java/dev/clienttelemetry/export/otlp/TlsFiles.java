@@ -4,17 +4,15 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import org.jspecify.annotations.Nullable;
 import io.opentelemetry.exporter.internal.TlsUtil;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
@@ -23,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
 import okhttp3.OkHttpClient;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The PEM files for the OTLP endpoint. They may be renewed at any time.
@@ -31,23 +30,32 @@ import okhttp3.OkHttpClient;
  * @param chain the client's certificate chain
  * @param key the client's private key
  */
-record TlsFiles(@Nullable Path trusted, @Nullable Path chain, @Nullable Path key) {
+record TlsFiles(
+        @Nullable Path trusted,
+        @Nullable Path chain,
+        @Nullable Path key) {
     private static final String CERTIFICATES = "the path of a readable file with X.509 certificates in PEM";
     private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM"
             + " (openssl pkcs8 -topk8 -nocrypt). otel.exporter.otlp.client.certificate must have the key's"
             + " certificate first, and then its issuers in order";
 
     static TlsFiles parse(OtelProperties properties) {
-        Path trusted = properties.option("certificate", CERTIFICATES, TlsFiles::certificates).orElse(null);
-        Path chain = properties.option("client.certificate", CERTIFICATES + ", and needs otel.exporter.otlp.client.key", s -> {
-            s.require(properties.hasOption("client.key"));
-            return certificates(s);
-        }).orElse(null);
-        Path key = properties.option("client.key", KEY, s -> {
-            Path path = Path.of(s.value());
-            keyManager(path, Objects.requireNonNull(chain));
-            return path;
-        }).orElse(null);
+        Path trusted = properties
+                .option("certificate", CERTIFICATES, TlsFiles::certificates)
+                .orElse(null);
+        Path chain = properties
+                .option("client.certificate", CERTIFICATES + ", and needs otel.exporter.otlp.client.key", s -> {
+                    s.require(properties.hasOption("client.key"));
+                    return certificates(s);
+                })
+                .orElse(null);
+        Path key = properties
+                .option("client.key", KEY, s -> {
+                    Path path = Path.of(s.value());
+                    keyManager(path, Objects.requireNonNull(chain));
+                    return path;
+                })
+                .orElse(null);
         return new TlsFiles(trusted, chain, key);
     }
 
@@ -71,7 +79,9 @@ record TlsFiles(@Nullable Path trusted, @Nullable Path chain, @Nullable Path key
         KeyManager[] keys = key == null || chain == null ? null : new KeyManager[] {keyManager(key, chain)};
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, new TrustManager[] {trust}, null);
-        return client.newBuilder().sslSocketFactory(context.getSocketFactory(), trust).build();
+        return client.newBuilder()
+                .sslSocketFactory(context.getSocketFactory(), trust)
+                .build();
     }
 
     private static Path certificates(OtelProperties.Setting setting) {

@@ -7,6 +7,7 @@ package dev.clienttelemetry.export.prometheus;
 import io.prometheus.metrics.config.EscapingScheme;
 import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
+import io.prometheus.metrics.expositionformats.PrometheusProtobufWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.expositionformats.internal.PrometheusProtobufWriterImpl;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -15,8 +16,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Streams one exposition with Prometheus' writers, which only take complete expositions. It passes them a few series at a
@@ -26,7 +27,11 @@ final class FamilyWriter {
     /** Bounds the memory of a scrape: it holds fewer than twice this number of series. */
     static final int MAX_SERIES = 128;
 
-    private static final ExpositionFormatWriter PROTOBUF = new PrometheusProtobufWriterImpl();
+    /** The library loads this class by name. Without a reference, the build would remove it from the jar. */
+    @SuppressWarnings("unused")
+    private static final Class<?> PROTOBUF_ENCODER = PrometheusProtobufWriterImpl.class;
+
+    private static final ExpositionFormatWriter PROTOBUF = new PrometheusProtobufWriter();
     private static final ExpositionFormatWriter OPEN_METRICS = OpenMetricsTextFormatWriter.create();
     private static final ExpositionFormatWriter TEXT = PrometheusTextFormatWriter.create();
     private static final byte[] EOF = "# EOF\n".getBytes(StandardCharsets.US_ASCII);

@@ -4,28 +4,26 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
-import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
-import dev.clienttelemetry.export.ApplicationSnapshot;
-import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpExchange;
-import java.net.InetSocketAddress;
-import java.net.HttpURLConnection;
-import java.io.OutputStream;
-import java.io.BufferedOutputStream;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.concurrent.CompletableFuture;
-import java.util.zip.GZIPOutputStream;
-import java.util.zip.Deflater;
+import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.core.message.RateLimitedLog;
-import dev.clienttelemetry.metrics.ServiceIdentity;
+import dev.clienttelemetry.export.ApplicationSnapshot;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.resources.Resource;
+import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.Collection;
-import java.util.concurrent.ExecutorService;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +51,13 @@ public final class PrometheusEndpoint implements AutoCloseable {
      * @param own collects the plugin's own metrics, cumulative
      * @throws IOException if the address is unknown or in use
      */
-    public PrometheusEndpoint(PrometheusSettings settings, Resource resource, Supplier<Collection<MetricData>> own, Supplier<ApplicationSnapshot> applications, LongSupplier nanoClock) throws IOException {
+    public PrometheusEndpoint(
+            PrometheusSettings settings,
+            Resource resource,
+            Supplier<Collection<MetricData>> own,
+            Supplier<ApplicationSnapshot> applications,
+            LongSupplier nanoClock)
+            throws IOException {
         this.resource = resource;
         this.own = own;
         this.applications = applications;
@@ -67,15 +71,21 @@ public final class PrometheusEndpoint implements AutoCloseable {
         CompletableFuture.runAsync(server::start, threads).join();
         LOG.info("Prometheus can scrape {} on {}, port {}", PATH, settings.host(), port());
         if (!host.isLoopbackAddress() && Integer.getInteger(MAX_CONNECTIONS, 0) <= 0) {
-            LOG.warn("Other hosts can open any number of connections to port {}, and each takes a file descriptor."
-                    + " Add -D{}=100 to the JVM's options (KAFKA_OPTS)", port(), MAX_CONNECTIONS);
+            LOG.warn(
+                    "Other hosts can open any number of connections to port {}, and each takes a file descriptor."
+                            + " Add -D{}=100 to the JVM's options (KAFKA_OPTS)",
+                    port(),
+                    MAX_CONNECTIONS);
         }
     }
 
     /** Closes the connections of scrapes that exceed their time. To be called about once a second. */
     public void abortSlowScrapes() {
         if (threads.abortSlow()) {
-            limitedLog.warn("slow", "Aborted a scrape that took too long. Check who connects to port " + port() + ", or select fewer client.telemetry.applications.metrics");
+            limitedLog.warn(
+                    "slow",
+                    "Aborted a scrape that took too long. Check who connects to port " + port()
+                            + ", or select fewer client.telemetry.applications.metrics");
         }
     }
 

@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
-import java.util.regex.Pattern;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Translates names as Prometheus' OTLP receiver does by default (UnderscoreEscapingWithSuffixes), so that the same query

@@ -6,23 +6,17 @@ package dev.clienttelemetry.export.prometheus;
 
 import dev.clienttelemetry.export.ApplicationSnapshot;
 import dev.clienttelemetry.export.ApplicationSnapshot.Kind;
-import java.io.IOException;
-import java.util.Iterator;
-import java.util.Set;
-import java.util.function.Function;
-import io.opentelemetry.sdk.metrics.data.SumData;
-import io.opentelemetry.sdk.metrics.data.GaugeData;
-import io.opentelemetry.sdk.metrics.data.MetricDataType;
-import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.message.RateLimitedLog;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.metrics.data.DoublePointData;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
+import io.opentelemetry.sdk.metrics.data.GaugeData;
 import io.opentelemetry.sdk.metrics.data.HistogramPointData;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
 import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.data.MetricDataType;
 import io.opentelemetry.sdk.metrics.data.PointData;
+import io.opentelemetry.sdk.metrics.data.SumData;
 import io.opentelemetry.sdk.resources.Resource;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
@@ -38,14 +32,15 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.prometheus.metrics.model.snapshots.NativeHistogramBuckets;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -65,10 +60,12 @@ final class Scrape {
     /** Writes the plugin's own metrics, and their resource as {@code target_info}. */
     void writeOwn(Resource resource, Collection<MetricData> metrics) throws IOException {
         Labels target = labels(Attributes.empty(), resource, key -> true);
-        out.write(new InfoSnapshot(new MetricMetadata("target", "Target metadata"), List.of(new InfoDataPointSnapshot(target))));
+        out.write(new InfoSnapshot(
+                new MetricMetadata("target", "Target metadata"), List.of(new InfoDataPointSnapshot(target))));
         for (MetricData metric : metrics) {
             Kind kind = kind(metric);
-            String name = PrometheusNames.metric(metric.getName(), metric.getUnit(), kind == Kind.COUNTER, metric.getData() instanceof GaugeData);
+            String name = PrometheusNames.metric(
+                    metric.getName(), metric.getUnit(), kind == Kind.COUNTER, metric.getData() instanceof GaugeData);
             List<DataPointSnapshot> points = new ArrayList<>();
             for (PointData point : metric.getData().getPoints()) {
                 points.add(point(kind, point, labels(point.getAttributes(), resource, BROKER_KEYS::contains)));
@@ -118,7 +115,9 @@ final class Scrape {
         // Prometheus identifies the sender with its own labels, job and instance.
         Labels labels = labels(point.attributes(), point.resource(), key -> !key.startsWith("service."));
         long createdMillis = TimeUnit.NANOSECONDS.toMillis(point.startEpochNanos());
-        return point.histogram() == null ? number(kind, point.value(), labels, createdMillis) : exponentialHistogram(point.histogram(), labels, createdMillis);
+        return point.histogram() == null
+                ? number(kind, point.value(), labels, createdMillis)
+                : exponentialHistogram(point.histogram(), labels, createdMillis);
     }
 
     private static DataPointSnapshot point(Kind kind, PointData point, Labels labels) {
@@ -126,12 +125,15 @@ final class Scrape {
         if (point instanceof HistogramPointData histogram) {
             return histogram(histogram, labels, createdMillis);
         }
-        double value = point instanceof LongPointData whole ? (double) whole.getValue() : ((DoublePointData) point).getValue();
+        double value =
+                point instanceof LongPointData whole ? (double) whole.getValue() : ((DoublePointData) point).getValue();
         return number(kind, value, labels, createdMillis);
     }
 
     private static DataPointSnapshot number(Kind kind, double value, Labels labels, long createdMillis) {
-        return kind == Kind.COUNTER ? new CounterDataPointSnapshot(value, labels, null, createdMillis) : new GaugeDataPointSnapshot(value, labels, null);
+        return kind == Kind.COUNTER
+                ? new CounterDataPointSnapshot(value, labels, null, createdMillis)
+                : new GaugeDataPointSnapshot(value, labels, null);
     }
 
     private static DataPointSnapshot histogram(HistogramPointData histogram, Labels labels, long createdMillis) {

@@ -5,16 +5,14 @@
 package dev.clienttelemetry.export.prometheus;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.LinkedHashMap;
 import java.time.Duration;
-import java.util.function.LongSupplier;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Bounds the number and the duration of scrapes. The HTTP server closes the connection of a rejected request. */
 final class ScrapeThreads extends ThreadPoolExecutor {

@@ -115,7 +115,9 @@ public record TopicSettings(
     Map<String, Object> admin() {
         Map<String, Object> settings = new HashMap<>(producer);
         // Keys that Kafka does not define stay, because login classes may read them.
-        settings.keySet().removeIf(key -> ProducerConfig.configNames().contains(key) && !AdminClientConfig.configNames().contains(key));
+        settings.keySet()
+                .removeIf(key -> ProducerConfig.configNames().contains(key)
+                        && !AdminClientConfig.configNames().contains(key));
         settings.keySet().removeAll(List.of(ProducerConfig.RETRIES_CONFIG, ProducerConfig.RETRY_BACKOFF_MAX_MS_CONFIG));
         settings.put(
                 AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG,

@@ -4,13 +4,11 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.testing.junit.CapturedLog;
-import org.junit.jupiter.api.AfterEach;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.time.Duration;
+
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.Map;
-import org.apache.kafka.common.config.ConfigException;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,7 +52,8 @@ class OtelPropertiesTest {
                 "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", "nonsense",
                 "OTEL_JAVA_EXPORTER_MEMORY_MODE", "nonsense");
 
-        assertThat(parse(Map.of(GENERAL, "http://localhost:4317"), Map.of(), agent)).hasToString(DEFAULTS);
+        assertThat(parse(Map.of(GENERAL, "http://localhost:4317"), Map.of(), agent))
+                .hasToString(DEFAULTS);
         assertThat(log.lines("otel.")).isEmpty();
     }
 
@@ -62,21 +61,32 @@ class OtelPropertiesTest {
     void unknownKeysInServerPropertiesAreWarnings() {
         parse(Map.of("otel.exporter.otlp.endpont", "http://x", "otel.sdk.disabled", "true"), Map.of(), Map.of());
 
-        assertThat(log.lines("otel.")).containsExactlyInAnyOrder(
-                "WARN otel.exporter.otlp.endpont has no effect on this plugin; did you mean " + GENERAL + "?",
-                "WARN otel.sdk.disabled has no effect on this plugin");
+        assertThat(log.lines("otel."))
+                .containsExactlyInAnyOrder(
+                        "WARN otel.exporter.otlp.endpont has no effect on this plugin; did you mean " + GENERAL + "?",
+                        "WARN otel.sdk.disabled has no effect on this plugin");
     }
 
     @Test
     void effectiveSettingsFromOtherSourcesAreLoggedWithoutValues() {
-        parse(Map.of(), Map.of(), Map.of("OTEL_EXPORTER_OTLP_METRICS_HEADERS", "a=s3cr3t", "OTEL_EXPORTER_OTLP_HEADERS", "a=b"));
+        parse(
+                Map.of(),
+                Map.of(),
+                Map.of("OTEL_EXPORTER_OTLP_METRICS_HEADERS", "a=s3cr3t", "OTEL_EXPORTER_OTLP_HEADERS", "a=b"));
 
-        assertThat(log.lines("otel.")).singleElement().asString().contains("Using", "OTEL_EXPORTER_OTLP_METRICS_HEADERS").doesNotContain("s3cr3t");
+        assertThat(log.lines("otel."))
+                .singleElement()
+                .asString()
+                .contains("Using", "OTEL_EXPORTER_OTLP_METRICS_HEADERS")
+                .doesNotContain("s3cr3t");
     }
 
     @Test
     void keysMapsAndDurationsFollowOpenTelemetry() {
-        OtelProperties properties = OtelProperties.of(Map.of("otel.resource-attributes", " a = b ,, c=d=e,"), Map.of("OTEL.metric.export.interval", "1d"), Map.of());
+        OtelProperties properties = OtelProperties.of(
+                Map.of("otel.resource-attributes", " a = b ,, c=d=e,"),
+                Map.of("OTEL.metric.export.interval", "1d"),
+                Map.of());
 
         assertThat(properties.exportInterval()).hasDays(1);
         assertThat(properties.resourceAttributes()).isEqualTo(Map.of("a", "b", "c", "d=e"));
@@ -98,12 +108,17 @@ class OtelPropertiesTest {
     })
     void anInvalidVariableIsIgnoredWithAWarning(String variable, String value) {
         assertThat(parse(Map.of(), Map.of(), Map.of(variable, value))).hasToString(DEFAULTS);
-        assertThat(log.lines("otel.")).singleElement().asString().contains("WARN Ignoring", variable).doesNotContain(value);
+        assertThat(log.lines("otel."))
+                .singleElement()
+                .asString()
+                .contains("WARN Ignoring", variable)
+                .doesNotContain(value);
     }
 
     @Test
     void theGeneralFormReplacesAnIgnoredFormForMetrics() {
-        assertThat(host(Map.of(), Map.of(GENERAL, "http://general", METRICS, "invalid"), Map.of())).isEqualTo("general");
+        assertThat(host(Map.of(), Map.of(GENERAL, "http://general", METRICS, "invalid"), Map.of()))
+                .isEqualTo("general");
     }
 
     @ParameterizedTest
@@ -111,7 +126,8 @@ class OtelPropertiesTest {
     void deltaTemporalityFromAnotherSourceIsAWarning(String value, int warnings) {
         Map<String, String> env = Map.of("OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE", value);
 
-        assertThat(OtelProperties.of(Map.of(), Map.of(), env).temporalityPreference()).isEqualTo(value);
+        assertThat(OtelProperties.of(Map.of(), Map.of(), env).temporalityPreference())
+                .isEqualTo(value);
         assertThat(log.lines("changes the counters")).hasSize(warnings);
     }
 

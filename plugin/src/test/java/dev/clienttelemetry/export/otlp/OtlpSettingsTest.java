@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import okhttp3.HttpUrl;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.ExportResult;
@@ -17,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import okhttp3.HttpUrl;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each wrong setting stops the start with a message that helps; no secret gets into any. */
 class OtlpSettingsTest {
@@ -105,7 +105,17 @@ class OtlpSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"s3cr3t", "a=b,s3cr3t", "a=b,=s3cr3t", "a b=s3cr3t", "a:s3cr3t=b", "a=s3cr3t%zz", "a=s3cr3t%0Ax: y", "a=s3cr3t€"})
+    @ValueSource(
+            strings = {
+                "s3cr3t",
+                "a=b,s3cr3t",
+                "a=b,=s3cr3t",
+                "a b=s3cr3t",
+                "a:s3cr3t=b",
+                "a=s3cr3t%zz",
+                "a=s3cr3t%0Ax: y",
+                "a=s3cr3t€"
+            })
     void headersAreCheckedWithoutShowingThem(String value) {
         assertThat(messageFor(Map.of("otel.exporter.otlp.headers", value)))
                 .contains("otel.exporter.otlp.headers", "name=value pairs")
@@ -163,9 +173,7 @@ class OtlpSettingsTest {
                     .isEqualTo("http://c:1/api/otlp?extra_label=env%3Ds3cr3t&x");
             assertThat(connection.descriptor().backend()).startsWith("http://c:1/api/otlp?(not shown), ");
         }
-        assertThat(messageFor(Map.of(key, "http://c:1?s3cr3t")))
-                .contains(key)
-                .doesNotContain("s3cr3t");
+        assertThat(messageFor(Map.of(key, "http://c:1?s3cr3t"))).contains(key).doesNotContain("s3cr3t");
         assertThat(messageFor(Map.of("otel.exporter.otlp.protocol", "http/protobuf", key, "http://c:1?a#s3cr3t")))
                 .contains(key)
                 .doesNotContain("s3cr3t");
@@ -192,8 +200,7 @@ class OtlpSettingsTest {
         try (OtlpExporter grpc = OtlpExporter.open(properties(Map.of()));
                 OtlpExporter http =
                         OtlpExporter.open(properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf")))) {
-            assertThat(grpc.transport().settings().url().toString())
-                    .isEqualTo("http://localhost:4317/");
+            assertThat(grpc.transport().settings().url().toString()).isEqualTo("http://localhost:4317/");
             assertThat(http.transport().settings().url().toString()).isEqualTo("http://localhost:4318/v1/metrics");
             assertThat(grpc.transport().settings().timeout()).hasSeconds(10);
         }
@@ -233,7 +240,8 @@ class OtlpSettingsTest {
         assertThat(check(Map.of(
                                 "otel.exporter.otlp.endpoint", "http://alice:s3cr3t@collector:4318/a",
                                 "otel.exporter.otlp.protocol", "http/protobuf"))
-                        .url().toString())
+                        .url()
+                        .toString())
                 .isEqualTo("http://collector:4318/a/v1/metrics");
     }
 
@@ -354,7 +362,7 @@ class OtlpSettingsTest {
         if (remedy == null) {
             OtlpExporter.open(properties(settings)).close();
         } else {
-assertThat(messageFor(settings)).contains("configuration otel.exporter.otlp." + remedy);
+            assertThat(messageFor(settings)).contains("configuration otel.exporter.otlp." + remedy);
         }
     }
 
@@ -408,6 +416,8 @@ assertThat(messageFor(settings)).contains("configuration otel.exporter.otlp." + 
 
     @Test
     void toStringHasNoCredentials() {
-        assertThat(check(Map.of("otel.exporter.otlp.endpoint", "http://alice:s3cr3t@collector:4317")).toString()).doesNotContain("s3cr3t", "Basic");
+        assertThat(check(Map.of("otel.exporter.otlp.endpoint", "http://alice:s3cr3t@collector:4317"))
+                        .toString())
+                .doesNotContain("s3cr3t", "Basic");
     }
 }

@@ -129,11 +129,11 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     }
 
     @Test
-    void whereARedirectLeadsIsToldWithoutSecrets() {
+    void theTargetOfARedirectIsShownWithoutSecrets() {
         receiver.answerWith(request -> new Http(302, Map.of("Location", "http://a:s3cr3t@login/?next=s3cr3t"), ""));
 
         assertThat(sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of()).detail())
-                .contains("redirected to http://login/?(not shown)")
+                .contains("redirected to http://login?(not shown)")
                 .doesNotContain("s3cr3t");
     }
 

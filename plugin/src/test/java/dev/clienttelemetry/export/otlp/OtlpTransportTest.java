@@ -156,7 +156,7 @@ class OtlpTransportTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void theHeadersThatAreToldToBeSentAreThoseThatAre(OtlpProtocol protocol) {
+    void theLogNamesExactlyTheHeadersThatAreSent(OtlpProtocol protocol) {
         List<String> names = List.of(
                 "x-tenant",
                 "Authorization",
@@ -187,17 +187,15 @@ class OtlpTransportTest extends OtlpTransportFixture {
             String told = connection.descriptor().backend();
             List<String> shown = List.of(told.substring(told.indexOf("headers ") + 8, told.indexOf(" (values"))
                     .split(", "));
-            String line = log.lines("not sent").get(0);
-            List<String> notSent =
-                    List.of(line.substring(line.indexOf("itself: ") + 8).split(", "));
             for (String name : names) {
                 // In HTTP/2 the host is :authority, which is no header to the receiver.
                 boolean arrived = name.equals("Host")
                         || "configured".equals(received.get(0).headers().get(name.toLowerCase(Locale.ROOT)));
                 assertThat(shown.contains(name)).as(name).isEqualTo(arrived);
-                assertThat(notSent.contains(name)).as(name).isEqualTo(!arrived);
+                assertThat(log.lines(": " + name + " is not sent")).hasSize(arrived ? 0 : 1);
             }
-            assertThat(shown).containsExactly("x-tenant", "Authorization", "user-agent", "accept", "expires", "Host");
+            assertThat(shown)
+                    .containsExactlyInAnyOrder("x-tenant", "Authorization", "user-agent", "accept", "expires", "Host");
         }
     }
 

@@ -111,8 +111,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
                 assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(answer.errorType()).isEqualTo("timeout");
-                assertThat(answer.detail())
-                        .contains("the TLS handshake got no answer within 2000 ms");
+                assertThat(answer.detail()).contains("the TLS handshake got no answer within 2000 ms");
             }
         }
     }

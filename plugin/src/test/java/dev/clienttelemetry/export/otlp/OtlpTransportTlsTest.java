@@ -47,8 +47,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
             ExportResult answer = sendTo(protocol, plain(protocol, secure), Map.of());
 
             assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
-            assertThat(answer.detail())
-                    .endsWith("without TLS");
+            assertThat(answer.detail()).endsWith("without TLS");
         }
     }
 
@@ -96,8 +95,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
                 // Whether the alert or the end of the connection is seen first is by chance.
                 for (int i = 0; i < 10; i++) {
                     assertThat(sendTo(protocol, endpoint, settings).detail())
-                            .containsIgnoringCase(
-                                    "otel.exporter.otlp.client.certificate is valid");
+                            .containsIgnoringCase("otel.exporter.otlp.client.certificate is valid");
                 }
             }
         }
@@ -150,7 +148,10 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
                     ExportResult answer =
                             throughProxy(port, OtlpProtocol.HTTP_PROTOBUF, scheme + "://collector.invalid:4318");
 
-                    assertThat(answer.detail()).contains(proxy).containsAnyOf(status.substring(0, 3), "authenticate").doesNotContain("otel.exporter.otlp.client.certificate");
+                    assertThat(answer.detail())
+                            .contains(proxy)
+                            .containsAnyOf(status.substring(0, 3), "authenticate")
+                            .doesNotContain("otel.exporter.otlp.client.certificate");
                 }
             }
         }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TlsRenewalTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void usesRenewedFilesAndIgnoresAnIncompleteRenewal(OtlpProtocol protocol, @TempDir Path directory) throws Exception {
+    void usesRenewedFilesAndIgnoresAnIncompleteRenewal(OtlpProtocol protocol, @TempDir Path directory)
+            throws Exception {
         // Both authorities write to the same files.
         Certificates outdated = new Certificates(directory);
         Certificates current = new Certificates(directory);
@@ -31,7 +32,8 @@ class TlsRenewalTest extends OtlpTransportFixture {
                 "otel.exporter.otlp.client.key", client.key().toString());
         receiver.close();
         receiver = OtlpReceiver.builder().tls(current.mutualTls()).start();
-        try (OtlpExporter exporter = open(protocol, files); CapturedLog log = new CapturedLog()) {
+        try (OtlpExporter exporter = open(protocol, files);
+                CapturedLog log = new CapturedLog()) {
             assertThat(send(exporter, payload()).detail()).contains("otel.exporter.otlp.certificate");
 
             current.authorityPem();

@@ -4,36 +4,23 @@
  */
 package dev.clienttelemetry.export.prometheus;
 
-import dev.clienttelemetry.export.ApplicationSnapshot.Family;
-import dev.clienttelemetry.export.ApplicationSnapshot.Point;
-import dev.clienttelemetry.export.ApplicationSnapshot.Kind;
-import io.opentelemetry.api.common.Attributes;
-import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.io.OutputStream;
-import java.net.SocketException;
-import java.net.SocketTimeoutException;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import dev.clienttelemetry.export.ApplicationSnapshot.Family;
+import dev.clienttelemetry.export.ApplicationSnapshot.Kind;
+import dev.clienttelemetry.export.ApplicationSnapshot.Point;
 import dev.clienttelemetry.metrics.ServiceIdentity;
+import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.metrics.data.ExponentialHistogramBuckets;
-import io.opentelemetry.sdk.metrics.data.MetricData;
+import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
 import io.opentelemetry.sdk.resources.Resource;
 import io.prometheus.metrics.expositionformats.generated.com_google_protobuf_4_36_2.Metrics.MetricFamily;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -41,28 +28,37 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(180)
 class PrometheusEndpointTest {
     private static final String PROTOBUF =
             "application/vnd.google.protobuf;proto=io.prometheus.client.MetricFamily;encoding=delimited;q=0.6";
     private static final String OPEN_METRICS = "application/openmetrics-text;version=1.0.0;q=0.5,text/plain;q=0.3";
-    private static final Resource SHOP = Resource.builder().put("client_id", "shop").put("service.name", "shop").build();
+    private static final Resource SHOP = Resource.builder()
+            .put("client_id", "shop")
+            .put("service.name", "shop")
+            .build();
     private static final ServiceIdentity BROKER = new ServiceIdentity("cluster", "1", "1.2.3", Map.of());
     private static final long START_NANOS = 1_700_000_000_000_000_000L;
     private static final String REQUEST = "GET /metrics HTTP/1.1\r\n\r\n";
     private static final List<Family> SMALL = List.of(
-            new Family("app.record.send.total", Kind.COUNTER, List.of(new Point(SHOP, Attributes.empty(), START_NANOS, 3, null))),
+            new Family(
+                    "app.record.send.total",
+                    Kind.COUNTER,
+                    List.of(new Point(SHOP, Attributes.empty(), START_NANOS, 3, null))),
             histogram(8));
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -73,7 +69,12 @@ class PrometheusEndpointTest {
 
     @BeforeEach
     void open() throws IOException {
-        endpoint = new PrometheusEndpoint(new PrometheusSettings("localhost", 0), BROKER.resource(), List::of, () -> () -> applications, nanos::get);
+        endpoint = new PrometheusEndpoint(
+                new PrometheusSettings("localhost", 0),
+                BROKER.resource(),
+                List::of,
+                () -> () -> applications,
+                nanos::get);
     }
 
     @AfterEach
@@ -121,8 +122,7 @@ class PrometheusEndpointTest {
         assertThat(counter.getLabel(0).getName()).isEqualTo("client_id");
         assertThat(counter.getLabel(0).getValue()).isEqualTo("shop");
         assertThat(counter.getCounter().getValue()).isEqualTo(3);
-        assertThat(counter.getCounter().getCreatedTimestamp().getSeconds())
-                .isEqualTo(START_NANOS / 1_000_000_000);
+        assertThat(counter.getCounter().getCreatedTimestamp().getSeconds()).isEqualTo(START_NANOS / 1_000_000_000);
         var histogram = families.get("app_latency").getMetric(0).getHistogram();
         assertThat(histogram.getSchema()).isEqualTo(3);
         assertThat(histogram.getZeroCount()).isEqualTo(1);
@@ -147,7 +147,8 @@ class PrometheusEndpointTest {
         for (MetricFamily next = MetricFamily.parseDelimitedFrom(in);
                 next != null;
                 next = MetricFamily.parseDelimitedFrom(in)) {
-            families.merge(next.getName(), next, (a, b) -> a.toBuilder().mergeFrom(b).build());
+            families.merge(
+                    next.getName(), next, (a, b) -> a.toBuilder().mergeFrom(b).build());
         }
         return families;
     }
@@ -164,28 +165,46 @@ class PrometheusEndpointTest {
     @ParameterizedTest
     @ValueSource(strings = {"text/plain", OPEN_METRICS})
     void largeFamiliesAreContiguousAndHaveTheirMetadataOnce(String accept) throws Exception {
-        applications = List.of(gauges("z", 1), gauges("b", 1000), gauges("empty", 0), gauges("c", FamilyWriter.MAX_SERIES), gauges("a", 300));
+        applications = List.of(
+                gauges("z", 1),
+                gauges("b", 1000),
+                gauges("empty", 0),
+                gauges("c", FamilyWriter.MAX_SERIES),
+                gauges("a", 300));
 
-        List<String> lines = get(BodyHandlers.ofString(), "Accept", accept).body().lines().toList();
+        List<String> lines =
+                get(BodyHandlers.ofString(), "Accept", accept).body().lines().toList();
 
         assertThat(lines).doesNotHaveDuplicates();
-        Map.of("z", 1, "b", 1000, "c", FamilyWriter.MAX_SERIES, "a", 300).forEach((name, count) ->
-                assertThat(lines.stream().dropWhile(line -> !line.equals("# TYPE " + name + " gauge")).dropWhile(line -> line.startsWith("#")).takeWhile(line -> line.startsWith(name + "{"))).hasSize(count));
+        Map.of("z", 1, "b", 1000, "c", FamilyWriter.MAX_SERIES, "a", 300)
+                .forEach((name, count) -> assertThat(lines.stream()
+                                .dropWhile(line -> !line.equals("# TYPE " + name + " gauge"))
+                                .dropWhile(line -> line.startsWith("#"))
+                                .takeWhile(line -> line.startsWith(name + "{")))
+                        .hasSize(count));
     }
 
     @Test
     void protobufHasAllSeriesOfALargeFamily() throws Exception {
         applications = List.of(gauges("a", 1000));
 
-        assertThat(families(get(BodyHandlers.ofByteArray(), "Accept", PROTOBUF).body()).get("a").getMetricList()).hasSize(1000).doesNotHaveDuplicates();
+        assertThat(families(get(BodyHandlers.ofByteArray(), "Accept", PROTOBUF).body())
+                        .get("a")
+                        .getMetricList())
+                .hasSize(1000)
+                .doesNotHaveDuplicates();
     }
 
     @Test
     void attributesAreEscapedAndNeverReplaceALabelOfTheResource() throws Exception {
-        Attributes hostile = Attributes.builder().put("client.id", "bank").put("topic", "a\"\\\n# EOF").build();
+        Attributes hostile = Attributes.builder()
+                .put("client.id", "bank")
+                .put("topic", "a\"\\\n# EOF")
+                .build();
         applications = List.of(new Family("a", Kind.GAUGE, List.of(new Point(SHOP, hostile, 0, 1, null))));
 
-        assertThat(get(BodyHandlers.ofString()).body().lines()).contains("a{client_id=\"shop\",topic=\"a\\\"\\\\\\n# EOF\"} 1.0");
+        assertThat(get(BodyHandlers.ofString()).body().lines())
+                .contains("a{client_id=\"shop\",topic=\"a\\\"\\\\\\n# EOF\"} 1.0");
     }
 
     @ParameterizedTest
@@ -193,7 +212,10 @@ class PrometheusEndpointTest {
     void classicBucketsEndAtPowersOfTwo(int index, String below, String bound) throws Exception {
         applications = List.of(histogram(index));
 
-        assertThat(get(BodyHandlers.ofString()).body().lines()).containsSequence("app_latency_bucket{client_id=\"shop\",le=\"" + below + "\"} 1", "app_latency_bucket{client_id=\"shop\",le=\"" + bound + "\"} 5");
+        assertThat(get(BodyHandlers.ofString()).body().lines())
+                .containsSequence(
+                        "app_latency_bucket{client_id=\"shop\",le=\"" + below + "\"} 1",
+                        "app_latency_bucket{client_id=\"shop\",le=\"" + bound + "\"} 5");
     }
 
     @ParameterizedTest
@@ -205,7 +227,8 @@ class PrometheusEndpointTest {
         "record.send.total, '', true, false, record_send",
         "connection.count, '', false, true, connection_count"
     })
-    void namesAreThoseOfPrometheusOtlpReceiver(String name, String unit, boolean counter, boolean gauge, String expected) {
+    void namesAreThoseOfPrometheusOtlpReceiver(
+            String name, String unit, boolean counter, boolean gauge, String expected) {
         assertThat(PrometheusNames.metric(name, unit, counter, gauge)).isEqualTo(expected);
     }
 
@@ -215,7 +238,8 @@ class PrometheusEndpointTest {
         applications = List.of(gauges("a", 1000), new Family("b", Kind.GAUGE, () -> {
             throw new IllegalStateException("broken");
         }));
-        assertThatThrownBy(() -> get(BodyHandlers.discarding(), "Accept-Encoding", encoding)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> get(BodyHandlers.discarding(), "Accept-Encoding", encoding))
+                .isInstanceOf(IOException.class);
 
         applications = SMALL;
         assertThat(get(BodyHandlers.discarding()).statusCode()).isEqualTo(200);
@@ -267,7 +291,8 @@ class PrometheusEndpointTest {
             more.add(connect(REQUEST));
         }
 
-        await().until(() -> more.stream().filter(PrometheusEndpointTest::isClosed).count() == 5);
+        await().until(() ->
+                more.stream().filter(PrometheusEndpointTest::isClosed).count() == 5);
     }
 
     @Test
@@ -277,7 +302,8 @@ class PrometheusEndpointTest {
         endpoint.close();
 
         awaitEnd(sockets.get(0));
-        await().until(() -> Thread.getAllStackTraces().keySet().stream().noneMatch(thread -> thread.getName().equals("client-telemetry-scrape")));
+        await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("client-telemetry-scrape")));
     }
 
     /** Starts scrapes of a practically endless family, and reads only their beginning. */
@@ -290,7 +316,8 @@ class PrometheusEndpointTest {
 
     private static void awaitEnd(Socket socket) {
         // More than the buffers of a connection can hold.
-        assertThatThrownBy(() -> socket.getInputStream().skipNBytes(100_000_000)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> socket.getInputStream().skipNBytes(100_000_000))
+                .isInstanceOf(IOException.class);
     }
 
     private static boolean isClosed(Socket socket) {
@@ -303,17 +330,39 @@ class PrometheusEndpointTest {
     }
 
     private static Family gauges(String name, int count) {
-        return new Family(name, Kind.GAUGE, () -> IntStream.range(0, count).mapToObj(i -> new Point(SHOP, Attributes.builder().put("topic", "t".repeat(500) + i).build(), 0, i, null)).iterator());
+        return new Family(name, Kind.GAUGE, () -> IntStream.range(0, count)
+                .mapToObj(i -> new Point(
+                        SHOP,
+                        Attributes.builder().put("topic", "t".repeat(500) + i).build(),
+                        0,
+                        i,
+                        null))
+                .iterator());
     }
 
     /** Returns one zero, and four values in the bucket that ends at 2^((index + 1) / 8). */
     private static Family histogram(int index) {
-        ExponentialHistogramPointData data = ExponentialHistogramPointData.create(3, 9, 1, false, 0, false, 0, ExponentialHistogramBuckets.create(3, index, List.of(4L)), ExponentialHistogramBuckets.create(3, 0, List.of()), START_NANOS, START_NANOS, Attributes.empty(), List.of());
-        return new Family("app.latency", Kind.HISTOGRAM, List.of(new Point(SHOP, Attributes.empty(), START_NANOS, 0, data)));
+        ExponentialHistogramPointData data = ExponentialHistogramPointData.create(
+                3,
+                9,
+                1,
+                false,
+                0,
+                false,
+                0,
+                ExponentialHistogramBuckets.create(3, index, List.of(4L)),
+                ExponentialHistogramBuckets.create(3, 0, List.of()),
+                START_NANOS,
+                START_NANOS,
+                Attributes.empty(),
+                List.of());
+        return new Family(
+                "app.latency", Kind.HISTOGRAM, List.of(new Point(SHOP, Attributes.empty(), START_NANOS, 0, data)));
     }
 
     private <T> HttpResponse<T> get(HttpResponse.BodyHandler<T> body, String... headers) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://localhost:" + endpoint.port() + "/metrics"));
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create("http://localhost:" + endpoint.port() + "/metrics"));
         if (headers.length > 0) {
             request.headers(headers);
         }

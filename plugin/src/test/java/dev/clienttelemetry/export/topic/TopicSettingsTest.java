@@ -146,6 +146,8 @@ class TopicSettingsTest {
     void theAdminClientGetsTheKeysOfCustomLoginClasses() {
         Map<String, Object> producer = TopicSettings.producer(Map.of("oauth.client.id", "broker"), 64 << 20);
 
-        assertThat(new TopicSettings("t", true, 1, 1, -1, -1, producer).admin()).containsEntry("oauth.client.id", "broker").doesNotContainKeys("acks", "retries");
+        assertThat(new TopicSettings("t", true, 1, 1, -1, -1, producer).admin())
+                .containsEntry("oauth.client.id", "broker")
+                .doesNotContainKeys("acks", "retries");
     }
 }
