@@ -185,8 +185,8 @@ final class ClusterOptions {
                 || ConsumerConfig.configNames().contains(key);
         String meant = ofAnotherClient ? null : NearestName.correctionOf(key, AdminClientConfig.configNames());
         if (meant != null) {
-            throw new SettingsException("--command-config " + Quoted.text(commandConfig.toString()) + ": unknown key "
-                    + Quoted.text(key) + "; did you mean " + meant + "?");
+            throw new SettingsException("--command-config " + Quoted.text(String.valueOf(commandConfig))
+                    + ": unknown key " + Quoted.text(key) + "; did you mean " + meant + "?");
         }
     }
 

@@ -154,11 +154,11 @@ final class MatchCommand implements Callable<Integer> {
     }
 
     private @Nullable Uuid instanceId() {
-        if (instanceId == null) {
+        String text = instanceId;
+        if (text == null) {
             return null;
         }
-        return InstanceIdText.parse(instanceId)
-                .orElseThrow(() -> wrong("--instance-id", instanceId, InstanceIdText.FORMS));
+        return InstanceIdText.parse(text).orElseThrow(() -> wrong("--instance-id", text, InstanceIdText.FORMS));
     }
 
     private @Nullable String port() {

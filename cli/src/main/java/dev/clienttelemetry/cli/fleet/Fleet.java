@@ -123,6 +123,10 @@ public final class Fleet {
 
     /** Expires old state, extends the history of applications, and returns the fleet as it is now. */
     public Snapshot snapshot(long nowMs) {
+        return snapshot(nowMs, true);
+    }
+
+    Snapshot snapshot(long nowMs, boolean extendsHistory) {
         long pushClockMs = pushClockMs(nowMs);
         instances.expire(pushClockMs);
         Map<String, Topic> topics = cluster.topics();
@@ -131,7 +135,10 @@ public final class Fleet {
         Map<String, Transaction> transactions = cluster.transactions();
         Map<Integer, Broker> currentBrokers = brokers.current(pushClockMs);
         Map<ApplicationId, Application> byId = applications.update(
-                nowMs, joined.values(), groups.values(), isLoaded() && !isStale(topic) && !isStale(admin));
+                nowMs,
+                joined.values(),
+                groups.values(),
+                extendsHistory && isLoaded() && !isStale(topic) && !isStale(admin));
 
         List<Gap> gaps = gaps(nowMs);
         if (cluster.isComplete()) {

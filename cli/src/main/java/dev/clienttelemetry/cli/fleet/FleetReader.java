@@ -39,16 +39,16 @@ public final class FleetReader implements AutoCloseable {
             source.poll(POLL).forEach(fleet::add);
             fleet.report(progress);
         }
-        return snapshot();
+        return snapshot(false);
     }
 
-    /** Reads both sources for a period. May be called without {@link #load}. */
+    /** Reads both sources for a period, and extends the history of applications. May be called without {@link #load}. */
     public Snapshot follow(Duration period) throws InterruptedException {
         long deadline = System.nanoTime() + period.toNanos();
         for (long left = period.toNanos(); left > 0; left = deadline - System.nanoTime()) {
             source.poll(Duration.ofNanos(left)).forEach(fleet::add);
         }
-        return snapshot();
+        return snapshot(true);
     }
 
     /** Reads until the next sample of the Admin API. From now on, only the given groups and their topics are sampled. */
@@ -64,11 +64,11 @@ public final class FleetReader implements AutoCloseable {
             observations = source.poll(POLL);
             observations.forEach(fleet::add);
         } while (observations.stream().noneMatch(ClusterSample.class::isInstance));
-        return snapshot();
+        return snapshot(false);
     }
 
-    private Snapshot snapshot() {
-        Snapshot snapshot = fleet.snapshot(clock.millis());
+    private Snapshot snapshot(boolean extendsHistory) {
+        Snapshot snapshot = fleet.snapshot(clock.millis(), extendsHistory);
         double producersPerMinute = snapshot.brokers().values().stream()
                 .mapToDouble(broker ->
                         60 * broker.series(Broker.Counter.INIT_PRODUCER_ID).rate())

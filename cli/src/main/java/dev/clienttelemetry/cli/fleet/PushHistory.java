@@ -31,9 +31,12 @@ final class PushHistory {
             Reading reading,
             Retention retention,
             boolean keepsMetrics) {
+        // Reusing equal objects saves the garbage collector from copying them for each push.
+        Identity same =
+                previous != null && previous.identity.labels().equals(record.labels()) ? previous.identity : null;
         identity = new Identity(
-                record.labels(),
-                record.application(),
+                same == null ? record.labels() : same.labels(),
+                same == null ? record.application() : same.application(),
                 reading.groupId().isEmpty() && previous != null ? previous.identity.groupId() : reading.groupId(),
                 reading.transactionalId(),
                 reading.kinds() | (previous == null ? 0 : previous.identity.kinds()),
@@ -70,7 +73,7 @@ final class PushHistory {
 
     private PushSample next(long timeMs, Reading reading, SeriesKey[] keys) {
         PushSample last = last();
-        boolean sameKeys = Arrays.equals(keys, last.keys());
+        boolean sameKeys = Arrays.compare(keys, last.keys()) == 0;
         boolean restarted = false;
         double[] values = new double[keys.length];
         for (int i = 0; i < keys.length; i++) {
@@ -90,7 +93,8 @@ final class PushHistory {
                 values[i] = last.valueAt(before) + Math.max(0, point.value() - pushedValues[before]);
             }
         }
-        return new PushSample(timeMs, reading.memberId(), restarted, sameKeys ? last.keys() : keys, values);
+        String memberId = reading.memberId().equals(last.memberId()) ? last.memberId() : reading.memberId();
+        return new PushSample(timeMs, memberId, restarted, sameKeys ? last.keys() : keys, values);
     }
 
     private boolean restarts(Point point, int before) {
@@ -144,11 +148,20 @@ final class PushHistory {
     Series series(SeriesKey key) {
         long[] timesMs = new long[pushes.size()];
         double[] values = new double[pushes.size()];
-        for (int i = 0; i < values.length; i++) {
-            timesMs[i] = pushes.get(i).timeMs();
-            values[i] = pushes.get(i).value(key);
+        SeriesKey[] searched = null;
+        int index = -1;
+        int size = 0;
+        for (PushSample push : pushes) {
+            if (push.keys() != searched) {
+                searched = push.keys();
+                index = push.indexOf(key);
+            }
+            if (index >= 0 && Double.isFinite(push.valueAt(index))) {
+                timesMs[size] = push.timeMs();
+                values[size++] = push.valueAt(index);
+            }
         }
-        return new Series(timesMs, values).filter(index -> Double.isFinite(values[index]));
+        return size == 0 ? Series.EMPTY : new Series(Arrays.copyOf(timesMs, size), Arrays.copyOf(values, size));
     }
 
     /** Returns the load between the last two pushes. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class SignalReader {
     private static final Map<String, List<Signal>> BY_METRIC =
             Arrays.stream(Signal.values()).collect(Collectors.groupingBy(Signal::metric));
-    private static final Comparator<Point> BY_KEY = Comparator.comparing(Point::key);
+    private static final Comparator<Point> BY_KEY = (one, other) -> one.key().compareTo(other.key());
     private static final int NAME_SLOTS = 1 << 14;
 
     private static final byte[] GROUP_ID = utf8("group_id");
@@ -38,9 +38,12 @@ final class SignalReader {
     private static final byte[] LIBRDKAFKA_NODE_ID = utf8("node.id");
     private static final String NODE_PREFIX = "node-";
 
-    private final PushReader reader = new PushReader();
+    private final PushReader reader = new PushReader(this::skips);
     /** A direct-mapped cache by the keyed 64-bit hash, which saves decoding each name of each push. */
     private final Name[] names = new Name[NAME_SLOTS];
+
+    private int kinds;
+    private long firstNameHash;
 
     private record Name(long hash, int kindBit, List<Signal> signals) {}
 
@@ -50,12 +53,12 @@ final class SignalReader {
     record Reading(String groupId, String memberId, String transactionalId, int kinds, List<Point> points) {}
 
     Reading read(byte[] payload) throws MalformedPushException {
+        kinds = 0;
         try (Push push = reader.read(payload)) {
             List<Point> points = new ArrayList<>();
-            int kinds = 0;
+
             for (PushedMetric metric : push.metrics()) {
-                Name name = name(metric);
-                kinds |= name.kindBit();
+                Name name = name(metric.name(), metric.nameHash());
                 for (int i = 0; i < name.signals().size() && metric.isNumber(); i++) {
                     readPoints(metric, name.signals().get(i), points);
                 }
@@ -64,11 +67,21 @@ final class SignalReader {
         }
     }
 
-    private Name name(PushedMetric metric) {
-        int slot = (int) metric.nameHash() & (NAME_SLOTS - 1);
-        if (names[slot] == null || names[slot].hash() != metric.nameHash()) {
-            String text = metric.name().toString();
-            names[slot] = new Name(metric.nameHash(), ClientKind.bitOf(text), BY_METRIC.getOrDefault(text, List.of()));
+    /** Notes the kind of a metric, and skips it unless it is a signal. The first is kept, so that the push keeps its resource. */
+    private boolean skips(Utf8 metric) {
+        Name name = name(metric, metric.hash(0));
+        if (kinds == 0) {
+            firstNameHash = name.hash();
+        }
+        kinds |= name.kindBit();
+        return name.signals().isEmpty() && name.hash() != firstNameHash;
+    }
+
+    private Name name(Utf8 metric, long hash) {
+        int slot = (int) hash & (NAME_SLOTS - 1);
+        if (names[slot] == null || names[slot].hash() != hash) {
+            String text = metric.toString();
+            names[slot] = new Name(hash, ClientKind.bitOf(text), BY_METRIC.getOrDefault(text, List.of()));
         }
         return names[slot];
     }

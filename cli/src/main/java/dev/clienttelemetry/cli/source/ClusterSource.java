@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ public final class ClusterSource implements Source {
     private static final long CLOSE_TIMEOUT_MS = 2_000;
 
     private final BlockingQueue<List<Observation>> queue = new ArrayBlockingQueue<>(QUEUED_BATCHES);
+    private final CountDownLatch replayed = new CountDownLatch(1);
     private final List<Thread> threads;
     private volatile @Nullable Set<String> focus;
     private volatile boolean describeProducers;
@@ -64,6 +66,9 @@ public final class ClusterSource implements Source {
         try (follower) {
             while (!closed) {
                 queue.put(follower.poll());
+                if (!follower.isConnected() || follower.isAtEnd()) {
+                    replayed.countDown();
+                }
                 if (!follower.isConnected()) {
                     Thread.sleep(RETRY_MS);
                 }
@@ -77,6 +82,8 @@ public final class ClusterSource implements Source {
         try (sampler) {
             while (!closed) {
                 queue.put(List.of(sampler.sample(focus, describeProducers)));
+                // Further samples would slow the replay down, and most commands need only one.
+                replayed.await();
                 Thread.sleep(period.toMillis());
             }
         } catch (InterruptedException e) {

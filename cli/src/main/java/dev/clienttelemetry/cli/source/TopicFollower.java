@@ -85,6 +85,10 @@ final class TopicFollower implements AutoCloseable {
         }
     }
 
+    boolean isAtEnd() {
+        return remaining == 0;
+    }
+
     boolean isConnected() {
         return consumer != null;
     }

@@ -7,6 +7,7 @@ package dev.clienttelemetry.core.otlp;
 import dev.clienttelemetry.core.otlp.Push.Omission;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Reads OTLP {@code MetricsData} into a {@link Push}, in time and memory linear in its size. It merges equal resources,
@@ -24,7 +25,7 @@ public final class PushReader {
     private final Push push = new Push();
 
     private final TopicTwins twins = new TopicTwins(push);
-    private final byte[][] excludedPrefixes;
+    private final Predicate<Utf8> excluded;
 
     /** The latest metric of each name and kind. Merging with an earlier one would reorder the points of a series. */
     private final HashIndex latestMetrics = new HashIndex();
@@ -43,7 +44,23 @@ public final class PushReader {
 
     /** Creates a reader that skips the metrics whose names start with one of the prefixes. */
     public PushReader(List<String> excludedPrefixes) {
-        this.excludedPrefixes = Utf8.encode(excludedPrefixes);
+        this(startsWithAny(Utf8.encode(excludedPrefixes)));
+    }
+
+    /** Creates a reader that skips the metrics whose names match. */
+    public PushReader(Predicate<Utf8> excluded) {
+        this.excluded = excluded;
+    }
+
+    private static Predicate<Utf8> startsWithAny(byte[][] prefixes) {
+        return name -> {
+            for (byte[] prefix : prefixes) {
+                if (name.startsWith(prefix)) {
+                    return true;
+                }
+            }
+            return false;
+        };
     }
 
     /**
@@ -135,10 +152,8 @@ public final class PushReader {
         metric.end = end;
         int nameEnd = afterString(b, Tag.NAME, start, end);
         metric.name.set(nameEnd == start ? start : Wire.content(b, start + 1), nameEnd);
-        for (byte[] prefix : excludedPrefixes) {
-            if (metric.name.startsWith(prefix)) {
-                return;
-            }
+        if (excluded.test(metric.name)) {
+            return;
         }
         metric.unitStart = afterString(b, Tag.DESCRIPTION, nameEnd, end);
         metric.unitEnd = afterString(b, Tag.UNIT, metric.unitStart, end);
