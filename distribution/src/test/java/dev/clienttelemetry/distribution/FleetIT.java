@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Utils;
 import org.awaitility.core.ThrowingRunnable;
@@ -142,7 +141,7 @@ class FleetIT {
     @Test
     @Order(1)
     void eachCounterEqualsWhatTheApplicationCounted() throws Exception {
-        fleet.pause();
+        settle(otlp);
         try {
             assertCounters(otlp, "org_apache_kafka_");
             assertCounters(otlp, APPLICATION);
@@ -221,7 +220,7 @@ class FleetIT {
     @Order(9)
     void theGatewayHasTheSameNamesAndExactCountersWithoutExportingInstances() throws Exception {
         awaitProgress();
-        fleet.pause();
+        settle(gateway);
 
         assertCounters(gateway, APPLICATION);
         assertNames(gateway);
@@ -232,10 +231,21 @@ class FleetIT {
     @Test
     @Order(10)
     void theRestartsAddedNoApplication() throws Exception {
-        assertThat(clientMetrics("top", "--once").get("applications"))
-                .extracting(application -> application.get("application").asText())
-                .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(NAMES.stream(), Stream.of("legacy-erp")).toList());
+        JsonNode applications = clientMetrics("top", "--once").get("applications");
+
+        // A broker knows the principal. This version of the proxy does not, and neither does the Admin API.
+        assertThat(names(applications, "User:ANONYMOUS")).containsExactlyInAnyOrderElementsOf(NAMES);
+        assertThat(names(applications, ""))
+                .containsAll(NAMES)
+                .contains("legacy-erp")
+                .hasSize(NAMES.size() + 1);
+    }
+
+    private static List<String> names(JsonNode applications, String principal) {
+        return applications.findParents("principal").stream()
+                .filter(application -> application.get("principal").asText().equals(principal))
+                .map(application -> application.get("application").asText())
+                .toList();
     }
 
     private String startGateway() throws Exception {
@@ -303,6 +313,13 @@ class FleetIT {
         }
         before.forEach((program, count) -> eventually(() ->
                 assertThat(fleet.consumed(program)).as("records of %s", program).isGreaterThan(count)));
+    }
+
+    /** Creates the last records. MirrorMaker's consumer appears in a backend only when its task has the current settings. */
+    private void settle(Backend backend) throws IOException {
+        eventually(() -> assertThat(totals(backend, APPLICATION + CONSUMED)).containsKey("mirrormaker orders.v1"));
+        fleet.feedMirrorMaker(cluster.bootstrapServers());
+        fleet.pause();
     }
 
     private void assertCounters(Backend backend, String prefix) {

@@ -379,8 +379,7 @@ public enum Instrument {
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED,
             "s",
-            "When reading the source, or comparing or changing the cluster, last failed, since 1970"),
-    ;
+            "When reading the source, or comparing or changing the cluster, last failed, since 1970");
 
     /** A reading that has no value at this moment; it is not shown. */
     public static final long NOT_KNOWN = Long.MIN_VALUE;

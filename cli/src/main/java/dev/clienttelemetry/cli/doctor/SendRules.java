@@ -154,9 +154,12 @@ final class SendRules {
         boolean recovered =
                 producer.lastMs() - errors.unchangedSinceMs() >= RECOVERED_MS && !ProducerLifecycle.isIdle(producer);
         // Aborting a transaction or closing a producer fails the pending records, and frameworks send these again.
-        boolean expected = producer.transactionalId().isEmpty()
-                ? producer.state() == Instance.State.TERMINATED && failures.timeMs(0) == producer.lastMs()
-                : failures.spanMs() < 2 * Trends.RECENT_MS;
+        // Connect's status store sets retries=0 and resends by itself, so a broker's restart causes a burst of errors.
+        boolean resends =
+                !producer.transactionalId().isEmpty() || producer.clientId().endsWith("-statuses");
+        boolean expected = resends
+                ? failures.spanMs() < 2 * Trends.RECENT_MS
+                : producer.state() == Instance.State.TERMINATED && failures.timeMs(0) == producer.lastMs();
         Optional<String> topic = producer.byTopic(Signal.TOPIC_ERRORS).entrySet().stream()
                 .filter(entry -> entry.getValue().increase() > 0)
                 .max(Comparator.comparingDouble(entry -> entry.getValue().increase()))

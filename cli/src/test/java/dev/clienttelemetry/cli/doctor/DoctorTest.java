@@ -44,6 +44,7 @@ class DoctorTest {
     private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private Map<String, String> configs = Map.of();
     private List<Transaction> transactions = List.of();
+    private String clientId = "billing";
     private long stableLimit = Long.MAX_VALUE;
 
     private static long ms(long second) {
@@ -76,7 +77,7 @@ class DoctorTest {
     }
 
     private void push(long second, UnaryOperator<PushBytes> metrics) {
-        fleet.add(Records.of(1, "billing")
+        fleet.add(Records.of(1, clientId)
                 .with("push_interval_ms", "60000")
                 .at(
                         ms(second),
@@ -139,6 +140,17 @@ class DoctorTest {
         fleet.add(new TopicStatus(ms(500), 0, 0, null));
 
         assertThat(verdicts(500)).containsExactly("critical send-errors");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, advice send-errors", "240, critical send-errors"})
+    void errorsOfConnectsStatusStoreAreCriticalOnlyIfTheyContinue(int lastErrorSecond, String expected) {
+        clientId = "connect-cluster-statuses";
+        seconds(240, 60)
+                .forEach(second ->
+                        push(second, push -> push.with(Signal.RECORD_ERRORS, Math.min(second, lastErrorSecond))));
+
+        assertThat(verdicts(240)).containsExactly(expected);
     }
 
     @Test

@@ -27,21 +27,24 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
  * Runs healthy applications of real frameworks, with default client ids and dots in topic names, on a cluster of one broker. Not
  * thread-safe.
  *
  * <p>Our applications print {@code SENT} or {@code CONSUMED} for each record, and create no records while the file {@code paused}
- * exists. The records of Connect and MirrorMaker are counted in their output.
+ * exists. Connect and MirrorMaker get a known number of records.
  */
 public final class RealFleet implements AutoCloseable {
     /** The number of partitions that {@link Program#ARCHIVER} reads. */
     public static final int WIDE_PARTITIONS = 1_000;
 
     private static final int PARTITIONS = 3;
-    private static final int LINES_PER_START = 50;
+    private static final int BATCH = 50;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String LOG_LEVEL = "-Dlog4j2.level=INFO";
 
@@ -97,6 +100,8 @@ public final class RealFleet implements AutoCloseable {
                         "order.stats",
                         "scores.v1",
                         "erp.events",
+                        "audit.v1",
+                        "east.audit.v1",
                         "log.lines")
                 .map(topic -> new NewTopic(topic, PARTITIONS, (short) 1));
         admin.createTopics(Stream.concat(narrow, Stream.of(new NewTopic("events.v1", WIDE_PARTITIONS, (short) 1)))
@@ -147,7 +152,7 @@ public final class RealFleet implements AutoCloseable {
                 east.bootstrap.servers=%1$s
                 west.bootstrap.servers=%1$s
                 east->west.enabled=true
-                east->west.topics=orders[.]v1
+                east->west.topics=orders[.]v1,audit[.]v1
                 heartbeats.replication.enabled=false
                 replication.factor=1
                 checkpoints.topic.replication.factor=1
@@ -165,7 +170,7 @@ public final class RealFleet implements AutoCloseable {
     private List<String> prepareWorker(String servers) throws IOException {
         Files.write(
                 directory.resolve("source.txt"),
-                Collections.nCopies(LINES_PER_START, "a line"),
+                Collections.nCopies(BATCH, "a line"),
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
         Files.writeString(directory.resolve("sink.txt"), "");
@@ -207,6 +212,19 @@ public final class RealFleet implements AutoCloseable {
         }
     }
 
+    /**
+     * Writes the records that {@link #sent} and {@link #consumed()} expect of MirrorMaker. Call it once after each start, when the
+     * tasks are stable: MirrorMaker restarts them after a change of its settings, and a closed producer may omit its last push.
+     */
+    public void feedMirrorMaker(String servers) {
+        Map<String, Object> settings = Map.of("bootstrap.servers", servers, "enable.metrics.push", false);
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < BATCH; i++) {
+                producer.send(new ProducerRecord<>("audit.v1", "an entry"));
+            }
+        }
+    }
+
     /** Stops the creation of records, so that all counts settle. */
     public void pause() throws IOException {
         Files.writeString(directory.resolve("paused"), "");
@@ -233,7 +251,7 @@ public final class RealFleet implements AutoCloseable {
                 "fraud-check orders.v1", consumed(Program.FRAUD_CHECK),
                 "order-stats orders.v1", consumed(Program.ORDER_STATS),
                 "archiver events.v1", consumed(Program.ARCHIVER),
-                "mirrormaker orders.v1", consumed(Program.MIRRORMAKER),
+                "mirrormaker audit.v1", (long) BATCH,
                 "file-sink log.lines", consumed(Program.CONNECT)));
     }
 
@@ -244,8 +262,8 @@ public final class RealFleet implements AutoCloseable {
                 "fraud-check payments.v1", printed(Program.FRAUD_CHECK, "SENT"),
                 "order-stats order.stats", printed(Program.ORDER_STATS, "SENT"),
                 "unnamed events.v1", printed(Program.ARCHIVER, "SENT"),
-                "mirrormaker east.orders.v1", consumed(Program.MIRRORMAKER),
-                "file-source log.lines", (long) LINES_PER_START));
+                "mirrormaker east.audit.v1", (long) BATCH,
+                "file-source log.lines", (long) BATCH));
     }
 
     private long printed(Program program, String line) {
