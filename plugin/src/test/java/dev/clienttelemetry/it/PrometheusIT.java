@@ -19,6 +19,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -93,10 +94,11 @@ class PrometheusIT {
                                 .values())
                         .hasSize(1);
             });
-            // Kafka's own names have units such as "ns", and are the same over OTLP.
+            // Only advice on style: Kafka's names have units such as "ns", and the suffix of histograms prevents
+            // collisions.
             assertThat(promtoolFinds(binaries, directory, port).lines())
                     .allMatch(line -> line.startsWith("kafka_application_org_apache_kafka_")
-                            && line.endsWith(" metric names should not contain abbreviated units"));
+                            && (line.endsWith("abbreviated units") || line.endsWith("include type 'histogram'")));
             assertLargeFamilyArrives(broker, prometheus);
             try (InputStream jmx = URI.create("http://localhost:" + agentPort + "/metrics")
                     .toURL()
@@ -108,6 +110,7 @@ class PrometheusIT {
             // Accepted and not sent.
             assertThat(broker.requests()).isEmpty();
 
+            assertAbandonedScrapesFreeTheirConnections(port);
             assertScrapersTakeFewConnections(port);
             producer.send(new ProducerRecord<>("orders", "another order")).get();
             broker.node().stop();
@@ -151,6 +154,16 @@ class PrometheusIT {
         await().atMost(BrokerWithPlugin.ARRIVAL)
                 .untilAsserted(
                         () -> assertThat(prometheus.query(query).values()).containsExactly(900.0));
+    }
+
+    private static void assertAbandonedScrapesFreeTheirConnections(int port) throws IOException {
+        for (int i = 0; i < 150; i++) {
+            try (Socket scraper = new Socket("localhost", port)) {
+                scraper.setSoLinger(true, 0);
+                scraper.getOutputStream().write("GET /metrics HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                assertThat(scraper.getInputStream().read()).as("scrape %d", i).isEqualTo('H');
+            }
+        }
     }
 
     /** Opens many connections with unfinished requests, of which the broker closes most. */

@@ -117,7 +117,6 @@ public final class PrometheusEndpoint implements AutoCloseable {
             exchange.sendResponseHeaders(HttpURLConnection.HTTP_OK, 0);
             write(format, exchange.getResponseBody());
         }
-        // Unlike HttpExchange.close, this lets the server see a failure and forget the connection.
         exchange.getResponseBody().close();
     }
 
