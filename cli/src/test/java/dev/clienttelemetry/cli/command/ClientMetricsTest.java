@@ -188,7 +188,7 @@ class ClientMetricsTest {
                 "validate a --clients 0",
                 "diff a",
                 "export",
-                "match --client-id x",
+                "match",
                 "match a --instance-id 00000000-0000-0000-0000",
                 "match a --client-id x --bootstrap-server b:1",
                 "match a --client-id x --instance-id short",
