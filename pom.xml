@@ -543,7 +543,7 @@
             <id>static-analysis</id>
             <activation>
                 <property>
-                    <name>lint</name>
+                    <name>!maven.test.skip</name>
                 </property>
             </activation>
             <build>
@@ -558,7 +558,7 @@
                                         <arg>-XDcompilePolicy=simple</arg>
                                         <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                                         <arg>--should-stop=ifError=FLOW</arg>
-                                        <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=dev.clienttelemetry -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:UnannotatedSubPackages=dev.clienttelemetry.(testing|benchmarks|examples|shaded) -XepExcludedPaths:.*/generated-sources/.*</arg>
+                                        <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=dev.clienttelemetry -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:UnannotatedSubPackages=dev.clienttelemetry.(testing|examples|shaded) -XepExcludedPaths:.*/clienttelemetry/benchmarks/.*</arg>
                                     </compilerArgs>
                                     <annotationProcessorPaths combine.children="append">
                                         <path>
