@@ -6,6 +6,7 @@
     <property name="severity" value="error"/>
     <module name="SuppressWarningsFilter"/>
     <module name="RegexpSingleline">
+        <property name="id" value="sleep"/>
         <property name="format" value="Thread\.sleep\(|TimeUnit\.[A-Z]+\.sleep\("/>
         <property name="message" value="No sleeping: inject a clock, or await a condition with a deadline."/>
     </module>

@@ -52,6 +52,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * producer of another principal must see no error, and its counter must be exact in the scrape and in the topic. The
  * argument is the duration in minutes. The system property {@code plugin.jar} names the plugin.
  */
+@SuppressWarnings("checkstyle:sleep") // Paces the load.
 public final class Soak {
     private static final String SHOP = "shop";
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Observes a live cluster. One thread follows the telemetry topic and another samples the Admin API, so that neither
  * delays the other. Both reconnect after a failure. Thread-safe.
  */
+@SuppressWarnings("checkstyle:sleep") // Paces the requests to the cluster.
 public final class ClusterSource implements Source {
     private static final int QUEUED_BATCHES = 4;
     private static final long RETRY_MS = 2_000;

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Runs an example so that Ctrl-C stops its processes and removes its files before the JVM exits. */
+@SuppressWarnings("checkstyle:sleep") // Paces the demo.
 final class Interruptible {
     private static final int CLEANUP_SECONDS = 30;
 
