@@ -91,8 +91,8 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
-            description =
-                    "Select findings by rule, severity, application, group_id, client_id, topic or host, for example 'application = billing'.")
+            description = "Select findings by rule, severity, application, group_id, client_id, "
+                    + "topic or host, for example 'application = billing'.")
     private @Nullable String where;
 
     @Option(names = "--advice", description = "Show advice in full, not as one line for each rule.")

@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 
 /** Applies the rules that need only one instance or one broker. Most of them give advice. */
 final class ClientRules {
-    static final String FETCH_QUOTA_REMEDY =
-            "Raise consumer_byte_rate or request_percentage for this user or client id; kafka-configs.sh shows which is set. More members do not help if they share the quota.";
+    static final String FETCH_QUOTA_REMEDY = "Raise consumer_byte_rate or request_percentage for this user "
+            + "or client id; kafka-configs.sh shows which is set. More "
+            + "members do not help if they share the quota.";
 
     private static final Pattern DEFAULT_ID = Pattern.compile("|rdkafka|kgo|sarama|(producer|consumer-null)-\\d{1,9}");
     private static final int BUSY_RECORDS_PER_SECOND = 100;
@@ -66,8 +67,8 @@ final class ClientRules {
                         .since(rises.timeMs(0))
                         .evidence(Words.count(failures.increase(), "authentication") + " failed within "
                                 + Words.duration(failures.spanMs()) + ".")
-                        .remedy(
-                                "Renew the client's password, token or certificate before its remaining connections close. The broker's log has the reason.");
+                        .remedy("Renew the client's password, token or certificate before its remaining"
+                                + " connections close. The broker's log has the reason.");
             }
         }
     }
@@ -91,8 +92,8 @@ final class ClientRules {
         return examination
                 .reportApplication(Rule.STREAMS_THREAD_FAILED, severity, instance)
                 .evidence(Words.count(instance.pushed(Signal.FAILED_THREADS), "stream thread") + " failed.")
-                .remedy(
-                        "Fix the uncaught exception in the application's log. If one record causes it, a deserialization or processing exception handler can skip that record.");
+                .remedy("Fix the uncaught exception in the application's log. If one record causes it, a "
+                        + "deserialization or processing exception handler can skip that record.");
     }
 
     private static void processing(Examination examination, Instance instance) {
@@ -107,8 +108,8 @@ final class ClientRules {
             examination
                     .report(Rule.RECORDS_DROPPED, Severity.ADVICE, instance)
                     .evidence("Tasks dropped " + Words.count(dropped, "record") + ".")
-                    .remedy(
-                            "The application's log gives the reason: a null key, a record after the grace period of its window, or an exception handler that continues.");
+                    .remedy("The application's log gives the reason: a null key, a record after the grace "
+                            + "period of its window, or an exception handler that continues.");
         }
         Series unacknowledged = instance.series(Signal.SHARE_ACK_ERRORS);
         if (unacknowledged.increase() > 0) {
@@ -119,8 +120,9 @@ final class ClientRules {
                     .report(Rule.ACKNOWLEDGEMENTS_FAIL, persists ? Severity.WARNING : Severity.ADVICE, instance)
                     .evidence(Words.count(unacknowledged.increase(), "acknowledgement") + " failed.")
                     .consequence("These records are delivered again, until their delivery limit is reached.")
-                    .remedy(
-                            "Process each batch within the group's share.record.lock.duration.ms: raise it, or lower max.poll.records.");
+                    .remedy("Process each batch within the group's "
+                            + "share.record.lock.duration.ms: raise it, or lower "
+                            + "max.poll.records.");
         }
         double throttleMs = Load.max(instance.latest(Signal.FETCH_THROTTLE), instance.latest(Signal.SHARE_THROTTLE));
         if (throttleMs > 0) {
@@ -158,7 +160,8 @@ final class ClientRules {
                     .remedy(
                             instance.clientId().contains("-StreamThread-")
                                     ? "Raise producer.linger.ms and commit.interval.ms."
-                                    : "Raise linger.ms. If your code waits, flushes or commits after each record, do that once for many records.");
+                                    : "Raise linger.ms. If your code waits, flushes or commits after"
+                                            + " each record, do that once for many records.");
         }
         if (instance.latest(Signal.COMPRESSION_RATE) == 1
                 && instance.series(Signal.PRODUCER_BYTES).rate() > BUSY_BYTES_PER_SECOND) {
@@ -184,7 +187,8 @@ final class ClientRules {
                                     : "Pushes that the plugin dropped: " + Words.number(dropped) + ".")
                     .remedy(
                             refused > 0
-                                    ? "Raise telemetry.max.bytes or subscribe to fewer metrics. Then restart the client, because it has stopped pushing."
+                                    ? "Raise telemetry.max.bytes or subscribe to fewer metrics. Then "
+                                            + "restart the client, because it has stopped pushing."
                                     : "The broker's log names the exporter and the reason.");
         }
     }

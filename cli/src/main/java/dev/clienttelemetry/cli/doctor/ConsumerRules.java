@@ -6,17 +6,22 @@ package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /** Finds out why records wait in the partitions of one consumer. The first cause that the evidence supports is reported. */
 final class ConsumerRules {
-    static final String COMMIT_REMEDY =
-            "Commit after processing, or set enable.auto.commit=true. If the application does commit, look for failed commits in its log. If it keeps its offsets elsewhere, turn this rule off for it.";
-    static final String STUCK_REMEDY =
-            "Either one record fails again and again, or the partition was paused and not resumed. If the application's log has an exception at this offset, fix or skip that record. Otherwise look for pause() without resume().";
+    static final String COMMIT_REMEDY = "Commit after processing, or set enable.auto.commit=true. If the "
+            + "application does commit, look for failed commits in its log. If it "
+            + "keeps its offsets elsewhere, turn this rule off for it.";
+    static final String STUCK_REMEDY = "Either one record fails again and again, or the partition was paused and not "
+            + "resumed. If the application's log has an exception at this offset, fix or skip "
+            + "that record. Otherwise look for pause() without resume().";
 
     private static final long SETTLE_MS = 35_000;
     private static final int HOT_FACTOR = 3;
@@ -183,9 +188,11 @@ final class ConsumerRules {
                                         : "The consumer polls, but its position does not move.")
                 .remedy(
                         rereads
-                                ? "The application seeks back after a failure; its log has the exception. Fix the cause, or limit the retries and send the record to a dead-letter topic."
+                                ? "The application seeks back after a failure; its log has the exception. Fix the "
+                                        + "cause, or limit the retries and send the record to a dead-letter topic."
                                 : isStreams()
-                                        ? "Look in the application's log for a task that is paused, restores state, waits for another input (max.task.idle.ms) or retries after a timeout."
+                                        ? "Look in the application's log for a task that is paused, restores state, waits "
+                                                + "for another input (max.task.idle.ms) or retries after a timeout."
                                         : STUCK_REMEDY);
         return true;
     }
@@ -228,20 +235,14 @@ final class ConsumerRules {
             return false;
         }
         PartitionProgress worst = backlog.get(0);
-        double rate = worst.log().end().currentRate();
-        List<PartitionProgress> topic = progress.partitions().stream()
-                .filter(each -> each.id().topic().equals(worst.id().topic()))
-                .toList();
-        double total = topic.stream()
-                .mapToDouble(each -> each.log().end().currentRate())
-                .sum();
-        if (topic.size() > 1 && rate > pace.read() && rate >= HOT_FACTOR * (total - rate) / (topic.size() - 1)) {
+        double share = hotShare(worst, log -> log.end().currentRate());
+        if (share > 0 && worst.log().end().currentRate() > pace.read()) {
             report(Rule.HOT_PARTITION, Severity.WARNING, backlog)
-                    .evidence(worst.id() + " gets " + Words.percent(rate / total) + " of the records of " + topic.size()
-                            + " partitions.")
+                    .evidence(worst.id() + " gets " + Words.percent(share) + " of its topic's records.")
                     .evidence(pace.describe())
-                    .remedy(
-                            "More members will not help. Make the producers use a key or partitioner that spreads the records ('client-metrics topics' names them), or process this partition faster.");
+                    .remedy("More members will not help. Make the producers use a key or "
+                            + "partitioner that spreads the records ('client-metrics topics' "
+                            + "names them), or process this partition faster.");
         } else {
             FindingBuilder finding = report(Rule.LAG_GROWS, Severity.WARNING, backlog)
                     .evidence(pace.describe())
@@ -254,6 +255,19 @@ final class ConsumerRules {
             }
         }
         return true;
+    }
+
+    /** Returns a partition's share of its topic's records if it far exceeds that of the others, and 0 otherwise. */
+    private double hotShare(PartitionProgress partition, ToDoubleFunction<Partition> records) {
+        DoubleSummaryStatistics topic = progress.partitions().stream()
+                .filter(each -> each.id().topic().equals(partition.id().topic()))
+                .map(PartitionProgress::log)
+                .mapToDouble(records)
+                .summaryStatistics();
+        double own = records.applyAsDouble(partition.log());
+        return own > 0 && topic.getCount() > 1 && own >= HOT_FACTOR * (topic.getSum() - own) / (topic.getCount() - 1)
+                ? own / topic.getSum()
+                : 0;
     }
 
     private String speedRemedy() {
@@ -334,8 +348,9 @@ final class ConsumerRules {
         report(Rule.PARTITION_STUCK, overdue ? Severity.CRITICAL : Severity.ADVICE, still)
                 .evidence(describeStandstill(worst))
                 .evidence("No push shows the cause.")
-                .remedy(
-                        "The consumer hangs, fails at this record, has paused the partition, or commits rarely. A thread dump and its log tell which. If it commits rarely, raise commit-seconds of no-commits in the rules file.");
+                .remedy("The consumer hangs, fails at this record, has paused the partition, or "
+                        + "commits rarely. A thread dump and its log tell which. If it commits rarely,"
+                        + " raise commit-seconds of no-commits in the rules file.");
         return true;
     }
 
@@ -345,11 +360,16 @@ final class ConsumerRules {
         }
         examination.suspect(progress.group());
         if (backlog.stream().anyMatch(each -> each.waitedMs() >= stallMs && hasRealRecords(each))) {
-            report(Rule.LAG_GROWS, Severity.ADVICE, backlog)
+            boolean hot = hotShare(
+                            backlog.get(0),
+                            log -> log.end().latest() - log.start().latest())
+                    > 0;
+            report(hot ? Rule.HOT_PARTITION : Rule.LAG_GROWS, Severity.ADVICE, backlog)
                     .evidence(
                             pace.isKnown()
                                     ? pace.describe()
-                                    : "The group is behind. There are too few commits in the samples to tell whether it catches up.")
+                                    : "The group is behind. There are too few commits in the "
+                                            + "samples to tell whether it catches up.")
                     .remedy("Watch the lag for longer, with 'doctor --for 5m' or the console.");
         }
     }

@@ -162,8 +162,9 @@ final class GroupRules {
                 .cause(worst)
                 .since(worst.waitingSinceMs())
                 .evidence("The group has no members.")
-                .remedy(
-                        "If the application should be running, read its last log lines and start it. A periodic job looks the same between two runs. If the group is obsolete, delete it.");
+                .remedy("If the application should be running, read its last log lines "
+                        + "and start it. A periodic job looks the same between two runs. "
+                        + "If the group is obsolete, delete it.");
         group.formerMembers().stream()
                 .max(Comparator.comparingLong(Member::lastSeenMs))
                 .ifPresent(finding::cause);
@@ -199,15 +200,15 @@ final class GroupRules {
             examination.suspect(group);
             severity = Severity.ADVICE;
         }
-        return Optional.of(
-                examination
-                        .report(Rule.NO_ASSIGNMENT, severity, group)
-                        .cause(group.members().get(0))
-                        .since(sinceMs)
-                        .evidence("The group is stable with "
-                                + Words.count(group.members().size(), "member") + ", and no partition is assigned.")
-                        .remedy(
-                                "Either the subscribed topic or pattern matches no topic, or the principal may not describe it. Run kafka-topics.sh --list with the application's credentials, and compare."));
+        return Optional.of(examination
+                .report(Rule.NO_ASSIGNMENT, severity, group)
+                .cause(group.members().get(0))
+                .since(sinceMs)
+                .evidence("The group is stable with "
+                        + Words.count(group.members().size(), "member") + ", and no partition is assigned.")
+                .remedy("Either the subscribed topic or pattern matches no topic, or the "
+                        + "principal may not describe it. Run kafka-topics.sh --list with "
+                        + "the application's credentials, and compare."));
     }
 
     private void neverCommitted() {

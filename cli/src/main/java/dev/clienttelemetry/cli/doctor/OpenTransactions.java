@@ -77,17 +77,17 @@ final class OpenTransactions {
         if (!confirmed) {
             examination.suspect(progress.group());
         }
-        return Optional.of(
-                examination
-                        .report(
-                                Rule.OPEN_TRANSACTION,
-                                confirmed ? Severity.CRITICAL : Severity.ADVICE,
-                                "topic " + partition.id().topic())
-                        .since(sinceMs)
-                        .evidence("The last stable offset of " + partition.id() + " is " + (long) stable.latest()
-                                + ", and no transaction of that age is visible.")
-                        .remedy(
-                                "Either this principal may not describe the transactional id, or the transaction hangs. 'kafka-transactions.sh find-hanging' tells which, and 'abort' ends a hanging one."));
+        return Optional.of(examination
+                .report(
+                        Rule.OPEN_TRANSACTION,
+                        confirmed ? Severity.CRITICAL : Severity.ADVICE,
+                        "topic " + partition.id().topic())
+                .since(sinceMs)
+                .evidence("The last stable offset of " + partition.id() + " is " + (long) stable.latest()
+                        + ", and no transaction of that age is visible.")
+                .remedy("Either this principal may not describe the transactional id, or "
+                        + "the transaction hangs. 'kafka-transactions.sh find-hanging' tells"
+                        + " which, and 'abort' ends a hanging one."));
     }
 
     private FindingBuilder report(Severity severity, Transaction transaction) {
@@ -96,8 +96,9 @@ final class OpenTransactions {
                 .since(transaction.startMs())
                 .evidence("Transaction " + transaction.id() + " has been open for " + Words.duration(ageMs(transaction))
                         + "; its timeout is " + Words.duration(transaction.timeoutMs()) + ".")
-                .remedy(
-                        "Make the producer commit or abort. Restarting it with the same transactional.id aborts the transaction. A lower transaction.timeout.ms limits how long read_committed consumers wait.");
+                .remedy("Make the producer commit or abort. Restarting it with the same "
+                        + "transactional.id aborts the transaction. A lower "
+                        + "transaction.timeout.ms limits how long read_committed consumers wait.");
         transaction.partitions().stream().findFirst().ifPresent(id -> finding.topic(id.topic()));
         Optional.ofNullable(producers.get(transaction.id())).ifPresent(finding::cause);
         return finding;

@@ -105,7 +105,14 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
 
     /** Returns for how long pushes have shown the same position although records waited. */
     long frozenMs() {
-        return lead.isEmpty() ? 0 : Trends.lastMs(lead) - Math.max(lead.unchangedSinceMs(), waitingSinceMs());
+        if (lead.size() < 2 || lead.last(2).increase() != 0) {
+            return 0;
+        }
+        // Older pushes are thinned out. If the position is the committed offset, the samples may date it more exactly.
+        long sinceMs = hasCommit() && position() == offset()
+                ? Math.min(lead.unchangedSinceMs(), offsets.committedSinceMs())
+                : lead.unchangedSinceMs();
+        return Trends.lastMs(lead) - Math.max(sinceMs, waitingSinceMs());
     }
 
     /** Returns the longest time with a backlog that a commit has ended. */

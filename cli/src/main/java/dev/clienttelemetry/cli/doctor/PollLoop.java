@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 
 /** Judges a consumer's poll loop by its pushes. */
 final class PollLoop {
-    private static final String HUNG_REMEDY =
-            "Take a thread dump to see what the polling thread waits for, then restart the process. Give that call a timeout. If the thread is only busy, process fewer records between two polls.";
+    private static final String HUNG_REMEDY = "Take a thread dump to see what the polling thread waits for, then "
+            + "restart the process. Give that call a timeout. If the thread is only "
+            + "busy, process fewer records between two polls.";
 
     /** Below this {@code poll.idle.ratio.avg}, processing limits a consumer. Idle consumers report 0.3 to 0.5, not 1. */
     static final double BUSY_IDLE_RATIO = 0.2;

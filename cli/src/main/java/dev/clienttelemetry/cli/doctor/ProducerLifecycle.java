@@ -68,7 +68,11 @@ final class ProducerLifecycle {
                 .map(ms -> (ms - firstMs) / 30_000)
                 .distinct()
                 .count();
-        boolean grows = steps >= 4;
+        // Without a pushed start time, producers that start together appear up to 1.5 intervals later.
+        long lastMs =
+                neighbours.stream().mapToLong(ProducerLifecycle::startMs).max().orElseThrow();
+        boolean grows = steps >= 4
+                && lastMs - firstMs >= Trends.MINUTE_MS + 3 * idle.get(0).pushIntervalMs() / 2;
         FindingBuilder finding = examination
                 .reportApplication(Rule.PRODUCER_LEAK, grows ? Severity.WARNING : Severity.ADVICE, idle.get(0))
                 .since(firstMs)
@@ -132,18 +136,17 @@ final class ProducerLifecycle {
             });
         }
         if (sustained && findings.isEmpty()) {
-            findings.add(
-                    examination
-                            .report(Rule.PRODUCER_CHURN, Severity.WARNING, "cluster")
-                            .evidence(
-                                    "The producers end before they push. 'kafka-transactions.sh describe-producers' shows which topic has many producer ids."));
+            findings.add(examination
+                    .report(Rule.PRODUCER_CHURN, Severity.WARNING, "cluster")
+                    .evidence("The producers end before they push. 'kafka-transactions.sh "
+                            + "describe-producers' shows which topic has many producer ids."));
         }
         for (FindingBuilder finding : findings) {
             if (perMinute >= limit) {
                 finding.evidence("The brokers issue " + Words.number(perMinute) + " producer ids a minute.");
             }
-            finding.consequence(
-                            "Each producer opens new connections, and brokers keep its id in memory for producer.id.expiration.ms.")
+            finding.consequence("Each producer opens new connections, and brokers keep its "
+                            + "id in memory for producer.id.expiration.ms.")
                     .remedy(REUSE);
         }
     }

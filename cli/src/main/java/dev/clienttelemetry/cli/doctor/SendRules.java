@@ -89,8 +89,8 @@ final class SendRules {
                         victim.isPresent()
                                 ? loser.clientId() + " kept running beside the newest one, and sends nothing."
                                 : failed.size() + " of them failed one after the other.")
-                .remedy(
-                        "Give each running instance its own transactional.id. Then restart the fenced producer, because it cannot recover.");
+                .remedy("Give each running instance its own transactional.id. Then restart"
+                        + " the fenced producer, because it cannot recover.");
         rivals.forEach(finding::affects);
         return true;
     }
@@ -114,8 +114,9 @@ final class SendRules {
                 .report(Rule.THROTTLED_BY_QUOTA, severity, producer)
                 .since(Trends.firstAboveMs(producer.series(Signal.PRODUCE_THROTTLE), 0, producer.lastMs()))
                 .evidence(ClientRules.describeThrottling("produce request", throttle.max()))
-                .remedy(
-                        "Raise producer_byte_rate or request_percentage for this user or client id (kafka-configs.sh shows which is set), or send less: compression and larger batches help.");
+                .remedy("Raise producer_byte_rate or request_percentage for this user or"
+                        + " client id (kafka-configs.sh shows which is set), or send less:"
+                        + " compression and larger batches help.");
         if (queuedMs >= LONG_WAIT_MS) {
             finding.consequence("Records wait " + Words.seconds(queuedMs / 1000) + " in the producer's buffer.");
         }
@@ -141,8 +142,9 @@ final class SendRules {
                         + (errors.increase() > 0
                                 ? ", and " + Words.count(errors.increase(), "record") + " failed before being sent."
                                 : " and has sent nothing."))
-                .remedy(
-                        "Either the topic or partition does not exist, or the principal may not describe it. The producer's log names the topic, with UNKNOWN_TOPIC_OR_PARTITION or TOPIC_AUTHORIZATION_FAILED.");
+                .remedy("Either the topic or partition does not exist, or the principal may "
+                        + "not describe it. The producer's log names the topic, with "
+                        + "UNKNOWN_TOPIC_OR_PARTITION or TOPIC_AUTHORIZATION_FAILED.");
         return true;
     }
 
@@ -191,15 +193,18 @@ final class SendRules {
         } else if (producer.series(Signal.RECORD_RETRIES).increase() >= errors.increase()
                 || recent(Signal.BUFFER_EXHAUSTED).increase() > 0) {
             finding.evidence("Records are retried or wait until they expire.")
-                    .remedy(
-                            "Look for partitions without a leader or below min.insync.replicas, and for brokers that this host cannot reach. A higher delivery.timeout.ms bridges longer outages.");
+                    .remedy("Look for partitions without a leader or below "
+                            + "min.insync.replicas, and for brokers that this host cannot "
+                            + "reach. A higher delivery.timeout.ms bridges longer outages.");
         } else if (sent > 0 && recent(Signal.RECORD_ERRORS).increase() >= 0.9 * sent) {
             finding.evidence("All records for this topic fail, without retries.")
-                    .remedy(
-                            "Either the principal lacks WRITE on the topic, or the topic rejects these records, for example without a key if it is compacted. The exception of send() says which.");
+                    .remedy("Either the principal lacks WRITE on the topic, or the topic "
+                            + "rejects these records, for example without a key if it is "
+                            + "compacted. The exception of send() says which.");
         } else {
-            finding.remedy(
-                    "Log the exception that send() passes to its callback. Typical causes are records above max.request.size or the topic's max.message.bytes, invalid records, and expiry after delivery.timeout.ms.");
+            finding.remedy("Log the exception that send() passes to its callback. Typical causes are "
+                    + "records above max.request.size or the topic's max.message.bytes, invalid "
+                    + "records, and expiry after delivery.timeout.ms.");
         }
     }
 
@@ -220,8 +225,8 @@ final class SendRules {
                 .since(retries.timeMs(0))
                 .evidence(Words.percent(Math.min(1, share)) + " of the attempts to send a record are retried.")
                 .consequence("Records fail when delivery.timeout.ms has passed.")
-                .remedy(
-                        "The producer's log has the error. Look for partitions without a leader or below min.insync.replicas.");
+                .remedy("The producer's log has the error. Look for partitions "
+                        + "without a leader or below min.insync.replicas.");
         return true;
     }
 
@@ -233,8 +238,8 @@ final class SendRules {
             examination
                     .report(Rule.PRODUCER_BUFFER_SHORT, harmful ? Severity.WARNING : Severity.ADVICE, producer)
                     .evidence("send() waits for buffer memory " + Words.percent(Math.min(1, blocked)) + " of the time.")
-                    .remedy(
-                            "The application writes faster than the brokers accept. Use compression and a larger batch.size. More buffer.memory helps only with bursts.");
+                    .remedy("The application writes faster than the brokers accept. Use compression and a "
+                            + "larger batch.size. More buffer.memory helps only with bursts.");
         }
     }
 }

@@ -48,8 +48,9 @@ final class SlowBrokers {
                         .evidence(example.producer().clientId() + " waits "
                                 + Words.number(example.latency().latest()) + " ms for it, and "
                                 + Words.number(example.othersMs()) + " ms for the others.")
-                        .remedy(
-                                "Either the broker or the network to it is slow. If its TotalTimeMs for Produce is high, look at its disk, CPU, garbage collection and followers; otherwise at the network. Meanwhile, move leaders away from it.");
+                        .remedy("Either the broker or the network to it is slow. If its TotalTimeMs for Produce"
+                                + " is high, look at its disk, CPU, garbage collection and followers; otherwise "
+                                + "at the network. Meanwhile, move leaders away from it.");
                 slow.forEach(each -> finding.affects(each.producer()));
             }
         });

@@ -71,11 +71,17 @@ final class Turnover {
         boolean stopped = progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS))
                 && progress.backlog().stream()
                         .anyMatch(each -> each.waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS));
-        int generations = Math.max(generations(members), generations(instances));
+        // A dead member stays in the group for a while, so its successor may join before it leaves.
+        int memberGenerations = generations(members.stream()
+                .map(life -> life.toMs() == group.lastSampleMs()
+                        ? life
+                        : new Life(life.fromMs(), Math.max(life.fromMs(), life.toMs() - RESTART_MS)))
+                .toList());
+        int generations = Math.max(memberGenerations, generations(instances));
         // In a deployment, no member outlives three generations of its peers.
         boolean survivor = group.members().stream().anyMatch(member -> member.firstSeenMs() == group.firstSampleMs());
-        boolean quick = generations(members) >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
-        // Sessions of dead members overlap with those of their successors, which hides generations.
+        boolean quick = memberGenerations >= LOOP_GENERATIONS - 1 && progress.observedMs() <= 2 * Trends.MINUTE_MS;
+        // With a long session timeout, members overlap so much that generations cannot be counted.
         boolean manyReplaced =
                 progress.changedWithin(Trends.MINUTE_MS) && replaced > (stopped ? 1 : 2 * concurrent(members));
         boolean seenByPeers = replaced >= 1 && hasExcessRebalances();
@@ -89,9 +95,10 @@ final class Turnover {
         }
         FindingBuilder finding = examination
                 .report(Rule.CRASH_LOOP, stopped ? Severity.CRITICAL : Severity.WARNING, group)
-                .remedy(
-                        "Look at the restarts and the last log lines of this member's process: an exception at one record, lack of memory, or a failing liveness probe."
-                                + " If the process does not restart, it recreates its consumer, or exceeds max.poll.interval.ms or session.timeout.ms; its log says which.");
+                .remedy("Look at the restarts and the last log lines of this member's process: an "
+                        + "exception at one record, lack of memory, or a failing liveness probe."
+                        + " If the process does not restart, it recreates its consumer, or exceeds "
+                        + "max.poll.interval.ms or session.timeout.ms; its log says which.");
         if (generations(instances) >= LOOP_GENERATIONS) {
             finding.evidence(generations(instances) + " instances started one after the other.");
             progress.instances().stream()
@@ -137,8 +144,8 @@ final class Turnover {
     /** Returns a finding if a rebalance does not end. Frequent rebalances that do no harm become advice. */
     Optional<FindingBuilder> rebalances() {
         boolean rebalancing = !group.members().isEmpty() && group.state() != GroupState.STABLE;
-        String remedy =
-                "The coordinator's log gives the reason for each rebalance. Look for members that restart, miss heartbeats, poll late, or change their subscription.";
+        String remedy = "The coordinator's log gives the reason for each rebalance. Look for members that "
+                + "restart, miss heartbeats, poll late, or change their subscription.";
         if (rebalancing
                 && progress.byConsumer().isEmpty()
                 && progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS))) {

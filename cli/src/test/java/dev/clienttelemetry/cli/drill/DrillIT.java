@@ -74,12 +74,13 @@ class DrillIT {
                 await().atMost(Duration.ofMinutes(8))
                         .pollInSameThread()
                         .failFast(() -> assertThat(drill.failures()).isEmpty())
-                        .untilAsserted(() -> assertThat(new Score(
-                                                scenarios,
-                                                doctor.examine(reader.follow(Duration.ofSeconds(2)))
-                                                        .findings())
-                                        .mistakes())
-                                .isEmpty());
+                        .untilAsserted(() -> {
+                            Score score = new Score(
+                                    scenarios,
+                                    doctor.examine(reader.nextSample()).findings());
+                            System.out.println(score);
+                            assertThat(score.mistakes()).isEmpty();
+                        });
             }
 
             List<Finding> findings = runDoctor(drill, "0");

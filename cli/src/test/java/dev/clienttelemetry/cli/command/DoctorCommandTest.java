@@ -1,0 +1,204 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.clienttelemetry.cli.drill.Replay;
+import dev.clienttelemetry.cli.fleet.FleetReader;
+import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.fleet.PushBytes;
+import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.Source;
+import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.view.Json;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class DoctorCommandTest {
+    @TempDir
+    private Path directory;
+
+    /** Replays observations, and is the clock of that time. */
+    private static final class Playback implements Source, InstantSource {
+        private final Iterator<Observation> observations;
+        private long nowMs;
+
+        Playback(List<Observation> observations) {
+            this.observations = observations.iterator();
+        }
+
+        @Override
+        public List<Observation> poll(Duration timeout) {
+            Observation next = observations.next();
+            nowMs = Math.max(nowMs, next.timeMs());
+            return List.of(next);
+        }
+
+        @Override
+        public Instant instant() {
+            return Instant.ofEpochMilli(nowMs);
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    private static CommandRun run(List<Observation> observations, String... arguments) throws Exception {
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        CommandLine root =
+                RootCommand.commandLine().setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
+        root.parseArgs(Stream.concat(Stream.of("doctor", "--bootstrap-server", "localhost:1"), Stream.of(arguments))
+                .toArray(String[]::new));
+        DoctorCommand command = root.getSubcommands().get("doctor").getCommand();
+        Playback playback = new Playback(observations);
+        int exitCode = command.run(() -> new FleetReader(
+                playback, FleetSettings.of(FleetSettings.DEFAULT_WINDOW), playback.withZone(ZoneOffset.UTC)));
+        return new CommandRun(exitCode, out.toString(), err.toString());
+    }
+
+    private static CommandRun onDrill(String... arguments) throws Exception {
+        return run(Replay.bundled(60).from(230), arguments);
+    }
+
+    /** Returns the pushes of one producer, and a single sample: a command that asks for more fails. */
+    private static List<Observation> producer(String clientId, int... errors) {
+        List<Observation> observations = new ArrayList<>();
+        long timeMs = 1_000_000;
+        for (int total : errors) {
+            timeMs += 10_000;
+            observations.add(Records.of(1, clientId)
+                    .at(
+                            timeMs,
+                            PushBytes.cumulative(1, timeMs)
+                                    .with(Signal.RECORD_ERRORS, total)
+                                    .bytes()));
+        }
+        observations.add(new TopicStatus(timeMs, 0, 0, null));
+        observations.add(
+                new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(), null));
+        return observations;
+    }
+
+    @Test
+    void doesNotWaitWithoutSuspects() throws Exception {
+        assertThat(run(producer("checkout", 0, 0)))
+                .isEqualTo(new CommandRun(0, "No findings. Examined 1 client instance and 0 groups.\n", ""));
+    }
+
+    @Test
+    void exitsWith3AfterASinglePush() throws Exception {
+        CommandRun run = run(producer("checkout", 0));
+
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(run.out()).isEmpty();
+        assertThat(run.err()).contains("Nothing could be examined");
+    }
+
+    @Test
+    void samplesUndecidedGroupsAndSaysSo() throws Exception {
+        CommandRun run = onDrill("--where", "group_id ~ 'slow-no-push|paused|abandoned'");
+
+        assertThat(run.exitCode()).isEqualTo(1);
+        assertThat(run.err()).contains("for up to 60 s");
+        assertThat(run.out())
+                .containsSubsequence(
+                        "CRITICAL partition-stuck: group paused",
+                        "WARNING lag-grows: group slow-no-push",
+                        "  group-empty (1): group abandoned\n",
+                        "1 critical, 1 warning, 1 advice");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "abandoned, warning, 0",
+        "abandoned, advice, 1",
+        "wrong-subscription, warning, 1",
+        "wrong-subscription, critical, 0",
+        "slow-no-push, warning, 0"
+    })
+    void failsByTheSeverityOfTheSelectedFindings(String group, String severity, int exitCode) throws Exception {
+        assertThat(onDrill("--for", "0", "--where", "group_id = " + group, "--fail-on", severity)
+                        .exitCode())
+                .isEqualTo(exitCode);
+    }
+
+    @Test
+    void showsAdviceInFullOnRequest() throws Exception {
+        assertThat(run(producer("producer-1", 0, 0)).out())
+                .contains("default-client-id (1)")
+                .doesNotContain("To do:");
+        assertThat(run(producer("producer-1", 0, 0), "--advice").out()).contains("ADVICE default-client-id", "To do:");
+    }
+
+    @Test
+    void thePageDocumentsAllFieldsOfTheJson() throws Exception {
+        String page = Files.readString(Path.of("../src/site/markdown/findings.md"));
+        JsonNode json = Json.mapper()
+                .readTree(run(producer("producer-1", 0, 5), "--format", "json").out());
+        JsonNode finding = json.path("findings").path(0);
+
+        assertThat(json.findValuesAsText("severity")).containsExactly("critical", "advice");
+        assertThat(finding.fieldNames())
+                .toIterable()
+                .contains("rule", "severity", "application", "group_id", "client_ids", "evidence", "remedy");
+        Stream.of(json, finding).forEach(node -> node.fieldNames()
+                .forEachRemaining(name -> assertThat(page).contains("`" + name + "`")));
+    }
+
+    @Test
+    void theRulesFileSilencesOneApplication() throws Exception {
+        String rules = Files.writeString(directory.resolve("rules.yaml"), "rules: {send-errors: {off-for: [checkout]}}")
+                .toString();
+
+        assertThat(run(producer("checkout", 0, 5), "--rules", rules).exitCode()).isZero();
+        assertThat(run(producer("billing", 0, 5), "--rules", rules).exitCode()).isEqualTo(1);
+    }
+
+    @Test
+    void aClientIdCannotControlTheTerminal() throws Exception {
+        assertThat(run(producer("evil\033[2J\r", 0, 5)).out()).contains("evil").doesNotContain("\033", "\r");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--where, rul = x, rule",
+        "--rules, missing.yaml, cannot read",
+        "--fail-on, fatal, warning",
+        "--for, soon, --for"
+    })
+    void invalidOptionsExitWith2(String option, String value, String message) {
+        CommandRun run = CommandRun.of("doctor", "--bootstrap-server", "localhost:1", option, value);
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains(message);
+    }
+
+    @Test
+    void listsRulesWithoutACluster() {
+        assertThat(CommandRun.of("doctor", "--list").out()).containsSubsequence("partition-stuck", "stall-seconds: 45");
+    }
+}
