@@ -60,7 +60,7 @@ class MetricSelectionTest {
                     .anyMatch(row -> row.contains("`" + words[0] + "`"));
             if (words[1].equals("total")) {
                 push.delta(name, 1);
-                expected.add(name);
+                expected.add(name.endsWith(".total") ? name : name + ".total");
             } else {
                 push.gauge(name, 1);
                 Stream.of(words[1].split(" ")).forEach(aggregate -> expected.add(name + "." + aggregate));

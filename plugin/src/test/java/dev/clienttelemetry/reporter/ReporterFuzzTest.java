@@ -127,9 +127,7 @@ class ReporterFuzzTest {
                     output.applications().entrySet(), undisturbed.applications().entrySet());
             assertSameElements(output.scraped(), undisturbed.scraped());
             run.instances.clear();
-            // Awaited, because the export of an interval may be in flight.
-            await().untilAsserted(
-                            () -> assertThat(Heap.retainedBytes() - idleHeap).isLessThan(STATE_BYTES + WORKING_BYTES));
+            assertThat(run.heapBetweenExports() - idleHeap).as("retained heap").isLessThan(STATE_BYTES + WORKING_BYTES);
             assertThat(run.reporter.metrics().stateDropped().total(StateDropReason.EVICTED))
                     .isPositive();
             assertThat(log.lines()).noneMatch(line -> line.startsWith("ERROR"));
@@ -203,6 +201,16 @@ class ReporterFuzzTest {
             allocated += THREADS.getCurrentThreadAllocatedBytes();
             await().pollInterval(Duration.ofMillis(2)).until(() -> shown.value(Instrument.PUSHES_PENDING, "otlp") == 0);
             return allocated + allocatedByWorkers();
+        }
+
+        /** Returns the least of several samples, because the next export may begin during one. */
+        long heapBetweenExports() {
+            long least = Long.MAX_VALUE;
+            for (int i = 0; i < 3; i++) {
+                await().pollInterval(Duration.ofMillis(2)).until(() -> shown.value(Instrument.BUFFER_BYTES) == 0);
+                least = Math.min(least, Heap.retainedBytes());
+            }
+            return least;
         }
 
         private long allocatedByWorkers() {
