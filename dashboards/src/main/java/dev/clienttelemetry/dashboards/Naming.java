@@ -86,8 +86,7 @@ enum Naming {
             "client_telemetry.push.received",
             "client_telemetry.push.size",
             "client_telemetry.snapshot.dropped",
-            "client_telemetry.state.dropped",
-            "kafka.application.org.apache.kafka.stream.failed.stream.threads");
+            "client_telemetry.state.dropped");
 
     private final String directory;
 

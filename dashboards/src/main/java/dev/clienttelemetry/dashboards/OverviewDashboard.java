@@ -145,7 +145,7 @@ final class OverviewDashboard {
                         .query(
                                 "{{client_application}}",
                                 "topk(10, sum by (client_application, principal)"
-                                        + " (increase(@application.stream.failed.stream.threads{APPLICATION}[$window])))"));
+                                        + " (increase(@application.stream.failed.stream.threads.total{APPLICATION}[$window])))"));
     }
 
     private static Dashboard.Row inventory() {

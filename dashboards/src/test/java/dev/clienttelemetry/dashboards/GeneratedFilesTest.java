@@ -103,7 +103,7 @@ class GeneratedFilesTest {
                                         Naming.PROMETHEUS.translate("@" + name).replaceAll("_total$", ""));
                     } else if (name.startsWith(APPLICATION)) {
                         String offered = name.substring(APPLICATION.length());
-                        assertThat(List.of(offered, offered.replaceAll("[.](min|max|avg|samples)$", "")))
+                        assertThat(List.of(offered, offered.replaceAll("[.](total|min|max|avg|samples)$", "")))
                                 .as(name)
                                 .anyMatch(each ->
                                         each.equals("instances") || known.contains(" org.apache.kafka." + each + "\n"));

@@ -23,11 +23,13 @@ final class ReceivedCounters {
     static final Set<String> LABELS = Set.of(
             "client_instance_id",
             "client_id",
+            "client_application",
             "client_software_name",
             "client_software_version",
             "client_source_address",
             "principal",
             "broker_id",
+            "cluster_id",
             "service.name",
             "service.instance.id");
 
