@@ -19,8 +19,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record GroupPartition(
         Partition log, @Nullable Member owner, Series committed, long committedSinceMs, Series lag, double lagSeconds) {
+    /** Kafka's default of {@code max.poll.records}. */
+    private static final int POLL_RECORDS = 500;
+
     public TopicPartition id() {
         return log.id();
+    }
+
+    /** Returns whether the group committed repeatedly within the last minute, but never caught up. */
+    boolean hasSteadyBacklog() {
+        if (lag.isEmpty() || lag.latest() <= POLL_RECORDS) {
+            return false;
+        }
+        long fromMs = lag.timeMs(lag.size() - 1) - 60_000;
+        return lag.since(fromMs).min() > POLL_RECORDS
+                && committed.since(fromMs).values().distinct().count() > 2;
     }
 
     /** Returns the offsets committed per second; NaN after a reset to an earlier offset. */

@@ -168,10 +168,16 @@ public final class Instance {
     public Load load() {
         Load pushed = isActive() ? history.load() : Load.unknown(lastMs());
         Load offsets = Load.of(lastMs(), partitions);
-        return pushed.plus(
-                Double.isNaN(pushed.consumed())
-                        ? offsets
-                        : Load.ofOffsets(lastMs(), Double.NaN, offsets.lag(), offsets.lagSeconds()));
+        boolean usesCommits = Double.isNaN(pushed.consumed()) || countsInBursts();
+        return pushed.plus(offsets).withConsumed(usesCommits ? offsets.consumed() : pushed.consumed());
+    }
+
+    /**
+     * Returns whether commits measure consumption better than the pushed count. The Java consumer counts a fetch only after
+     * its last record, which with a backlog can take several push intervals.
+     */
+    public boolean countsInBursts() {
+        return partitions.stream().anyMatch(GroupPartition::hasSteadyBacklog);
     }
 
     /** Returns the load between the two pushes around a time. */

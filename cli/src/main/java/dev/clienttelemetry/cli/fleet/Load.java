@@ -11,7 +11,7 @@ import java.util.List;
  *
  * @param instances the number of active instances that push
  * @param produced records per second
- * @param consumed records per second; from committed offsets for members that push no count
+ * @param consumed records per second; from committed offsets for members that push no count or have a backlog
  * @param bytes bytes per second, sent and consumed
  * @param errors failed records or acknowledgements per second
  * @param retries retried records per second
@@ -49,6 +49,11 @@ public record Load(
             load = load.plus(ofOffsets(timeMs, each.commitRate(), each.lag().latest(), each.lagSeconds()));
         }
         return load;
+    }
+
+    Load withConsumed(double rate) {
+        return new Load(
+                timeMs, instances, produced, rate, bytes, errors, retries, latencyMs, throttleMs, lag, lagSeconds);
     }
 
     Load plus(Load other) {

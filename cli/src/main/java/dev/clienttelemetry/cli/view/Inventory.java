@@ -91,6 +91,9 @@ final class Inventory {
                     ? "too old: librdkafka pushes from 2.5, and safely from 2.10.1"
                     : "no subscription matches, or enable.metrics.push is false";
         }
+        if (library.name().equals("unknown")) {
+            return "no support for KIP-714, or a broker's own connection: neither names its software";
+        }
         if (library.name().equals(OVERFLOW)) {
             return "unknown: the brokers see more names and versions than they report";
         }

@@ -69,18 +69,20 @@ final class TopicFlows {
                         rate(sent.get(topic)),
                         null));
         Map<String, Series> consumed = instance.byTopic(Signal.TOPIC_BYTES_CONSUMED);
+        boolean usesCommits = instance.countsInBursts();
         instance.byTopic(Signal.TOPIC_RECORDS_CONSUMED).forEach((topic, records) -> {
+            double rate = usesCommits ? Double.NaN : rate(records);
             add(
                     readers,
                     topic,
                     new End(instance.application(), instance.groupId()),
-                    rate(records),
+                    rate,
                     rate(consumed.get(topic)),
                     null);
-            if (!Double.isNaN(rate(records))) {
+            if (!Double.isNaN(rate)) {
                 countedInstances.add(new Counted(instance.id(), topic));
             }
-            if (rate(records) > 0 && instance.partitions().isEmpty()) {
+            if (rate > 0 && instance.partitions().isEmpty()) {
                 countedGroups.add(new Counted(instance.groupId(), topic));
             }
         });

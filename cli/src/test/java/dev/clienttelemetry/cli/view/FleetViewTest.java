@@ -163,6 +163,30 @@ class FleetViewTest {
     }
 
     @Test
+    void consumerWithABacklogIsMeasuredByItsCommits() {
+        for (long i = 0; i < 3; i++) {
+            fleet.add(Records.of(1, "slow")
+                    .at(
+                            T + i * 10_000,
+                            PushBytes.cumulative(1, T)
+                                    .resource("group_id", "slow")
+                                    .resource("group_member_id", "a")
+                                    .with(Signal.RECORDS_CONSUMED, 0)
+                                    .with(Signal.TOPIC_RECORDS_CONSUMED, 0, "topic", "t")
+                                    .bytes()));
+            fleet.add(new Samples()
+                    .topic("t", "id", 9000)
+                    .group("slow", "t", List.of("a"), 250 * i)
+                    .at(T + i * 10_000));
+        }
+
+        FleetView view = new FleetView(fleet.snapshot(T + 20_000), List.of());
+
+        assertThat(view.applications().get(0).consumedPerSecond()).isEqualTo(25);
+        assertThat(view.topics().get(0).readers().get(0).recordsPerSecond()).isEqualTo(25);
+    }
+
+    @Test
     void sortsUnknownNumbersLast() {
         assertThat(view().applications().stream()
                         .sorted(Field.named("produced_per_second", Fields.APPLICATION)
