@@ -105,7 +105,9 @@ final class SendRules {
             return false;
         }
         double queuedMs = recent(Signal.QUEUE_TIME).max();
-        boolean harmful = throttle.max() >= LONG_WAIT_MS || queuedMs >= LONG_WAIT_MS;
+        // A backlog of throttled requests fills the connection that pushes use too.
+        boolean silenced = producer.state() != Instance.State.TERMINATED && !examination.isPushing(producer);
+        boolean harmful = silenced || throttle.max() >= LONG_WAIT_MS || queuedMs >= LONG_WAIT_MS;
         double failed = recent(Signal.RECORD_ERRORS).increase();
         Severity severity = harmful && failed > 0
                 ? Severity.CRITICAL
@@ -117,6 +119,9 @@ final class SendRules {
                 .remedy("Raise producer_byte_rate or request_percentage for this user or"
                         + " client id (kafka-configs.sh shows which is set), or send less:"
                         + " compression and larger batches help.");
+        if (silenced) {
+            finding.evidence("Then its pushes stopped: either its backlog blocks them, or the process has ended.");
+        }
         if (queuedMs >= LONG_WAIT_MS) {
             finding.consequence("Records wait " + Words.seconds(queuedMs / 1000) + " in the producer's buffer.");
         }

@@ -154,6 +154,16 @@ class DoctorTest {
     }
 
     @Test
+    void aThrottledProducerThatFallsSilentIsAWarning() {
+        push(0, push -> push.with(Signal.PRODUCE_THROTTLE, 200));
+        assertThat(verdicts(0)).containsExactly("advice throttled-by-quota");
+
+        fleet.add(new TopicStatus(ms(120), 0, 0, null));
+
+        assertThat(verdicts(120)).containsExactly("warning throttled-by-quota");
+    }
+
+    @Test
     void errorsBecomeAdviceAfterFiveGoodMinutes() {
         seconds(420, 60)
                 .forEach(second -> push(second, push -> push.with(Signal.RECORD_ERRORS, Math.min(second, 3))

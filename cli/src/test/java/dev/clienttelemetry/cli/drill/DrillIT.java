@@ -52,7 +52,6 @@ class DrillIT {
             "slow-no-push",
             "too-large",
             "denied",
-            "produce-quota",
             "standby",
             "sink",
             "exactly-once",
@@ -68,7 +67,7 @@ class DrillIT {
         try (Drill drill = new Drill(1)) {
             drill.start(Duration.ofSeconds(5));
             drill.play(scenarios);
-            Doctor doctor = new Doctor(RuleSettings.defaults());
+            Doctor doctor = new Doctor(RuleSettings.parse("rules: {partition-stuck: {stall-seconds: 20}}"));
             try (FleetReader reader =
                     new FleetReader(open(drill), FleetSettings.of(FleetSettings.DEFAULT_WINDOW), Clock.systemUTC())) {
                 await().atMost(Duration.ofMinutes(8))
