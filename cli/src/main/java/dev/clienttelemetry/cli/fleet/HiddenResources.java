@@ -60,7 +60,8 @@ final class HiddenResources {
                     Gap.Kind.DENIED,
                     "Cannot read " + subject + " of the " + resource + " " + Quoted.text(names.first())
                             + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")
-                            + ", which the cluster does not list. The principal needs DESCRIBE on " + resource + "s."));
+                            + ", which the cluster does not list. The principal needs DESCRIBE on " + resource
+                            + "s, unless a broker has just restarted."));
         }
     }
 }

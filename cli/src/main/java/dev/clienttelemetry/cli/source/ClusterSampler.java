@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
@@ -39,7 +40,7 @@ final class ClusterSampler implements AutoCloseable {
     private final Clock clock;
     private final TopicSampler topicSampler;
     private @Nullable Admin client;
-    private Set<String> groupIds = Set.of();
+    private final Map<String, GroupType> knownGroups = new HashMap<>();
 
     ClusterSampler(Connection connection, Clock clock) {
         this.connection = connection;
@@ -71,13 +72,23 @@ final class ClusterSampler implements AutoCloseable {
     private ClusterSample sample(Admin admin, @Nullable Set<String> focus, boolean describeProducers) {
         PartialResults results = new PartialResults();
         Set<String> topicNames = Connection.get(admin.listTopics().names());
-        Map<String, GroupType> types = listGroups(admin, results);
+        Map<String, GroupType> listed = listGroups(admin, results);
+        // A coordinator that is loading lists no groups. A known group is therefore described before it is forgotten.
+        knownGroups.putAll(listed);
+        Map<String, GroupType> types = new HashMap<>(knownGroups);
         if (focus != null) {
             types.keySet().retainAll(focus);
         }
         List<Transaction> transactions = transactions(admin, results);
         // Committed offsets are read before end offsets, so that lag is never negative.
-        List<GroupSample> groups = new GroupSampler(admin, results).sample(types);
+        List<GroupSample> groups = new GroupSampler(admin, results)
+                .sample(types).stream()
+                        .filter(group -> group.state() != GroupState.DEAD)
+                        .toList();
+        if (results.gaps().stream().noneMatch(gap -> gap.kind() == Gap.Kind.UNAVAILABLE)) {
+            Set<String> described = groups.stream().map(GroupSample::id).collect(Collectors.toSet());
+            knownGroups.keySet().removeIf(id -> !listed.containsKey(id) && !described.contains(id));
+        }
         long timeMs = clock.millis();
         Set<String> wanted = new HashSet<>(topicNames);
         if (focus != null && !describeProducers) {
@@ -85,10 +96,17 @@ final class ClusterSampler implements AutoCloseable {
         }
         List<TopicSample> topics = topicSampler.sample(admin, results, wanted, groups, describeProducers);
         return new ClusterSample(
-                timeMs, groupIds, groups, Set.copyOf(topicNames), topics, transactions, results.gaps(), null);
+                timeMs,
+                Set.copyOf(knownGroups.keySet()),
+                groups,
+                Set.copyOf(topicNames),
+                topics,
+                transactions,
+                results.gaps(),
+                null);
     }
 
-    private Map<String, GroupType> listGroups(Admin admin, PartialResults results) {
+    private static Map<String, GroupType> listGroups(Admin admin, PartialResults results) {
         ListGroupsResult listing = admin.listGroups();
         Map<String, GroupType> types = new HashMap<>();
         for (GroupListing group : Connection.get(listing.valid())) {
@@ -100,12 +118,11 @@ final class ClusterSampler implements AutoCloseable {
                 types.put(group.groupId(), type);
             }
         }
-        Set<String> ids = new HashSet<>(types.keySet());
+
         for (Throwable failure : Connection.get(listing.errors())) {
             results.failed("the groups of a broker", failure);
-            ids.addAll(groupIds);
         }
-        groupIds = Set.copyOf(ids);
+
         return types;
     }
 

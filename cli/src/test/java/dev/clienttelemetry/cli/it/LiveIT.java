@@ -334,6 +334,25 @@ class LiveIT {
     }
 
     @Test
+    void forgetsADeletedGroup() throws Exception {
+        try (Admin admin = broker.admin();
+                FleetReader reader = reader("operator")) {
+            admin.alterConsumerGroupOffsets("gone", Map.of(new TopicPartition(ORDERS, 0), new OffsetAndMetadata(1000)))
+                    .all()
+                    .get();
+            await().pollInSameThread()
+                    .atMost(BrokerWithPlugin.ARRIVAL)
+                    .until(() -> reader.nextSample().groups().containsKey("gone"));
+
+            admin.deleteConsumerGroups(List.of("gone")).all().get();
+
+            await().pollInSameThread()
+                    .atMost(BrokerWithPlugin.ARRIVAL)
+                    .until(() -> !reader.nextSample().groups().containsKey("gone"));
+        }
+    }
+
+    @Test
     void topShowsApplicationsOrInstances() throws Exception {
         assertThat(run("operator", "top", "--once").out())
                 .containsPattern("\nbilling .* 900 ")
