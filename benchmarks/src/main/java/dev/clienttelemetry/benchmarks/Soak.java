@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import com.sun.management.GarbageCollectorMXBean;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import dev.clienttelemetry.testing.broker.FreePorts;
@@ -21,6 +22,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
+import java.lang.management.MemoryUsage;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -37,6 +39,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -121,15 +124,19 @@ public final class Soak {
         try (KafkaProducer<String, String> producer = broker.producer(SHOP, login);
                 JMXConnector jmx = JMXConnectorFactory.connect(
                         new JMXServiceURL(broker.node().jmxUrl()))) {
+            GarbageCollectorMXBean collector = ManagementFactory.newPlatformMXBeanProxy(
+                    jmx.getMBeanServerConnection(),
+                    "java.lang:type=GarbageCollector,name=G1 Old Generation",
+                    GarbageCollectorMXBean.class);
             MemoryMXBean memory =
                     ManagementFactory.getPlatformMXBean(jmx.getMBeanServerConnection(), MemoryMXBean.class);
-            long before = liveHeapMib(memory);
+            long before = liveHeapMib(memory, collector);
             System.out.println("before: live heap " + before + " MiB");
             startLoad();
             long start = System.nanoTime();
             for (int minute = 1; minute <= minutes; minute++) {
                 produceUntil(producer, start + TimeUnit.MINUTES.toNanos(minute));
-                long heap = liveHeapMib(memory);
+                long heap = liveHeapMib(memory, collector);
                 System.out.printf(
                         "minute %d: live heap %d MiB, %d hostile pushes, %d complete scrapes, %d records%n",
                         minute,
@@ -274,8 +281,16 @@ public final class Soak {
         }
     }
 
-    private static long liveHeapMib(MemoryMXBean memory) {
-        memory.gc();
-        return memory.getHeapMemoryUsage().getUsed() >> 20;
+    /** Returns the heap at the end of a full collection. The JVM ignores the request while a thread is inside zlib. */
+    private static long liveHeapMib(MemoryMXBean memory, GarbageCollectorMXBean collector) {
+        long collections = collector.getCollectionCount();
+        while (collector.getCollectionCount() == collections) {
+            memory.gc();
+        }
+        Map<String, MemoryUsage> pools = collector.getLastGcInfo().getMemoryUsageAfterGc();
+        return Stream.of(collector.getMemoryPoolNames())
+                        .mapToLong(pool -> pools.get(pool).getUsed())
+                        .sum()
+                >> 20;
     }
 }

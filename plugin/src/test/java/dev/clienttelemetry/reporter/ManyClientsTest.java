@@ -56,6 +56,10 @@ class ManyClientsTest {
             for (int round = 1; round <= ROUNDS; round++) {
                 for (int instance = 0; instance < INSTANCES; instance++) {
                     exporter.exportMetrics(new Context(CONTEXT), Push.of(new Uuid(1, instance), PAYLOAD));
+                    // A longer burst could fill the buffer if the workers are slow.
+                    if (instance % 1_000 == 0) {
+                        awaitValue("ClientMetricsBufferBytes", 0);
+                    }
                 }
                 awaitValue("ClientMetricsBufferBytes", 0);
 

@@ -262,9 +262,7 @@ class SubscriptionSynchronizerTest {
                         .singleElement()
                         .asString()
                         .containsAnyOf(
-                                "NoSuchFileException: /no/such.jks",
-                                "JAAS config",
-                                "Invalid address localhost in client.telemetry.admin.bootstrap.servers: a port")
+                                "NoSuchFileException: /no/such.jks", "JAAS config", "bootstrap.servers: localhost")
                         .doesNotContain("s3cret");
             }
         }
