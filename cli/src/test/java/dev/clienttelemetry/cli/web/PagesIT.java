@@ -113,10 +113,12 @@ class PagesIT {
             browser.type("-eu1");
             awaitText("#applications .count", "3");
             browser.click("#applications thead a");
-            awaitText("#applications tbody th", "ledger-eu10");
+            awaitText("#applications [aria-sort=ascending]", "Application");
+            browser.click("#applications thead a");
+            awaitText("#applications tbody th", "ledger-eu18");
 
             browser.open(URI.create(browser.evaluate("location.href").asText()));
-            assertThat(browser.text("#applications tbody th")).isEqualTo("ledger-eu10");
+            assertThat(browser.text("#applications tbody th")).isEqualTo("ledger-eu18");
             assertThat(browser.problems()).isEmpty();
         }
     }
