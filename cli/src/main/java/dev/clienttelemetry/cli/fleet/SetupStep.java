@@ -7,7 +7,7 @@ package dev.clienttelemetry.cli.fleet;
 /** A step of the setup without which no push reaches the command line. */
 public enum SetupStep {
     CONNECTION(
-            "The cluster does not answer. Check --bootstrap-server and --command-config.",
+            "The connection or the login fails. Check --bootstrap-server and --command-config.",
             "kafka-broker-api-versions.sh --bootstrap-server BROKER --command-config FILE"),
     PERMISSION(
             "The principal may not read the telemetry topic. Allow it:",

@@ -101,7 +101,7 @@ public final class Quickstart implements Callable<Integer> {
             try (ConsoleProcess console = ConsoleProcess.start(path("cli"), cluster)) {
                 awaitSubscriptions(cluster);
                 screen.say("\nConsole: " + console.address());
-                screen.say("  It finds a poison pill and a hot partition in about two minutes.\n");
+                screen.say("  It finds a poison pill and a hot partition in a minute or two.\n");
                 screen.say("In another terminal, try top, topics or doctor:");
                 screen.say("  java -jar " + Path.of("").toAbsolutePath().relativize(path("cli"))
                         + " top --bootstrap-server " + cluster.bootstrapServers());
