@@ -23,9 +23,8 @@ import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.junit.jupiter.api.Test;
 
-/** More client instances than are remembered, coming and going, through the interface that Kafka uses. */
+/** Many instances push repeatedly within the state budget. {@code MemoryPromiseTest} exceeds it. */
 class ManyClientsTest {
-    private static final int REMEMBERED = 16_384;
     private static final int INSTANCES = 20_000;
     private static final int ROUNDS = 4;
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -41,18 +40,23 @@ class ManyClientsTest {
     }
 
     @Test
-    void countsAreRightAndMemoryIsFlatAboveTheBound() throws Exception {
+    void countsAreRightAndMemoryIsFlat() throws Exception {
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {});
                 ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             reporter.configure(Map.of(
-                    "otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString(),
-                    "client.telemetry.batch.linger.ms", "0",
-                    "metric.reporters", ClientTelemetryReporter.class.getName()));
+                    "otel.exporter.otlp.endpoint",
+                    receiver.grpcEndpoint().toString(),
+                    "client.telemetry.state.max.bytes",
+                    "134217728",
+                    "client.telemetry.batch.linger.ms",
+                    "0",
+                    "metric.reporters",
+                    ClientTelemetryReporter.class.getName()));
             reporter.contextChange(new KafkaMetricsContext(
                     "kafka.server", Map.of("kafka.cluster.id", "cluster", "kafka.node.id", "1")));
             ClientTelemetryExporter exporter = reporter.clientTelemetryExporter();
-            double seriesAtBound = 0;
-            long heapAtBound = 0;
+            double series = 0;
+            long warmHeap = 0;
             for (int round = 1; round <= ROUNDS; round++) {
                 for (int instance = 0; instance < INSTANCES; instance++) {
                     exporter.exportMetrics(new Context(CONTEXT), Push.of(new Uuid(1, instance), PAYLOAD));
@@ -66,27 +70,24 @@ class ManyClientsTest {
                 assertThat(value("ClientMetricsPluginExportCount")).isEqualTo(INSTANCES * round);
                 assertThat(value("ClientMetricsPushCount")).isEqualTo(INSTANCES * round);
                 assertThat(value("ClientMetricsPushDroppedCount,exporter=otlp")).isZero();
-                assertThat(value("ClientMetricsActiveInstanceCount")).isEqualTo(REMEMBERED);
-                // Nobody missed a push, so the instances beyond the bound find no entry in each round.
-                assertThat(value("ClientMetricsInstanceEndedCount,reason=state_full"))
-                        .isEqualTo((INSTANCES - REMEMBERED) * round);
-                assertThat(value("ClientMetricsInstanceEndedCount")).isEqualTo((INSTANCES - REMEMBERED) * round);
+                assertThat(value("ClientMetricsActiveInstanceCount")).isEqualTo(INSTANCES);
+                assertThat(value("ClientMetricsInstanceEndedCount")).isZero();
                 if (round == 1) {
                     double perInstance = seriesPerInstance();
-                    seriesAtBound = perInstance * REMEMBERED;
+                    series = perInstance * INSTANCES;
                 }
-                awaitValue("ClientMetricsSeriesCount", seriesAtBound);
+                awaitValue("ClientMetricsSeriesCount", series);
                 if (round == 2) {
-                    heapAtBound = usedHeap();
+                    warmHeap = usedHeap();
                 }
             }
-            assertThat(usedHeap() - heapAtBound).isLessThan(8 << 20);
+            assertThat(usedHeap() - warmHeap).isLessThan(8 << 20);
         }
     }
 
     private static double seriesPerInstance() throws JMException {
-        await().atMost(PATIENCE).until(() -> value("ClientMetricsSeriesCount") % REMEMBERED == 0);
-        double perInstance = value("ClientMetricsSeriesCount") / REMEMBERED;
+        await().atMost(PATIENCE).until(() -> value("ClientMetricsSeriesCount") % INSTANCES == 0);
+        double perInstance = value("ClientMetricsSeriesCount") / INSTANCES;
         assertThat(perInstance).isPositive();
         return perInstance;
     }
