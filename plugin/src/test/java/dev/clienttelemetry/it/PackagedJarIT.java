@@ -174,7 +174,6 @@ class PackagedJarIT {
                         "io.opentelemetry.api.incubator.logs.ExtendedDefaultLoggerProvider",
                         "io.opentelemetry.api.incubator.metrics.ExtendedDefaultMeterProvider",
                         "io.opentelemetry.api.incubator.trace.ExtendedDefaultTracerProvider",
-                        "io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk",
                         "io.opentelemetry.sdk.testing.context.SettableContextStorageProvider",
                         // A name in Kotlin's metadata, which only its compiler reads.
                         "kotlin.jdk7.AutoCloseableKt",
@@ -188,7 +187,7 @@ class PackagedJarIT {
                         "io.opentelemetry.context.contextStorageProvider property set but no matching class could be"
                                 + " found, requested: ",
                         "io.opentelemetry.context.enableStrictContext");
-        assertThat(kept).containsExactlyInAnyOrder("io.opentelemetry.exporters.", "io.opentelemetry.sdk.metrics");
+        assertThat(kept).containsExactly("io.opentelemetry.sdk.metrics");
     }
 
     private static List<String> names(String suffix) {
