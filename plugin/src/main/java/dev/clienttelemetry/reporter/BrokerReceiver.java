@@ -7,6 +7,7 @@ package dev.clienttelemetry.reporter;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.pipeline.ClientPush;
 import dev.clienttelemetry.pipeline.Pipeline;
+import java.lang.invoke.MethodHandles;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
@@ -19,6 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class BrokerReceiver {
     private volatile @Nullable Pipeline pipeline;
+
+    /** Loads the classes of a push, so that no request thread has to. */
+    static void loadClasses() {
+        try {
+            MethodHandles.lookup().ensureInitialized(BrokerPush.class);
+            MethodHandles.lookup().ensureInitialized(RequestClient.class);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
 
     void connect(@Nullable Pipeline target) {
         pipeline = target;

@@ -82,7 +82,7 @@ abstract class BrokerReporter implements MetricsReporter {
         nodeId = config.nodeId();
         pipeline = Pipeline.create(config, compressionIsLeftToPlugins);
         brokerMetrics = new BrokerClientMetrics(pipeline.metrics());
-        RequestClient.prepare();
+        BrokerReceiver.loadClasses();
         receiver.connect(pipeline);
         warnOfJars(BrokerReporter.class.getClassLoader());
         RunningKafka kafka = RunningKafka.detect();

@@ -26,9 +26,6 @@ final class RequestClient {
 
     private RequestClient() {}
 
-    /** Initializes this class, so that no request thread has to. */
-    static void prepare() {}
-
     static Client of(@Nullable AuthorizableRequestContext context) {
         if (context == null) {
             return Client.of(null, null, null);

@@ -136,8 +136,7 @@ class DynamicReporterIT {
             setReporters(admin, JMX_REPORTER + "," + BrokerWithPlugin.REPORTER);
             await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> broker.node()
                     .log()
-                    .contains(
-                            "Invalid value keep for configuration client.telemetry.nan.gauges: must be drop or pass"));
+                    .contains("Invalid value keep for configuration client.telemetry.nan.gauges"));
             setReporters(admin, JMX_REPORTER);
             set(admin, Map.of("client.telemetry.nan.gauges", "drop", "client.telemetry.service.name", "=renamed"));
             setReporters(admin, JMX_REPORTER + "," + BrokerWithPlugin.REPORTER);

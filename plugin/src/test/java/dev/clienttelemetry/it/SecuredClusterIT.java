@@ -79,6 +79,8 @@ class SecuredClusterIT {
 
             Map<String, Object> reading = new HashMap<>(login("ops", certificates));
             reading.put("enable.metrics.push", "false");
+            // The plugin may not have created the topic yet, and this user must not.
+            reading.put("allow.auto.create.topics", "false");
             try (KafkaConsumer<String, String> operator = broker.consumer("ops", reading)) {
                 TopicPartition partition = new TopicPartition(TELEMETRY, 0);
                 operator.assign(List.of(partition));
