@@ -8,7 +8,6 @@ import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushReader;
-import dev.clienttelemetry.core.otlp.ReservedKeys;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
@@ -35,12 +34,12 @@ public final class ClientPushReader {
     /** Reads a payload that {@code PushCheck} accepted. The caller closes the push. */
     public Push read(ClientInstance instance, Client client, byte[] payload) {
         Push push = reader.readChecked(payload);
-        int forged = push.removeAttributes(ReservedKeys::contain);
+        int forged = push.removeReservedAttributes();
         if (forged > 0) {
             metrics.counter(Instrument.FORGED_ATTRIBUTES).add(forged);
         }
-        for (Push.Omission omission : OMISSIONS) {
-            if (push.omitted(omission) > 0) {
+        if (push.hasOmissions()) {
+            for (Push.Omission omission : OMISSIONS) {
                 metrics.pointsDropped().add(reason(omission), push.omitted(omission));
             }
         }

@@ -70,7 +70,10 @@ public final class PushConverter {
         int maxResources = Math.min(MAX_RESOURCES, Math.max(push.size(), MAX_LABEL_BYTES) / labels.size());
         for (int i = 0; i < push.metrics().size(); i++) {
             PushedMetric metric = push.metrics().get(i);
-            convertMetric(metric, sums, metric.resourceIndex() >= maxResources);
+            boolean beyondMaxResources = metric.resourceIndex() >= maxResources;
+            if (beyondMaxResources || !metric.isMeasuredGauge()) {
+                convertMetric(metric, sums, beyondMaxResources);
+            }
         }
         sums.finish();
         PushWriter writer = new PushWriter(push, labels);

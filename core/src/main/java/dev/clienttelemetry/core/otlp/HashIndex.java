@@ -22,15 +22,16 @@ public final class HashIndex {
         return (int) entries[slot(hash) + 1] - 1;
     }
 
-    /** Sets the position for a hash. The position must not be negative. */
-    public void put(long hash, int position) {
+    /** Sets the position for a hash, which must not be negative. Returns the previous one, or -1. */
+    public int put(long hash, int position) {
         int slot = slot(hash);
-        boolean isNew = entries[slot + 1] == 0;
+        int previous = (int) entries[slot + 1] - 1;
         entries[slot] = hash;
         entries[slot + 1] = position + 1L;
-        if (isNew && ++size * 2 * ENTRY > entries.length) {
+        if (previous < 0 && ++size * 2 * ENTRY > entries.length) {
             grow();
         }
+        return previous;
     }
 
     /** Removes all entries, and releases memory that only a large push needs. */

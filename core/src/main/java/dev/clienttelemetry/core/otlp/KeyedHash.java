@@ -98,17 +98,22 @@ final class KeyedHash {
 
     /** Returns a fast, keyed 64-bit hash of a word and a range, for hash tables. It is not cryptographic. */
     static long quick(long word, byte[] bytes, int start, int end) {
-        long hash = word ^ KEY_1;
+        long hash = fold(word ^ KEY_0, (end - start) ^ KEY_1);
+        if (end - start >= 32 && end - start <= 80) {
+            // The length of most metric names. Overlapping blocks need no loop.
+            hash = block(block(hash, bytes, start), bytes, start + 16);
+            hash = block(hash, bytes, ((start + end) >>> 1) - 8);
+            return block(block(hash, bytes, end - 32), bytes, end - 16);
+        }
         int at = start;
-        for (; end - at >= 16; at += 16) {
-            hash = fold(Wire.fixed64(bytes, at) ^ KEY_0, Wire.fixed64(bytes, at + 8) ^ hash);
+        for (; end - at >= 8; at += 8) {
+            hash = fold(Wire.fixed64(bytes, at) ^ hash, KEY_0);
         }
-        long last = 0;
-        if (end - at >= 8) {
-            last = Wire.fixed64(bytes, at);
-            at += 8;
-        }
-        return fold(fold(last ^ KEY_0, Wire.tail(bytes, at, end) ^ hash), KEY_1 ^ (end - start));
+        return fold(Wire.tail(bytes, at, end) ^ hash, KEY_1);
+    }
+
+    private static long block(long hash, byte[] bytes, int at) {
+        return fold(Wire.fixed64(bytes, at) ^ KEY_0, Wire.fixed64(bytes, at + 8) ^ hash);
     }
 
     private static long fold(long a, long b) {

@@ -7,7 +7,6 @@ package dev.clienttelemetry.core.otlp;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +55,9 @@ public final class Push implements AutoCloseable {
     /** Where the unknown fields after the resources begin. */
     int suffixStart;
 
+    boolean hasReservedKeys;
     private boolean ownsBytes;
+    private boolean hasOmissions;
     private long earliestStart;
     private long latestTime;
 
@@ -87,6 +88,11 @@ public final class Push implements AutoCloseable {
         return latestTime;
     }
 
+    /** Returns whether the reader omitted any point. */
+    public boolean hasOmissions() {
+        return hasOmissions;
+    }
+
     /** Returns how many points the reader omitted for a reason. */
     public int omitted(Omission reason) {
         return omitted[reason.ordinal()];
@@ -105,20 +111,15 @@ public final class Push implements AutoCloseable {
         return null;
     }
 
-    /** Removes the attributes whose keys match from all resources, scopes and points, and returns their number. */
-    public int removeAttributes(Predicate<Utf8> keys) {
+    /** Removes the attributes that a client may not set, and returns their number. */
+    public int removeReservedAttributes() {
+        return hasReservedKeys ? removeReserved(resources) + removeReserved(scopes) + removeReserved(points) : 0;
+    }
+
+    private static int removeReserved(List<? extends Attributed> messages) {
         int removed = 0;
-        for (int i = 0; i < resources.size(); i++) {
-            removed += resources.at(i).removeAttributes(keys);
-        }
-        for (int i = 0; i < scopes.size(); i++) {
-            removed += scopes.at(i).removeAttributes(keys);
-        }
-        for (int i = 0; i < points.size(); i++) {
-            PushedPoint point = points.at(i);
-            if (point.attributesStart != point.attributesEnd) {
-                removed += point.removeAttributes(keys);
-            }
+        for (Attributed message : messages) {
+            removed += message.removeAttributes(ReservedKeys::contain);
         }
         return removed;
     }
@@ -132,9 +133,13 @@ public final class Push implements AutoCloseable {
     void reset(byte[] payload) {
         bytes = payload;
         ownsBytes = false;
+        hasReservedKeys = false;
         earliestStart = 0;
         latestTime = 0;
-        Arrays.fill(omitted, 0);
+        if (hasOmissions) {
+            Arrays.fill(omitted, 0);
+            hasOmissions = false;
+        }
         resources.reset();
         scopes.reset();
         metrics.reset();
@@ -143,6 +148,7 @@ public final class Push implements AutoCloseable {
 
     void omit(Omission reason) {
         omitted[reason.ordinal()]++;
+        hasOmissions = true;
     }
 
     void includeInterval(long start, long time) {

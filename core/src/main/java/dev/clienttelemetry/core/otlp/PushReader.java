@@ -157,12 +157,43 @@ public final class PushReader {
         }
         metric.unitStart = afterString(b, Tag.DESCRIPTION, nameEnd, end);
         metric.unitEnd = afterString(b, Tag.UNIT, metric.unitStart, end);
+        metric.intact = true;
+        metric.hasNan = false;
+        if (nameEnd == start || !singleGauge(b, metric, metric.unitEnd, end)) {
+            data(b, metric, end);
+        }
+    }
+
+    /** Reads the most frequent metric without loops: a gauge that ends with its only point. Returns false for others. */
+    private boolean singleGauge(byte[] b, PushedMetric metric, int at, int end) {
+        if (end - at < 4
+                || b[at] != Tag.GAUGE
+                || b[at + 1] != end - at - 2
+                || b[at + 2] != Tag.DATA_POINTS
+                || b[at + 3] != end - at - 4) {
+            return false;
+        }
+        metric.dataStart = at;
+        metric.dataTag = Tag.GAUGE;
+        metric.suffixStart = end;
+        metric.dataEnd = end;
+        metric.temporality = 0;
+        metric.monotonic = false;
+        PushedPoint point = point(b, metric, at + 4, end);
+        if (point.time == 0) {
+            return false;
+        }
+        append(addOrMerge(metric), point);
+        return true;
+    }
+
+    private void data(byte[] b, PushedMetric metric, int end) {
         int at = metric.unitEnd;
         while (at < end && !isData(b[at])) {
             at = afterUnexpected(b, at);
         }
         if (at == end) {
-            push.omit(nameEnd == start ? Omission.NO_NAME : Omission.NO_DATA);
+            push.omit(metric.name.length() == 0 ? Omission.NO_NAME : Omission.NO_DATA);
             return;
         }
         metric.dataStart = at;
@@ -172,7 +203,6 @@ public final class PushReader {
         int pointsStart = Wire.content(b, at + 1);
         metric.suffixStart = afterAll(b, Tag.DATA_POINTS, pointsStart, metric.dataEnd);
         dataSuffix(b, metric);
-        metric.intact = true;
         points(b, metric, pointsStart);
     }
 
@@ -206,14 +236,10 @@ public final class PushReader {
     }
 
     private void points(byte[] b, PushedMetric metric, int start) {
-        // The start of a cumulative sum is the start of its sequence, not of the push interval.
-        boolean hasInterval = metric.isNumber() && metric.temporality != PushedMetric.CUMULATIVE;
-        int target = -1;
+        PushedMetric target = null;
         for (int at = start; at < metric.suffixStart; ) {
-            PushedPoint point = push.points.spare();
-            point.reset(Wire.content(b, at + 1), fieldEnd(b, at));
+            PushedPoint point = point(b, metric, Wire.content(b, at + 1), fieldEnd(b, at));
             at = point.end;
-            point(b, metric, point);
             if (metric.name.length() == 0) {
                 push.omit(Omission.NO_NAME);
             } else if (metric.dataTag == Tag.SUM && metric.temporality == 0) {
@@ -222,43 +248,51 @@ public final class PushReader {
                 push.omit(Omission.NO_TIME);
                 metric.intact = false;
             } else {
-                target = target < 0 ? addOrMerge(metric) : target;
+                target = target == null ? addOrMerge(metric) : target;
                 append(target, point);
-                push.includeInterval(hasInterval ? point.startTime : 0, point.time);
             }
         }
     }
 
     /** Adds a metric and its containers, unless it can be merged. Returns the metric that takes its points. */
-    private int addOrMerge(PushedMetric metric) {
+    private PushedMetric addOrMerge(PushedMetric metric) {
         metric.resource = resource;
         metric.scope = scope;
         metric.nameHash = metric.name.hash(0);
         long nameAndKind = metric.nameHash + metric.dataTag + (metric.monotonic ? 1 : 0);
-        int latest = latestMetrics.get(nameAndKind);
-        if (latest >= 0 && metric.equalsExceptPoints(push.metrics.at(latest))) {
-            push.metrics.at(latest).intact = false;
-            return latest;
+        metric.index = push.metrics.size();
+        metric.firstOfName = metric.index;
+        int previous = latestMetrics.put(nameAndKind, metric.index);
+        if (previous >= 0) {
+            PushedMetric latest = push.metrics.at(previous);
+            if (metric.equalsExceptPoints(latest)) {
+                latestMetrics.put(nameAndKind, previous);
+                latest.intact = false;
+                return latest;
+            }
+            metric.firstOfName = latest.firstOfName;
         }
-        int added = push.metrics.commit();
-        latestMetrics.put(nameAndKind, added);
-        metric.firstOfName = latest < 0 ? added : push.metrics.at(latest).firstOfName;
         metric.finestForm = 0;
         metric.firstPoint = -1;
-        if (resource == push.resources.size()) {
-            push.resources.commit();
-        }
         if (scope == push.scopes.size()) {
+            if (resource == push.resources.size()) {
+                push.resources.commit();
+            }
             push.resources.at(resource).childrenEnd = push.scopes.commit() + 1;
         }
-        push.scopes.at(scope).childrenEnd = added + 1;
-        return added;
+        push.scopes.at(scope).childrenEnd = push.metrics.commit() + 1;
+        return metric;
     }
 
-    private void append(int target, PushedPoint point) {
-        PushedMetric metric = push.metrics.at(target);
+    private void append(PushedMetric metric, PushedPoint point) {
+        // The start of a cumulative sum is the start of its sequence, not of the push interval.
+        boolean hasInterval = metric.isNumber() && metric.temporality != PushedMetric.CUMULATIVE;
+        push.includeInterval(hasInterval ? point.startTime : 0, point.time);
+        if (point.isDouble && Double.isNaN(point.doubleValue())) {
+            metric.hasNan = true;
+        }
         int added = push.points.commit();
-        point.metric = target;
+        point.metric = metric.index;
         if (metric.firstPoint < 0) {
             metric.firstPoint = added;
         } else {
@@ -271,28 +305,25 @@ public final class PushReader {
         }
     }
 
-    private void point(byte[] b, PushedMetric metric, PushedPoint point) {
-        int at = point.start;
-        if (at < point.end && b[at] == Tag.START_TIME) {
-            point.startTimeAt = at;
-            at += FIXED64_FIELD;
-        }
-        int valueAt = at + FIXED64_FIELD;
+    private PushedPoint point(byte[] b, PushedMetric metric, int start, int end) {
+        PushedPoint point = push.points.spare();
+        point.reset(start, end);
+        int timeAt = start < end && b[start] == Tag.START_TIME ? start + FIXED64_FIELD : start;
+        int valueAt = timeAt + FIXED64_FIELD;
         if (metric.isNumber()
-                && valueAt < point.end
-                && b[at] == Tag.TIME
+                && valueAt < end
+                && b[timeAt] == Tag.TIME
                 && (b[valueAt] == Tag.DOUBLE_VALUE || b[valueAt] == Tag.INT_VALUE)) {
-            point.timeAt = at;
-            point.valueAt = valueAt;
-            point.form = attributes(b, point, valueAt + FIXED64_FIELD, Tag.POINT_ATTRIBUTES);
+            point.read(b, timeAt == start ? -1 : start, timeAt, valueAt);
+            if (valueAt + FIXED64_FIELD != end) {
+                point.form = attributes(b, point, valueAt + FIXED64_FIELD, Tag.POINT_ATTRIBUTES);
+            }
+            if (point.tailStart == end) {
+                return point;
+            }
         }
-        if (point.valueAt < 0 || point.tailStart != point.end) {
-            unusualPoint(b, metric, point);
-        }
-        point.startTime = fixed64(b, point.startTimeAt);
-        point.time = fixed64(b, point.timeAt);
-        point.value = fixed64(b, point.valueAt);
-        point.isDouble = point.valueAt < 0 || b[point.valueAt] != Tag.INT_VALUE;
+        unusualPoint(b, metric, point);
+        return point;
     }
 
     /** Finds the fields of a point of any kind. */
@@ -305,16 +336,19 @@ public final class PushReader {
                 };
         byte flagsTag = attributesTag == Tag.POINT_ATTRIBUTES ? Tag.FLAGS : Tag.HISTOGRAM_FLAGS;
         int attributesStart = point.end;
+        int startTimeAt = -1;
+        int timeAt = -1;
+        int valueAt = -1;
         for (int at = point.start; at < point.end; at = afterUnexpected(b, at)) {
             byte tag = b[at];
             if (tag == Tag.START_TIME) {
-                point.startTimeAt = at;
+                startTimeAt = at;
             } else if (tag == Tag.TIME) {
-                point.timeAt = at;
+                timeAt = at;
             } else if (metric.isNumber()
                     ? tag == Tag.DOUBLE_VALUE || tag == Tag.INT_VALUE
                     : tag == Tag.DISTRIBUTION_SUM) {
-                point.valueAt = at;
+                valueAt = at;
             } else if (tag == Tag.COUNT) {
                 point.countAt = at;
             } else if (tag == flagsTag) {
@@ -323,6 +357,7 @@ public final class PushReader {
                 attributesStart = Math.min(attributesStart, at);
             }
         }
+        point.read(b, startTimeAt, timeAt, valueAt);
         point.form = attributes(b, point, attributesStart, attributesTag);
     }
 
@@ -353,6 +388,7 @@ public final class PushReader {
             hasDottedTopic = hasDottedTopic || TopicTwins.hasDot(b, keyEnd, end);
             return PushedPoint.BY_TOPIC;
         }
+        push.hasReservedKeys |= ReservedKeys.contain(key);
         return key.is(PARTITION) ? PushedPoint.BY_PARTITION : 0;
     }
 
@@ -366,10 +402,6 @@ public final class PushReader {
                     case Tag.DOUBLE_ATTRIBUTE_VALUE -> start + FIXED64_FIELD == end;
                     default -> false;
                 };
-    }
-
-    private static long fixed64(byte[] b, int field) {
-        return field < 0 ? 0 : Wire.fixed64(b, field + 1);
     }
 
     /** Skips a string field if it is present. */

@@ -151,24 +151,30 @@ public final class PushWriter {
         }
     }
 
-    /** Copies intact metrics at once, as far as they are adjacent in the payload. Returns the next metric. */
+    /** Copies adjacent intact metrics at once, up to the first sum, which it patches. Returns the next metric. */
     private int copyIntactMetrics(int first, int limit) {
         int start = push.metrics.at(first).fieldStart;
         int end = start;
         int next = first;
-        while (next < limit && push.metrics.at(next).intact && push.metrics.at(next).fieldStart == end) {
-            end = push.metrics.at(next++).end;
+        while (next != limit) {
+            PushedMetric metric = push.metrics.at(next);
+            if (metric.fieldStart != end || !metric.intact) {
+                break;
+            }
+            end = metric.end;
+            next++;
+            if (metric.dataTag == Tag.SUM) {
+                break;
+            }
         }
         int shift = at - start;
         copy(start, end);
-        for (int i = first; i != next; i++) {
-            PushedMetric metric = push.metrics.at(i);
-            if (metric.dataTag == Tag.SUM) {
-                for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
-                    patch(point, shift);
-                }
-                patchTemporality(metric, metric.suffixStart + shift);
+        PushedMetric last = push.metrics.at(next - 1);
+        if (last.dataTag == Tag.SUM) {
+            for (PushedPoint point = last.firstPoint(); point != null; point = point.next()) {
+                patch(point, shift);
             }
+            patchTemporality(last, last.suffixStart + shift);
         }
         return next;
     }

@@ -17,6 +17,7 @@ public final class PushedMetric {
     byte dataTag;
     byte temporality;
     boolean monotonic;
+    boolean hasNan;
 
     /** Whether its bytes can be copied as a whole: no point was added, dropped or resized. */
     boolean intact;
@@ -32,6 +33,7 @@ public final class PushedMetric {
     int end;
 
     // Positions in the lists of the push; -1 for none.
+    int index;
     int resource;
     int scope;
     int firstPoint;
@@ -93,6 +95,11 @@ public final class PushedMetric {
     /** Returns whether this is a sum or a histogram with delta temporality. */
     public boolean isDelta() {
         return temporality == DELTA;
+    }
+
+    /** Returns whether this is a gauge without a point that is NaN. */
+    public boolean isMeasuredGauge() {
+        return dataTag == Tag.GAUGE && !hasNan;
     }
 
     /** Returns whether this is a monotonic sum. */

@@ -45,9 +45,10 @@ public final class PushedPoint extends Attributed {
     void reset(int newStart, int newEnd) {
         start = newStart;
         end = newEnd;
-        startTimeAt = -1;
-        timeAt = -1;
-        valueAt = -1;
+        attributesStart = newEnd;
+        attributesEnd = newEnd;
+        tailStart = newEnd;
+        form = 0;
         countAt = -1;
         next = -1;
         zeroTime = 0;
@@ -56,9 +57,19 @@ public final class PushedPoint extends Attributed {
         noRecordedValue = false;
     }
 
+    void read(byte[] b, int startTimeField, int timeField, int valueField) {
+        startTimeAt = startTimeField;
+        timeAt = timeField;
+        valueAt = valueField;
+        startTime = startTimeField < 0 ? 0 : Wire.fixed64(b, startTimeField + 1);
+        time = timeField < 0 ? 0 : Wire.fixed64(b, timeField + 1);
+        value = valueField < 0 ? 0 : Wire.fixed64(b, valueField + 1);
+        isDouble = valueField < 0 || b[valueField] != Tag.INT_VALUE;
+    }
+
     /** Returns the metric's next point that is not dropped. */
     public @Nullable PushedPoint next() {
-        return push.pointFrom(next);
+        return next < 0 ? null : push.pointFrom(next);
     }
 
     /** Returns the attributes. All points of a push share one reader. */

@@ -21,7 +21,7 @@ import java.util.List;
  *   <li>keys that begin with two underscores, such as {@code __name__}, which Prometheus keeps for itself.
  * </ul>
  */
-public final class ReservedKeys {
+final class ReservedKeys {
     /** All labels, configured or not, Prometheus' identity of a target, and VictoriaMetrics' tenants. */
     private static final byte[][] KEYS = keys();
 
@@ -37,7 +37,7 @@ public final class ReservedKeys {
     private ReservedKeys() {}
 
     /** Returns whether a key is reserved. */
-    public static boolean contain(Utf8 key) {
+    static boolean contain(Utf8 key) {
         byte[] bytes = key.bytes();
         int start = key.start;
         int end = key.end;
