@@ -37,6 +37,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ class DistributionIT {
     private final Queue<ReceivedPoint> points = new ConcurrentLinkedQueue<>();
 
     @Test
+    @Tag("extended")
     void aRollingRestartInstallsThePluginWhileAProducerWrites() throws Exception {
         KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class VictoriaMetricsIT {
     private static final int RECORDS_OF_KILLED = 70;
 
     @Test
+    @Tag("extended")
     void increasesAreWhatTheClientsPushedAlsoAcrossAKilledClientAndARestartOfTheBroker(@TempDir Path directory)
             throws Exception {
         Path binary = VictoriaMetrics.binary();

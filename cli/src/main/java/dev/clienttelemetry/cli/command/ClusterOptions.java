@@ -33,7 +33,9 @@ import picocli.CommandLine.Spec.Target;
 /** The options that say how to connect to a cluster. */
 final class ClusterOptions {
     /** The Admin client's timeout, unless --command-config sets one. */
-    private static final int API_TIMEOUT_MS = 6_000;
+    private static final int API_TIMEOUT_MS = 30_000;
+    /** Shorter, so that a wrong address is reported soon. */
+    private static final int NO_LISTENER_TIMEOUT_MS = 6_000;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
     /** The process that writes to the pipe may ask the user for a password. */
@@ -104,11 +106,6 @@ final class ClusterOptions {
         settings.put("client.id", "client-metrics");
         settings.put("metric.reporters", List.of());
         Map<String, String> given = commandConfig();
-        if (!given.containsKey(API_TIMEOUT) && !given.containsKey(REQUEST_TIMEOUT)) {
-            settings.put(API_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
-            // The request timeout must not exceed the API timeout.
-            settings.put(REQUEST_TIMEOUT, Integer.toString(API_TIMEOUT_MS));
-        }
         settings.putAll(given);
         // Otherwise the command would appear among the clients.
         settings.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, "false");
@@ -117,6 +114,13 @@ final class ClusterOptions {
         }
         if (settings.getOrDefault(BOOTSTRAP, "").toString().isBlank()) {
             throw usage("--bootstrap-server is missing");
+        }
+        if (!given.containsKey(API_TIMEOUT) && !given.containsKey(REQUEST_TIMEOUT)) {
+            boolean listens = new ListenerProbe(PROBE_TIMEOUT).refusal(String.valueOf(settings.get(BOOTSTRAP))) == null;
+            String timeoutMs = Integer.toString(listens ? API_TIMEOUT_MS : NO_LISTENER_TIMEOUT_MS);
+            settings.put(API_TIMEOUT, timeoutMs);
+            // The request timeout must not exceed the API timeout.
+            settings.put(REQUEST_TIMEOUT, timeoutMs);
         }
         return settings;
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,7 @@ class ClientMetricsCliIT {
 
     /** 12,000 records, more than the controller takes at once. */
     @Test
+    @Tag("extended")
     void appliesAndPrunesMoreThanTheControllerTakesAtOnce() throws Exception {
         StringBuilder yaml = new StringBuilder("subscriptions:\n");
         for (int i = 0; i < 4_000; i++) {
@@ -163,10 +165,10 @@ class ClientMetricsCliIT {
             assertThat(failure(plain, "security.protocol=SSL"))
                     .contains(plain + " does not speak TLS, and the security protocol is SSL. Set ");
             assertThat(failure(tls, "security.protocol=SSL"))
-                    .startsWith(
-                            "The TLS handshake with " + tls + " failed: PKIX path building failed: unable to find valid"
-                                    + " certification path to requested target. Check ssl.truststore.location in");
-            assertThat(failure(sasl, ""))
+                    .startsWith("Cannot reach the cluster at " + tls
+                            + ": SSL handshake failed: PKIX path building failed: unable to find valid"
+                            + " certification path to requested target. Check ssl.truststore.location in");
+            assertThat(failure(sasl, "default.api.timeout.ms=3000\nrequest.timeout.ms=3000"))
                     .contains("The security protocol is PLAINTEXT: check that it is the listener's");
             assertThat(failure(sasl, guest.replace("guest-secret", "wrong")))
                     .isEqualTo("Cannot log in at " + sasl

@@ -41,6 +41,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The telemetry topic of real clusters, read by the command line's reader. */
@@ -48,6 +49,7 @@ class TopicIT {
     private static final String TOPIC = "client-telemetry";
 
     @Test
+    @Tag("extended")
     void bothExportersHaveEveryPointAndNoAcknowledgedRecordIsLostWithABroker() throws Exception {
         try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
                 .property("client.telemetry.exporters", "otlp,topic")

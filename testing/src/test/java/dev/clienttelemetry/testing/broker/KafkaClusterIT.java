@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -61,6 +62,7 @@ class KafkaClusterIT {
     }
 
     @Test
+    @Tag("extended")
     void hasSeveralBrokersApartFromTheirController() throws Exception {
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                         .separate(2, 1)
