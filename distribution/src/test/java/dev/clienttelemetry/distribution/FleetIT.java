@@ -63,6 +63,7 @@ class FleetIT {
 
     private static final String APPLICATION = "kafka_application_org_apache_kafka_";
     private static final String SENT = "producer_topic_record_send_total";
+    private static final String RETRIED = "producer_topic_record_retry_total";
     private static final String CONSUMED = "consumer_fetch_manager_records_consumed_total";
     private static final Set<String> NAMES = Set.of(
             "order-service",
@@ -161,8 +162,9 @@ class FleetIT {
     @Test
     @Order(3)
     void theWideConsumerAppearsInFull() throws Exception {
+        // The window is short, because an early push can have underscore points without their dotted twins.
         eventually(() -> assertThat(otlp.query(
-                                "count(last_over_time(org_apache_kafka_consumer_fetch_manager_records_lag{client_application='archiver'}[5m]))")
+                                "count(last_over_time(org_apache_kafka_consumer_fetch_manager_records_lag{client_application='archiver'}[20s]))")
                         .values())
                 .containsExactly((double) RealFleet.WIDE_PARTITIONS));
         assertThat(scrape.query("sum by (client_telemetry_exporter) (client_telemetry_push_dropped_total)")
@@ -324,7 +326,10 @@ class FleetIT {
 
     private void assertCounters(Backend backend, String prefix) {
         eventually(() -> {
-            assertThat(totals(backend, prefix + SENT)).as(prefix + SENT).containsAllEntriesOf(fleet.sent());
+            // Kafka counts each attempt as a sent record.
+            Map<String, Long> sent = totals(backend, prefix + SENT);
+            totals(backend, prefix + RETRIED).forEach((key, retries) -> sent.merge(key, -retries, Long::sum));
+            assertThat(sent).as(prefix + SENT).containsAllEntriesOf(fleet.sent());
             assertThat(totals(backend, prefix + CONSUMED)).as(prefix + CONSUMED).containsAllEntriesOf(fleet.consumed());
         });
     }
