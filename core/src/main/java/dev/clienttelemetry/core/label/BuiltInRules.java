@@ -25,10 +25,14 @@ final class BuiltInRules {
     private static final String STREAMS_CLIENT =
             "(?:StreamThread-\\d+|StateUpdater-\\d+|GlobalStreamThread)(?:-.+)?|global-consumer";
 
+    /** A Deployment's pod suffix inside an id, as in {@code ${HOSTNAME}-producer}. It changes with each new pod. */
+    private static final Pattern INNER_POD = Pattern.compile("-[4-9bcdf]{8,10}-" + GENERATED + "(?=[-_.:][A-Za-z])");
+
     private static final Pattern UUIDS = Pattern.compile("^" + UUID + "[-_.:]?|[-_.:]?" + UUID);
     private static final Pattern GENERIC_ID =
             Pattern.compile("|(?:producer|consumer(?:-null)?|adminclient)-\\d+|consumer-null-.+"
-                    + "|rdkafka(?:#.+)?|kafkajs|kgo|sarama|ruby-kafka|(?:kafka-python|aiokafka)(?:-producer)?-[\\d.]+"
+                    + "|rdkafka(?:#.+)?|kafkajs|kgo|sarama|ruby-kafka|karafka|waterdrop"
+                    + "|(?:kafka-python|aiokafka|faststream)(?:-producer)?-[\\d.]+|KafkaSource--?\\d+-\\d+"
                     + "|" + UUID + "(?:-\\d+)?");
     private static final Pattern MIRROR_MAKER =
             Pattern.compile("[^|]*->[^|]*\\|.+|.+-mm2-(?:.+->.+|configs|offsets|statuses)"
@@ -83,8 +87,9 @@ final class BuiltInRules {
         if (MatchSelector.boundedMatch(MIRROR_MAKER, clientId) != null) {
             return new Match("mirrormaker", "mirrormaker");
         }
+        String stableId = INNER_POD.matcher(clientId).replaceAll("");
         for (Rule rule : RULES) {
-            MatchResult match = MatchSelector.boundedMatch(rule.clientId, clientId);
+            MatchResult match = MatchSelector.boundedMatch(rule.clientId, stableId);
             if (match != null && (!rule.startsWithGroup || match.group(1).startsWith(groupId))) {
                 return withoutUuids(match.group(1), rule.name);
             }

@@ -40,6 +40,10 @@ class ApplicationRulesTest {
             adminclient-3                          |             | alice          | principal
             kafka-python-2.0.2                     | etl-2       | etl-2          | group
             kgo                                    | cache-UUID  | cache          | group
+            karafka                                | mailer      | mailer         | group
+            waterdrop                              |             | alice          | principal
+            faststream-0.5.33                      | scoring     | scoring        | group
+            KafkaSource--4962768465676381896-3     |             | alice          | principal
             UUID                                   | audit       | audit          | group
             consumer-UUID-1                        | UUID        | alice          | principal
             producer-UUID                          |             | alice          | principal
@@ -60,6 +64,8 @@ class ApplicationRulesTest {
             checkout-7d9f8b6c5d-x2k4p              |             | checkout       | client-id
             checkout-7d9f8b6c5d-24567              |             | checkout       | client-id
             checkout-v2-7d9f8b6c5d-x2k4p-0         | g           | checkout-v2    | client-id
+            checkout-7d9f8b6c5d-x2k4p-producer-1   |             | checkout       | spring
+            checkout-7d9f8b6c5d-x2k4p-orders       | g           | checkout-orders | client-id
             report-29012345-qz8wn                  |             | report         | client-id
             agent-qz8wn                            |             | agent          | client-id
             worker-12                              |             | worker         | client-id
