@@ -144,7 +144,8 @@ class ExportPathTest {
             await().untilAsserted(() -> assertThat(log.lines("metrics of application"))
                     .first()
                     .asString()
-                    .contains("app1x", "no thanks"));
+                    .contains("app1x", "no thanks")
+                    .containsOnlyOnce("application "));
         }
     }
 

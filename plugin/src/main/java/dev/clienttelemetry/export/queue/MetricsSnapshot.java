@@ -23,7 +23,7 @@ public record MetricsSnapshot(Kind kind, Object source, byte[] bytes, int points
     /**
      * Encodes the metrics of an application.
      *
-     * @param application its identity, equal in all intervals
+     * @param application its identity, equal in all intervals. Its text describes it in logs
      */
     public static MetricsSnapshot ofApplication(
             Object application, Collection<MetricData> metrics, long nanos, long epochMillis) {
@@ -59,6 +59,6 @@ public record MetricsSnapshot(Kind kind, Object source, byte[] bytes, int points
     public String describe() {
         return kind == Kind.OWN_METRICS
                 ? "the plugin's own metrics"
-                : size() + " bytes of metrics of application " + Quoted.line(source.toString());
+                : size() + " bytes of metrics of " + Quoted.line(source.toString());
     }
 }
