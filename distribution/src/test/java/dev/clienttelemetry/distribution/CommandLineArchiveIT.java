@@ -97,7 +97,7 @@ class CommandLineArchiveIT {
         "diff config/client-metrics.yaml CLUSTER, The cluster has these subscriptions",
         "export CLUSTER, librdkafka",
         "match --software-name apache-kafka-java CLUSTER, org.apache.kafka.producer.",
-        "show checkout CLUSTER, apache-kafka-java"
+        "show checkout CLUSTER, producer"
     })
     void aCommandWorks(String arguments, String expected) throws Exception {
         assertThat(run(
