@@ -50,8 +50,8 @@ import picocli.CommandLine.Spec;
 final class DoctorCommand implements Callable<Integer> {
     private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
     private static final List<Field<Finding>> FIELDS = List.of(
-            Field.text("rule", Finding::rule),
-            Field.text("severity", Finding::severity),
+            Field.text("rule", Finding::rule).oneOf(Rule.values()),
+            Field.text("severity", Finding::severity).oneOf(Severity.values()),
             Field.texts("application", Finding::applications),
             Field.texts("group_id", Finding::groupIds),
             Field.texts("client_id", Finding::clientIds),

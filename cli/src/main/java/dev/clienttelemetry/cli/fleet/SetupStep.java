@@ -21,7 +21,7 @@ public enum SetupStep {
             "client.telemetry.exporters=otlp,topic"),
     SUBSCRIPTION(
             "No client pushes. Apply a subscription that matches the clients; running clients notice it within five minutes:",
-            "client-metrics apply client-metrics.yaml --bootstrap-server BROKER"),
+            "client-metrics apply config/client-metrics.yaml --bootstrap-server BROKER"),
     SUBSCRIPTION_OR_EXPORTER(
             "The telemetry topic has no recent record. Check that client.telemetry.exporters on the brokers contains"
                     + " 'topic', and apply a subscription; running clients notice it within five minutes:",

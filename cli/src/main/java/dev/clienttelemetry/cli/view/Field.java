@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A property of rows by which users select and sort: a number, or any number of texts. Immutable. */
@@ -21,15 +22,19 @@ public final class Field<T> {
     private final @Nullable ToDoubleFunction<T> number;
     private final Function<T, ? extends Collection<String>> texts;
 
-    private Field(String name, @Nullable ToDoubleFunction<T> number, Function<T, ? extends Collection<String>> texts) {
+    /** The possible texts, highest first. Empty if any text is possible. */
+    private final List<String> choices;
+
+    private Field(String name, @Nullable ToDoubleFunction<T> number, Function<T, ? extends Collection<String>> texts, List<String> choices) {
         this.name = name;
         this.number = number;
         this.texts = texts;
+        this.choices = choices;
     }
 
     /** Returns a numeric field. NaN means that a row does not have it. */
     public static <T> Field<T> number(String name, ToDoubleFunction<T> getter) {
-        return new Field<>(name, getter, row -> List.of());
+        return new Field<>(name, getter, row -> List.of(), List.of());
     }
 
     double number(T row) {
@@ -46,11 +51,31 @@ public final class Field<T> {
 
     /** Returns a field of several texts. */
     public static <T> Field<T> texts(String name, Function<T, ? extends Collection<String>> getter) {
-        return new Field<>(name, null, getter);
+        return new Field<>(name, null, getter, List.of());
     }
 
     Collection<String> texts(T row) {
         return texts.apply(row);
+    }
+
+    /** Returns this field with a fixed set of values, highest first. */
+    public Field<T> oneOf(Enum<?>[] values) {
+        return new Field<>(name, number, texts, Stream.of(values).map(Object::toString).toList());
+    }
+
+    /** Rejects a value that no row can have, because a typing error would hide all rows. */
+    void requirePossible(String value) {
+        if (!choices.isEmpty() && !choices.contains(value)) {
+            throw new IllegalArgumentException(name + " must be one of " + String.join(", ", choices) + ", not '" + Quoted.text(value) + "'");
+        }
+    }
+
+    int compare(String left, String right) {
+        return choices.isEmpty() ? VersionOrder.compare(left, right) : Integer.compare(rank(right), rank(left));
+    }
+
+    private int rank(String text) {
+        return choices.contains(text) ? choices.indexOf(text) : choices.size();
     }
 
     /** Reads the value of a text field. */
@@ -82,10 +107,10 @@ public final class Field<T> {
         return number != null;
     }
 
-    /** Returns the order of rows: numbers descending with unknown ones last, texts ascending. */
+    /** Returns the order of rows: numbers and fixed values descending with unknown ones last, texts ascending. */
     public Comparator<T> order() {
         return isNumber()
                 ? Comparator.comparingDouble(row -> -number(row))
-                : Comparator.comparing(row -> String.join(",", texts(row)), VersionOrder::compare);
+                : Comparator.comparing(row -> String.join(",", texts(row)), choices.isEmpty() ? VersionOrder::compare : Comparator.comparingInt(this::rank));
     }
 }

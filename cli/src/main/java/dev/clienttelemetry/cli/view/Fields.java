@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.view;
 
+import dev.clienttelemetry.cli.doctor.Severity;
 import dev.clienttelemetry.cli.fleet.Software;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,7 +40,7 @@ public final class Fields {
         List<Field<T>> common = List.of(
                 Field.text("application", ClientRow::application),
                 Field.text("principal", ClientRow::principal),
-                Field.text("severity", ClientRow::severity),
+                Field.<T>text("severity", ClientRow::severity).oneOf(Severity.values()),
                 Field.texts("findings", ClientRow::findings),
                 Field.number("produced_per_second", ClientRow::producedPerSecond),
                 Field.number("consumed_per_second", ClientRow::consumedPerSecond),

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.view;
 
-import dev.clienttelemetry.cli.fleet.VersionOrder;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.MatchSelector;
@@ -75,12 +74,15 @@ public final class Where<T> implements Predicate<T> {
             double number = number(name, operator, value);
             return row -> fulfils(field.number(row), operator, number);
         }
+        if (!operator.endsWith("~")) {
+            field.requirePossible(value);
+        }
         boolean negated = operator.startsWith("!");
         Predicate<String> matches = operator.endsWith("~")
                 ? regex(value)::matches
                 : operator.equals("=") || negated
                         ? value::equals
-                        : text -> fulfils(VersionOrder.compare(text, value), operator, 0);
+                        : text -> fulfils(field.compare(text, value), operator, 0);
         return row -> !field.texts(row).isEmpty() && field.texts(row).stream().anyMatch(matches) != negated;
     }
 

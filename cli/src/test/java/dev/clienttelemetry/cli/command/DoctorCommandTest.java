@@ -146,6 +146,12 @@ class DoctorCommandTest {
                 .isEqualTo(exitCode);
     }
 
+    @ParameterizedTest
+    @CsvSource({"severity >= warning, 1", "severity < warning, 0", "severity ~ crit.*, 1"})
+    void comparesSeveritiesByHarm(String condition, int exitCode) throws Exception {
+        assertThat(run(producer("checkout", 0, 5), "--where", condition).exitCode()).isEqualTo(exitCode);
+    }
+
     @Test
     void showsAdviceInFullOnRequest() throws Exception {
         assertThat(run(producer("producer-1", 0, 0)).out())
@@ -186,6 +192,8 @@ class DoctorCommandTest {
     @ParameterizedTest
     @CsvSource({
         "--where, rul = x, rule",
+        "--where, severity = CRITICAL, must be one of critical",
+        "--where, rule = send-error, send-errors",
         "--rules, missing.yaml, cannot read",
         "--fail-on, fatal, warning",
         "--for, soon, --for"
