@@ -49,6 +49,10 @@ import picocli.CommandLine.Spec;
         })
 final class DoctorCommand implements Callable<Integer> {
     private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
+
+    /** Twice the default interval of automatic commits. A group with more lag may become a suspect during the sampling. */
+    private static final int NOTABLE_LAG_SECONDS = 10;
+
     private static final List<Field<Finding>> FIELDS = List.of(
             Field.text("rule", Finding::rule).oneOf(Rule.values()),
             Field.text("severity", Finding::severity).oneOf(Severity.values()),
@@ -152,11 +156,12 @@ final class DoctorCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the suspects, and the groups whose members can only be observed by sampling because they do not push. */
-    private static Set<String> groupsToSample(Snapshot snapshot, Diagnosis diagnosis) {
+    /** Returns the suspects, the groups that lag, and those that only samples can observe because they do not push. */
+    static Set<String> groupsToSample(Snapshot snapshot, Diagnosis diagnosis) {
         Set<String> groups = new HashSet<>(diagnosis.suspectGroups());
         snapshot.groups().values().stream()
-                .filter(group -> group.members().stream().anyMatch(member -> member.instanceId() == null))
+                .filter(group -> group.lagSeconds() >= NOTABLE_LAG_SECONDS
+                        || group.members().stream().anyMatch(member -> member.instanceId() == null))
                 .forEach(group -> groups.add(group.id()));
         // Findings must describe the end of the sampling, not its start.
         diagnosis.findings().forEach(finding -> groups.addAll(finding.groupIds()));

@@ -21,7 +21,8 @@ final class ConsumerRules {
             + "keeps its offsets elsewhere, turn this rule off for it.";
     static final String STUCK_REMEDY = "Either one record fails again and again, or the partition was paused and not "
             + "resumed. If the application's log has an exception at this offset, fix or skip "
-            + "that record. Otherwise look for pause() without resume().";
+            + "that record. Otherwise look for pause() without resume(), and check that the principal may "
+            + "still read the topic.";
 
     private static final long SETTLE_MS = 35_000;
     private static final int HOT_FACTOR = 3;

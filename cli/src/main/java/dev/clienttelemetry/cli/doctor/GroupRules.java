@@ -236,6 +236,18 @@ final class GroupRules {
             boolean steady = activity.size() + 1 == (partition.lead().isEmpty() ? end : partition.lead()).size();
             long sinceMs = steady ? startMs : Math.max(startMs, activity.timeMs(0));
             boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
+            if (hasReadNothing(partition, activity.timeMs(0))) {
+                examination
+                        .report(Rule.PARTITION_STUCK, overdue ? Severity.WARNING : Severity.ADVICE, group)
+                        .cause(owner)
+                        .topic(partition.id().topic())
+                        .since(sinceMs)
+                        .evidence("Records arrive, but the consumer has read none, and the group has no offsets.")
+                        .remedy("Look for an exception of poll() in the application's log. Typical causes are "
+                                + "auto.offset.reset=none, missing READ on the topic, and a wrong deserializer. "
+                                + "Otherwise look for pause() without resume().");
+                continue;
+            }
             examination
                     .report(Rule.NO_COMMITS, overdue ? Severity.WARNING : Severity.ADVICE, group)
                     .cause(owner)
@@ -246,5 +258,14 @@ final class GroupRules {
                             "After a restart or rebalance, auto.offset.reset makes the group skip or repeat records.")
                     .remedy(ConsumerRules.COMMIT_REMEDY);
         }
+    }
+
+    /** Returns whether the consumer has pushed after a record arrived, and its pushes count no record. */
+    private static boolean hasReadNothing(PartitionProgress partition, long arrivalMs) {
+        return partition.lead().isEmpty()
+                && partition
+                        .reader()
+                        .filter(reader -> reader.lastMs() > arrivalMs && reader.pushed(Signal.RECORDS_CONSUMED) == 0)
+                        .isPresent();
     }
 }

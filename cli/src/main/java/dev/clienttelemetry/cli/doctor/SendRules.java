@@ -22,6 +22,7 @@ final class SendRules {
     private static final long RECOVERED_MS = 5 * Trends.MINUTE_MS;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final int LONG_WAIT_MS = 1000;
+    private static final int FRESH_METADATA_SECONDS = 3;
     private static final int DEFAULT_MAX_MESSAGE_BYTES = 1_048_588;
 
     private final Examination examination;
@@ -137,7 +138,7 @@ final class SendRules {
         boolean topicErrors =
                 producer.byTopic(Signal.TOPIC_ERRORS).values().stream().anyMatch(series -> series.increase() > 0);
         boolean blocked = Trends.tail(errors, RECOVERED_MS).increase() > 0 || producer.pushed(Signal.RECORDS_SENT) == 0;
-        if (age.spanMs() < Trends.RECENT_MS || age.max() > 3 || topicErrors || !blocked) {
+        if (age.spanMs() < Trends.RECENT_MS || age.max() > FRESH_METADATA_SECONDS || topicErrors || !blocked) {
             return false;
         }
         examination
@@ -206,6 +207,10 @@ final class SendRules {
                     .remedy("Either the principal lacks WRITE on the topic, or the topic "
                             + "rejects these records, for example without a key if it is "
                             + "compacted. The exception of send() says which.");
+        } else if (recent(Signal.METADATA_AGE).max() <= FRESH_METADATA_SECONDS) {
+            finding.evidence("The producer requests metadata all the time.")
+                    .remedy("Either the topic was deleted, or a partition has no leader. "
+                            + "kafka-topics.sh --describe shows which.");
         } else {
             finding.remedy("Log the exception that send() passes to its callback. Typical causes are "
                     + "records above max.request.size or the topic's max.message.bytes, invalid "

@@ -25,7 +25,11 @@ public final class Field<T> {
     /** The possible texts, highest first. Empty if any text is possible. */
     private final List<String> choices;
 
-    private Field(String name, @Nullable ToDoubleFunction<T> number, Function<T, ? extends Collection<String>> texts, List<String> choices) {
+    private Field(
+            String name,
+            @Nullable ToDoubleFunction<T> number,
+            Function<T, ? extends Collection<String>> texts,
+            List<String> choices) {
         this.name = name;
         this.number = number;
         this.texts = texts;
@@ -60,13 +64,15 @@ public final class Field<T> {
 
     /** Returns this field with a fixed set of values, highest first. */
     public Field<T> oneOf(Enum<?>[] values) {
-        return new Field<>(name, number, texts, Stream.of(values).map(Object::toString).toList());
+        return new Field<>(
+                name, number, texts, Stream.of(values).map(Object::toString).toList());
     }
 
     /** Rejects a value that no row can have, because a typing error would hide all rows. */
     void requirePossible(String value) {
         if (!choices.isEmpty() && !choices.contains(value)) {
-            throw new IllegalArgumentException(name + " must be one of " + String.join(", ", choices) + ", not '" + Quoted.text(value) + "'");
+            throw new IllegalArgumentException(
+                    name + " must be one of " + String.join(", ", choices) + ", not '" + Quoted.text(value) + "'");
         }
     }
 
@@ -111,6 +117,8 @@ public final class Field<T> {
     public Comparator<T> order() {
         return isNumber()
                 ? Comparator.comparingDouble(row -> -number(row))
-                : Comparator.comparing(row -> String.join(",", texts(row)), choices.isEmpty() ? VersionOrder::compare : Comparator.comparingInt(this::rank));
+                : Comparator.comparing(
+                        row -> String.join(",", texts(row)),
+                        choices.isEmpty() ? VersionOrder::compare : Comparator.comparingInt(this::rank));
     }
 }

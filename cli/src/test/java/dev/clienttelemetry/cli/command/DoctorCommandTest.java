@@ -7,11 +7,14 @@ package dev.clienttelemetry.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.drill.Replay;
+import dev.clienttelemetry.cli.fleet.Fleet;
 import dev.clienttelemetry.cli.fleet.FleetReader;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.PushBytes;
 import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Samples;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.Observation;
@@ -149,7 +152,24 @@ class DoctorCommandTest {
     @ParameterizedTest
     @CsvSource({"severity >= warning, 1", "severity < warning, 0", "severity ~ crit.*, 1"})
     void comparesSeveritiesByHarm(String condition, int exitCode) throws Exception {
-        assertThat(run(producer("checkout", 0, 5), "--where", condition).exitCode()).isEqualTo(exitCode);
+        assertThat(run(producer("checkout", 0, 5), "--where", condition).exitCode())
+                .isEqualTo(exitCode);
+    }
+
+    @Test
+    void alsoSamplesAGroupWhoseLagIsStillBelowTheThreshold() {
+        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        for (int second = 0; second <= 40; second += 20) {
+            fleet.add(new Samples()
+                    .topic("orders", "id", 10L * second)
+                    .group("slow", "orders", List.of(), 5L * second)
+                    .group("fast", "orders", List.of(), 9L * second)
+                    .at(1_000_000 + 1000L * second));
+        }
+
+        assertThat(DoctorCommand.groupsToSample(
+                        fleet.snapshot(1_040_000), new Diagnosis(List.of(), List.of(), Set.of())))
+                .containsExactly("slow");
     }
 
     @Test

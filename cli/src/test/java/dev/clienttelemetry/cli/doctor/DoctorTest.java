@@ -135,6 +135,16 @@ class DoctorTest {
     }
 
     @Test
+    void suspectsADeletedTopicAlsoAfterItsPendingRecordsExpired() {
+        seconds(180, 60)
+                .forEach(second -> push(second, push -> push.with(Signal.RECORD_ERRORS, second)
+                        .with(Signal.TOPIC_ERRORS, Math.min(second, 1), "topic", "orders")
+                        .with(Signal.METADATA_AGE, 0.5)));
+
+        assertThat(findings(180).get(0).remedy()).contains("topic was deleted");
+    }
+
+    @Test
     void aSilentClientKeepsItsDiagnosis() {
         seconds(60, 60).forEach(second -> push(second, push -> push.with(Signal.RECORD_ERRORS, second)));
         fleet.add(new TopicStatus(ms(500), 0, 0, null));
@@ -276,6 +286,20 @@ class DoctorTest {
                     .with(Signal.LAST_POLL, 0)
                     .with(Signal.RESTORED_RECORDS, restoredPerSecond * second, "task_id", "0_0"));
             sample(second, group("billing", 0, "m"));
+        });
+
+        assertThat(verdicts(300)).containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, warning no-commits", "0, warning partition-stuck"})
+    void aConsumerThatReadsNothingIsNotToldToCommit(int readPerSecond, String expected) {
+        List<MemberSample> members = group("billing", 0, "m").members();
+        seconds(300, 60).forEach(second -> {
+            push(second, push -> member(push)
+                    .with(Signal.LAST_POLL, 0)
+                    .with(Signal.RECORDS_CONSUMED, readPerSecond * second));
+            sample(second, new GroupSample("billing", GroupType.CLASSIC, GroupState.STABLE, members, Map.of()));
         });
 
         assertThat(verdicts(300)).containsExactly(expected);
