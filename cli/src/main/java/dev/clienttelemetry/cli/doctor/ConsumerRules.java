@@ -341,6 +341,7 @@ final class ConsumerRules {
         long commitMs = Math.max(examination.limitMs(Threshold.COMMIT_SECONDS), 3 * worst.longestEarlierStallMs() / 2);
         // If a commit was observed, its time is better evidence than the age of the records.
         boolean overdue = worst.waitedMs() >= commitMs
+                && !still.stream().allMatch(this::mayBeAborted)
                 && partitions.stream().noneMatch(each -> each.committedWithin(commitMs))
                 && !progress.changedWithin(SETTLE_MS);
         if (!overdue) {
@@ -353,6 +354,13 @@ final class ConsumerRules {
                         + "commits rarely. A thread dump and its log tell which. If it commits rarely,"
                         + " raise commit-seconds of no-commits in the rules file.");
         return true;
+    }
+
+    /** Returns whether the backlog is one small burst, which may be an aborted transaction. */
+    private boolean mayBeAborted(PartitionProgress partition) {
+        return partition.lag() < CERTAIN_LAG
+                && !(partition.pushedLag().latest() > 0)
+                && partition.log().end().unchangedSinceMs() - partition.waitingSinceMs() < stallMs;
     }
 
     private void undecided(Pace pace) {

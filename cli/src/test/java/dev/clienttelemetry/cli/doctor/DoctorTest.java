@@ -10,6 +10,7 @@ import dev.clienttelemetry.cli.fleet.Fleet;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.PushBytes;
 import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.fleet.Samples;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
@@ -240,6 +241,18 @@ class DoctorTest {
         sample(305, group("billing", 0, "m"));
 
         assertThat(verdicts(305)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, advice", "90, critical"})
+    void oneSmallUncommittedBurstMayBeAnAbortedTransaction(int lastWriteSecond, String severity) {
+        seconds(300, 5)
+                .forEach(second -> fleet.add(new Samples()
+                        .topic("orders", "id", Math.min(second, lastWriteSecond))
+                        .group("billing", "orders", List.of("m"), 0)
+                        .at(ms(second))));
+
+        assertThat(verdicts(300)).containsExactly(severity + " partition-stuck");
     }
 
     @Test
