@@ -54,6 +54,9 @@ public final class Pipeline implements AutoCloseable {
     private static final Duration DELIVERED_BY = Duration.ofMillis(4000);
     private static final Duration OWN_METRICS_DELIVERED_BY = Duration.ofMillis(4500);
 
+    /** How long an interval of application metrics may wait for the backend. It delays the other periodic tasks. */
+    private static final Duration MAX_BACKPRESSURE = Duration.ofSeconds(20);
+
     private final ClientTelemetryConfig config;
     private final OtelProperties otel;
     private final TelemetryMetrics metrics = new TelemetryMetrics();
@@ -217,7 +220,12 @@ public final class Pipeline implements AutoCloseable {
     private boolean endInterval(ApplicationMetrics ending) {
         boolean complete = ending.advance();
         if (exporters.buffer.accepts(ExportItem.Kind.APPLICATION_METRICS)) {
+            // An interval can be larger than the buffer. Without backpressure it would evict the data of other
+            // principals.
+            // Waiting does not help if an exporter is already behind.
+            long deadline = System.nanoTime() + (exporters.buffer.hasBacklog() ? 0 : MAX_BACKPRESSURE.toNanos());
             ending.collect((application, values) -> {
+                exporters.buffer.awaitNoBacklog(deadline);
                 long now = System.nanoTime();
                 exporters.buffer.add(
                         MetricsSnapshot.ofApplication(application, values, now, System.currentTimeMillis()), now);

@@ -25,6 +25,7 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -163,6 +164,34 @@ class ExportPathTest {
             return points("client_telemetry.push.dropped")
                     .anyMatch(point -> point.value() > 0 && point.attributes().containsValue("buffer_full"));
         });
+    }
+
+    @Test
+    void anIntervalThatIsLargerThanTheBufferWaitsForTheBackend() {
+        settings.put("client.telemetry.buffer.max.bytes", "1048576");
+        settings.put("client.telemetry.batch.max.bytes", "65536");
+        settings.put("client.telemetry.requests.in.flight.max", "1");
+        settings.put("client.telemetry.instances.export", "none");
+        start("7", "cluster");
+        for (int application = 1; application <= 1_000; application++) {
+            accept(new Uuid(1, application), application + "x".repeat(200), payload(1));
+            int pushed = application;
+            await().pollInterval(Duration.ofMillis(1))
+                    .until(() -> pipeline.metrics()
+                                    .exporter("topic")
+                                    .counter(Instrument.PUSHES_DELIVERED)
+                                    .total()
+                            > pushed - 50);
+        }
+
+        await().until(() -> points(APPLICATION + COUNTER)
+                        .map(ReceivedPoint::resource)
+                        .distinct()
+                        .count()
+                == 1_000);
+        accepted.clear();
+        await().until(() -> points(OWN).count() > 1);
+        assertThat(points("client_telemetry.snapshot.dropped")).isNotEmpty().allMatch(point -> point.value() == 0);
     }
 
     @Test

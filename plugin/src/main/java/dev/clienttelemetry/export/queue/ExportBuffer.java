@@ -11,6 +11,7 @@ import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.PushDropReason;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -51,6 +52,9 @@ public final class ExportBuffer {
                 if (--holders == 0) {
                     queuedBytes -= cost;
                     free(cost);
+                    if (!hasBacklog()) {
+                        lock.notifyAll();
+                    }
                 }
             }
         }
@@ -103,6 +107,26 @@ public final class ExportBuffer {
             }
         }
         return false;
+    }
+
+    /** Returns whether queued items use more than half of the memory. */
+    public boolean hasBacklog() {
+        synchronized (lock) {
+            return queuedBytes > maxBytes / 2;
+        }
+    }
+
+    /** Waits until the backlog is gone, {@link System#nanoTime} reaches a deadline, or the thread is interrupted. */
+    public void awaitNoBacklog(long deadlineNanos) {
+        synchronized (lock) {
+            try {
+                while (hasBacklog() && deadlineNanos - System.nanoTime() > 0) {
+                    TimeUnit.NANOSECONDS.timedWait(lock, deadlineNanos - System.nanoTime());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     /** Queues an item, or counts it as dropped if no room can be made. */
