@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.doctor.Severity;
@@ -154,7 +155,8 @@ final class TopCommand implements Callable<Integer> {
 
     private <T> void show(
             Screen screen, Snapshot snapshot, Doctor doctor, Rows<T> rows, UnaryOperator<List<T>> selection) {
-        List<Finding> findings = doctor.examine(snapshot).findings();
+        Diagnosis diagnosis = doctor.examine(snapshot);
+        List<Finding> findings = diagnosis.findings();
         List<T> all = rows.source().apply(new FleetView(snapshot, findings));
         List<T> selected = selection.apply(all);
         if (output.inJson()) {
@@ -173,6 +175,11 @@ final class TopCommand implements Callable<Integer> {
                         + Counted.of(count(findings, Severity.WARNING), "warning") + " (!)");
         lines.addAll(rows.table().apply(new Tables(screen.columns(), snapshot.timeMs()), selected.subList(0, shown)));
         if (once) {
+            if (!diagnosis.suspectGroups().isEmpty()) {
+                lines.add("One sample cannot judge "
+                        + Counted.of(diagnosis.suspectGroups().size(), "group")
+                        + ". Run doctor, or top without --once.");
+            }
             lines.forEach(spec.commandLine().getOut()::println);
         } else {
             screen.redraw(lines);

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the CPU time of a payload of text and of input that is made to cost much and yield little, for ARCHITECTURE.md.
- * Not a test of its own: {@code mvn -pl gateway -am test -Dtest=DecompressionCost
- * -Dsurefire.failIfNoSpecifiedTests=false} runs it.
+ * Not a test of its own: {@code mvn -pl gateway -am test -Dtest=DecompressionCost}
+ * runs it.
  */
 class DecompressionCost {
     private static final int BYTES = 1024 * 1024;
