@@ -79,6 +79,8 @@ class SecuredClusterIT {
 
             Map<String, Object> reading = new HashMap<>(login("ops", certificates));
             reading.put("enable.metrics.push", "false");
+            // The documented ACLs allow no group.
+            reading.put("group.id", null);
             // The plugin may not have created the topic yet, and this user must not.
             reading.put("allow.auto.create.topics", "false");
             try (KafkaConsumer<String, String> operator = broker.consumer("ops", reading)) {
