@@ -6,7 +6,6 @@ package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Broker.Counter;
 import dev.clienttelemetry.core.label.Label;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
@@ -49,7 +48,7 @@ final class Brokers {
         this.maxBytes = maxBytes;
     }
 
-    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
+    void add(TelemetryRecord record, long nowMs) {
         Entry last = entries.get(record.nodeId());
         Arrival arrival = last == null
                 ? Arrival.FIRST
@@ -66,11 +65,11 @@ final class Brokers {
         }
     }
 
-    private Entry read(TelemetryRecord record, @Nullable Entry previous) throws MalformedPushException {
+    private Entry read(TelemetryRecord record, @Nullable Entry previous) {
         Map<Counter, Double> pushed = new EnumMap<>(Counter.class);
         Set<Counter> deltas = EnumSet.noneOf(Counter.class);
         Map<Software, Integer> connections = new TreeMap<>();
-        for (PushedMetric metric : reader.read(record.value()).metrics()) {
+        for (PushedMetric metric : reader.readChecked(record.value()).metrics()) {
             String name = metric.name().toString();
             for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
                 if (!point.hasValue() || !point.isFinite()) {

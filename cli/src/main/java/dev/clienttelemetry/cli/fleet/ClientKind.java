@@ -4,7 +4,10 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
+import dev.clienttelemetry.core.otlp.Utf8;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** The kinds of clients, detected by the names of the metrics that they push. */
 public enum ClientKind {
@@ -21,16 +24,28 @@ public enum ClientKind {
     /** Pushes none of these names. */
     OTHER("");
 
+    private static final ClientKind[] ALL = values();
+
     private final String prefix;
+    private final byte[] prefixUtf8;
 
     ClientKind(String prefix) {
         this.prefix = prefix;
+        this.prefixUtf8 = prefix.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the bit of the kind of clients that push a metric. */
     static int bitOf(String metric) {
-        for (ClientKind kind : values()) {
-            if (metric.startsWith(kind.prefix)) {
+        return firstBit(kind -> metric.startsWith(kind.prefix));
+    }
+
+    static int bitOf(Utf8 metric) {
+        return firstBit(kind -> metric.startsWith(kind.prefixUtf8));
+    }
+
+    private static int firstBit(Predicate<ClientKind> matches) {
+        for (ClientKind kind : ALL) {
+            if (matches.test(kind)) {
                 return 1 << kind.ordinal();
             }
         }
@@ -39,7 +54,7 @@ public enum ClientKind {
 
     /** Returns the most specific of several kinds. */
     public static ClientKind of(int bits) {
-        for (ClientKind kind : values()) {
+        for (ClientKind kind : ALL) {
             if ((bits & 1 << kind.ordinal()) != 0) {
                 return kind;
             }

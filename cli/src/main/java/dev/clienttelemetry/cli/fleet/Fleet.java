@@ -13,7 +13,6 @@ import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.label.ApplicationId;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +66,7 @@ public final class Fleet {
         brokers = new Brokers(samples, 2 * percent);
     }
 
-    /** Adds an observation. A malformed record is counted and skipped. */
+    /** Adds an observation. */
     public void add(Observation observation) {
         if (observation instanceof TopicRecord record) {
             addRecord(record.record());
@@ -81,15 +80,10 @@ public final class Fleet {
     private void addRecord(TelemetryRecord record) {
         newestRecordMs = Math.max(newestRecordMs, record.receivedMs());
         long nowMs = statusMs > 0 ? statusMs : newestRecordMs;
-        try {
-            if (record.isOfBroker()) {
-                brokers.add(record, nowMs);
-            } else {
-                instances.add(record, nowMs);
-            }
-        } catch (MalformedPushException e) {
-            skipped++;
-            lastSkippedMs = nowMs;
+        if (record.isOfBroker()) {
+            brokers.add(record, nowMs);
+        } else {
+            instances.add(record, nowMs);
         }
     }
 

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Instance.State;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,7 +48,7 @@ final class Instances {
         this.retention = new Retention(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
     }
 
-    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
+    void add(TelemetryRecord record, long nowMs) {
         Entry entry = entries.get(record.key());
         if (record.isEnd()) {
             if (entry != null) {
@@ -65,7 +64,7 @@ final class Instances {
         PushHistory history = new PushHistory(
                 previous,
                 record,
-                reader.read(record.value()),
+                reader.read(record.value(), previous == null),
                 retention,
                 settings.keepsMetrics().test(record));
         pushes++;

@@ -29,7 +29,7 @@ record SeriesKey(Signal signal, String topic, int number) implements Comparable<
     @Override
     public int compareTo(SeriesKey other) {
         if (signal != other.signal) {
-            return signal.compareTo(other.signal);
+            return signal.ordinal() - other.signal.ordinal();
         }
         int byTopic = topic.compareTo(other.topic);
         return byTopic != 0 ? byTopic : Integer.compare(number, other.number);

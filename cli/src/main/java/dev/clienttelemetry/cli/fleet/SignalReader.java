@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.core.otlp.AttributeReader;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
@@ -17,16 +16,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts the signals from pushes. It knows the attribute names of both the Java client and librdkafka. For one thread. */
 final class SignalReader {
-    private static final Map<String, List<Signal>> BY_METRIC =
-            Arrays.stream(Signal.values()).collect(Collectors.groupingBy(Signal::metric));
+    /** Names end alike, mostly with {@code .total}, {@code .rate}, {@code .avg} or {@code .max}. They differ this far from the end. */
+    private static final int TELLING_BYTE = 7;
+
+    private static final int SLOTS = 1 << 12;
+    /** A hash table that rejects most other names by their length and one byte. */
+    private static final Name[] NAMES = names();
+
     private static final Comparator<Point> BY_KEY = (one, other) -> one.key().compareTo(other.key());
-    private static final int NAME_SLOTS = 1 << 14;
 
     private static final byte[] GROUP_ID = utf8("group_id");
     private static final byte[] MEMBER_ID = utf8("group_member_id");
@@ -39,28 +41,56 @@ final class SignalReader {
     private static final String NODE_PREFIX = "node-";
 
     private final PushReader reader = new PushReader(this::skips);
-    /** A direct-mapped cache by the keyed 64-bit hash, which saves decoding each name of each push. */
-    private final Name[] names = new Name[NAME_SLOTS];
 
+    private boolean classifiesAllNames;
     private int kinds;
-    private long firstNameHash;
+    private byte[] firstName = {};
 
-    private record Name(long hash, int kindBit, List<Signal> signals) {}
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Name(
+            byte[] utf8,
+            int kindBit,
+            List<Signal> signals,
+            @Nullable Name next) {}
 
     record Point(SeriesKey key, double value, long startTime, boolean delta) {}
 
     /** The content of a push. The points are sorted by key, and each key occurs once. */
     record Reading(String groupId, String memberId, String transactionalId, int kinds, List<Point> points) {}
 
-    Reading read(byte[] payload) throws MalformedPushException {
-        kinds = 0;
-        try (Push push = reader.read(payload)) {
-            List<Point> points = new ArrayList<>();
+    private static Name[] names() {
+        Name[] names = new Name[SLOTS];
+        Arrays.stream(Signal.values())
+                .collect(Collectors.groupingBy(Signal::metric))
+                .forEach((metric, signals) -> {
+                    byte[] name = utf8(metric);
+                    int slot = slot(name.length, name[name.length - TELLING_BYTE]);
+                    names[slot] = new Name(name, ClientKind.bitOf(metric), signals, names[slot]);
+                });
+        return names;
+    }
 
+    private static int slot(int length, byte telling) {
+        return (32 * length + telling) & (SLOTS - 1);
+    }
+
+    /**
+     * Reads a push that was checked.
+     *
+     * @param first whether it is the first of its instance. In later pushes, skipped metrics do not count for the kinds
+     */
+    Reading read(byte[] payload, boolean first) {
+        classifiesAllNames = first;
+        kinds = 0;
+        try (Push push = reader.readChecked(payload)) {
+            List<Point> points = new ArrayList<>();
             for (PushedMetric metric : push.metrics()) {
-                Name name = name(metric.name(), metric.nameHash());
-                for (int i = 0; i < name.signals().size() && metric.isNumber(); i++) {
-                    readPoints(metric, name.signals().get(i), points);
+                Name name = find(metric.name());
+                if (name != null && metric.isNumber()) {
+                    kinds |= name.kindBit();
+                    for (int i = 0; i < name.signals().size(); i++) {
+                        readPoints(metric, name.signals().get(i), points);
+                    }
                 }
             }
             return reading(push, kinds, merged(points));
@@ -69,21 +99,22 @@ final class SignalReader {
 
     /** Notes the kind of a metric, and skips it unless it is a signal. The first is kept, so that the push keeps its resource. */
     private boolean skips(Utf8 metric) {
-        Name name = name(metric, metric.hash(0));
         if (kinds == 0) {
-            firstNameHash = name.hash();
+            firstName = utf8(metric.toString());
         }
-        kinds |= name.kindBit();
-        return name.signals().isEmpty() && name.hash() != firstNameHash;
+        if (kinds == 0 || classifiesAllNames) {
+            kinds |= ClientKind.bitOf(metric);
+        }
+        return find(metric) == null && !metric.is(firstName);
     }
 
-    private Name name(Utf8 metric, long hash) {
-        int slot = (int) hash & (NAME_SLOTS - 1);
-        if (names[slot] == null || names[slot].hash() != hash) {
-            String text = metric.toString();
-            names[slot] = new Name(hash, ClientKind.bitOf(text), BY_METRIC.getOrDefault(text, List.of()));
+    private static @Nullable Name find(Utf8 metric) {
+        int length = metric.length();
+        Name name = length < TELLING_BYTE ? null : NAMES[slot(length, metric.byteAt(length - TELLING_BYTE))];
+        while (name != null && !metric.is(name.utf8())) {
+            name = name.next();
         }
-        return names[slot];
+        return name;
     }
 
     private static Reading reading(Push push, int kinds, List<Point> points) {

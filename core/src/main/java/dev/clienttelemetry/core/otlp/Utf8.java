@@ -46,6 +46,11 @@ public final class Utf8 {
         return end - start;
     }
 
+    /** Returns the byte at an index below {@link #length}. */
+    public byte byteAt(int index) {
+        return push.bytes[start + index];
+    }
+
     /** Returns whether the string equals another one. */
     public boolean is(byte[] utf8) {
         return length() == utf8.length && startsWith(utf8);

@@ -50,8 +50,8 @@ public record TelemetryRecord(
     private static final Set<String> OTHER_HEADERS = Set.of(PUSH_INTERVAL, TERMINATING, NODE_ID);
     private static final int MAX_HEADERS = 64;
     private static final int INSTANCE_ID_LENGTH = 22;
-    private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]{22}|broker-[0-9]{1,10}");
-    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,10}");
+    private static final int MAX_DIGITS = 10;
+    private static final Pattern BROKER_KEY = Pattern.compile("broker-[0-9]{1,10}");
 
     /** Returns a record of the plugin's own metrics. */
     public static TelemetryRecord ofBroker(int nodeId, long epochMs, byte[] value) {
@@ -65,7 +65,7 @@ public record TelemetryRecord(
      */
     public static TelemetryRecord parse(ConsumerRecord<byte[], byte[]> record) throws MalformedRecordException {
         String key = text(record.key());
-        require(KEY.matcher(key).matches(), Part.KEY);
+        require(isInstanceId(key) || BROKER_KEY.matcher(key).matches(), Part.KEY);
         Map<Label, String> labels = new EnumMap<>(Label.class);
         Map<String, String> others = new HashMap<>();
         int headers = 0;
@@ -93,9 +93,32 @@ public record TelemetryRecord(
                 key, record.timestamp(), labels, interval, terminating.equals("true"), nodeId, value);
     }
 
+    private static boolean isInstanceId(String key) {
+        for (int i = 0; i < key.length(); i++) {
+            char c = key.charAt(i);
+            if (!isDigit(c) && (c < 'A' || c > 'Z') && (c < 'a' || c > 'z') && c != '_' && c != '-') {
+                return false;
+            }
+        }
+        return key.length() == INSTANCE_ID_LENGTH;
+    }
+
+    private static boolean isDigit(char c) {
+        return c >= '0' && c <= '9';
+    }
+
     /** Parses a node id or an interval; returns -1 unless the text is a non-negative int. */
     public static int number(@Nullable String text) {
-        long number = text != null && NUMBER.matcher(text).matches() ? Long.parseLong(text) : -1;
+        if (text == null || text.isEmpty() || text.length() > MAX_DIGITS) {
+            return -1;
+        }
+        long number = 0;
+        for (int i = 0; i < text.length(); i++) {
+            if (!isDigit(text.charAt(i))) {
+                return -1;
+            }
+            number = 10 * number + text.charAt(i) - '0';
+        }
         return number > Integer.MAX_VALUE ? -1 : (int) number;
     }
 
