@@ -28,6 +28,7 @@ public final class BrokerClientMetrics {
 
     private final TelemetryMetrics metrics;
     private final BrokerNetworkMetrics network;
+    private final BrokerQuotaMetrics quotas = new BrokerQuotaMetrics();
     private final ConcurrentMap<MetricName, KafkaMetric> throttles = new ConcurrentHashMap<>();
     private final LongAdder removedThrottles = new LongAdder();
     private final AtomicLong highestThrottled = new AtomicLong();
@@ -38,11 +39,13 @@ public final class BrokerClientMetrics {
         this.metrics = metrics;
         this.network = new BrokerNetworkMetrics(metrics);
         metrics.addHostInstruments(network::register);
+        metrics.addHostInstruments(quotas::register);
     }
 
     /** Tracks a new or changed metric of the broker, if it is relevant. */
     public void changed(KafkaMetric metric) {
         network.changed(metric);
+        quotas.changed(metric);
         MetricName name = metric.metricName();
         if (!GROUP.equals(name.group())) {
             return;
@@ -65,6 +68,7 @@ public final class BrokerClientMetrics {
     /** Stops tracking a metric that the broker removed. */
     public void removed(KafkaMetric metric) {
         network.removed(metric);
+        quotas.removed(metric);
         MetricName name = metric.metricName();
         if (!GROUP.equals(name.group())) {
             return;

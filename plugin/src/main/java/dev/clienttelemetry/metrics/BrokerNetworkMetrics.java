@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.MetricName;
@@ -29,13 +30,13 @@ import org.slf4j.LoggerFactory;
 final class BrokerNetworkMetrics {
     static final int MAX_SOFTWARE_VERSIONS = 200;
     static final int MAX_VALUE_LENGTH = 128;
+    static final AttributeKey<String> REQUEST = AttributeKey.stringKey("client_telemetry.request");
 
     private static final String GROUP = "socket-server-metrics";
     private static final String NAME_TAG = "clientSoftwareName";
     private static final String VERSION_TAG = "clientSoftwareVersion";
     private static final AttributeKey<String> NAME = AttributeKey.stringKey("client_software_name");
     private static final AttributeKey<String> VERSION = AttributeKey.stringKey("client_software_version");
-    private static final AttributeKey<String> REQUEST = AttributeKey.stringKey("client_telemetry.request");
     private static final AttributeKey<String> ERROR = AttributeKey.stringKey(Instrument.ERROR_TYPE);
     /** No client can claim this name, because Kafka allows no underscore in it. */
     private static final Attributes OVERFLOW = Attributes.of(NAME, "_OTHER", VERSION, "_OTHER");
@@ -113,8 +114,8 @@ final class BrokerNetworkMetrics {
         }
     }
 
-    private static String truncatedTag(MetricName name, String tag) {
-        String value = name.tags().getOrDefault(tag, "unknown");
+    static String truncatedTag(MetricName name, String tag) {
+        String value = Objects.requireNonNullElse(name.tags().get(tag), "unknown");
         return value.substring(0, Math.min(value.length(), MAX_VALUE_LENGTH));
     }
 

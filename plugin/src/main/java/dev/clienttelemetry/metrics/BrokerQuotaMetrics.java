@@ -1,0 +1,75 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.metrics;
+
+import io.opentelemetry.api.common.Attributes;
+import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableLongMeasurement;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.metrics.KafkaMetric;
+
+/**
+ * Exports the delays by quotas. Pushes cannot replace this: a throttled producer's backlog blocks its pushes, and librdkafka
+ * pushes no delay of fetches. Thread-safe.
+ */
+final class BrokerQuotaMetrics {
+    static final int MAX_SERIES = 100;
+    static final int MAX_TRACKED = 20_000;
+
+    private static final Set<String> GROUPS = Set.of("Produce", "Fetch");
+
+    /** Kafka's own objects. With a default quota it has one for each client id of the last hour. */
+    private final Map<MetricName, KafkaMetric> throttleTimes = new ConcurrentHashMap<>();
+
+    void changed(KafkaMetric metric) {
+        MetricName name = metric.metricName();
+        if (name.name().equals("throttle-time")
+                && GROUPS.contains(name.group())
+                && throttleTimes.size() < MAX_TRACKED) {
+            throttleTimes.put(name, metric);
+        }
+    }
+
+    void removed(KafkaMetric metric) {
+        throttleTimes.remove(metric.metricName(), metric);
+    }
+
+    void register(Meter meter) {
+        meter.gaugeBuilder("client_telemetry.broker.throttle.time")
+                .ofLongs()
+                .setUnit("ms")
+                .setDescription("The average delay of requests by a quota that is exceeded")
+                .buildWithCallback(this::observe);
+    }
+
+    private void observe(ObservableLongMeasurement measurement) {
+        Map<MetricName, Long> delays = new HashMap<>();
+        throttleTimes.forEach((name, metric) -> {
+            long delayMs = BrokerClientMetrics.value(metric);
+            if (delayMs > 0) {
+                delays.put(name, delayMs);
+            }
+        });
+        // Truncation can make two quotas equal, and the SDK warns of a duplicate.
+        Map<Attributes, Long> longest = new HashMap<>();
+        delays.entrySet().stream()
+                .sorted(Map.Entry.<MetricName, Long>comparingByValue().reversed())
+                .limit(MAX_SERIES)
+                .forEach(delay -> longest.putIfAbsent(attributes(delay.getKey()), delay.getValue()));
+        longest.forEach((attributes, delayMs) -> measurement.record(delayMs, attributes));
+    }
+
+    private static Attributes attributes(MetricName name) {
+        return Attributes.builder()
+                .put(BrokerNetworkMetrics.REQUEST, name.group())
+                .put("user", BrokerNetworkMetrics.truncatedTag(name, "user"))
+                .put("client_id", BrokerNetworkMetrics.truncatedTag(name, "client-id"))
+                .build();
+    }
+}

@@ -1,0 +1,69 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.metrics.Gauge;
+import org.apache.kafka.common.metrics.KafkaMetric;
+import org.apache.kafka.common.metrics.MetricConfig;
+import org.apache.kafka.common.utils.Time;
+import org.junit.jupiter.api.Test;
+
+class BrokerQuotaMetricsTest {
+    private final TelemetryMetrics metrics = new TelemetryMetrics();
+    private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics);
+
+    @Test
+    void exportsOnlyQuotasThatAreExceeded() {
+        throttle("loader", 3000);
+        throttle("idle", Double.NaN);
+        broker.removed(throttle("gone", 5));
+
+        assertThat(delays()).isEqualTo(Map.of("loader", 3000L));
+    }
+
+    @Test
+    void boundsTheWatchedQuotasAndTheSeries() {
+        for (int i = 1; i <= BrokerQuotaMetrics.MAX_TRACKED + 10; i++) {
+            throttle(i + "x".repeat(200), i);
+        }
+
+        assertThat(delays()).hasSize(BrokerQuotaMetrics.MAX_SERIES).allSatisfy((clientId, delayMs) -> {
+            assertThat(clientId).hasSize(BrokerNetworkMetrics.MAX_VALUE_LENGTH);
+            assertThat(BrokerQuotaMetrics.MAX_TRACKED - delayMs).isBetween(0L, (long) BrokerQuotaMetrics.MAX_SERIES);
+        });
+    }
+
+    private KafkaMetric throttle(String clientId, double delayMs) {
+        Gauge<Double> gauge = (config, now) -> delayMs;
+        KafkaMetric metric = new KafkaMetric(
+                new Object(),
+                new MetricName("throttle-time", "Produce", "", Map.of("user", "", "client-id", clientId)),
+                gauge,
+                new MetricConfig(),
+                Time.SYSTEM);
+        broker.changed(metric);
+        return metric;
+    }
+
+    private Map<String, Long> delays() {
+        CollectingReader reader = new CollectingReader("cumulative");
+        try (SdkMeterProvider provider =
+                SdkMeterProvider.builder().registerMetricReader(reader).build()) {
+            metrics.registerHostInstruments(provider.get("test"));
+            return reader.collect().stream()
+                    .flatMap(metric -> metric.getLongGaugeData().getPoints().stream())
+                    .collect(Collectors.toMap(
+                            point -> point.getAttributes().get(AttributeKey.stringKey("client_id")),
+                            point -> point.getValue()));
+        }
+    }
+}
