@@ -152,7 +152,14 @@ final class DoctorCommand implements Callable<Integer> {
                 snapshot = reader.sampleAgain(sampled);
                 diagnosis = doctor.examine(snapshot);
             }
-            return print(snapshot, DoctorReport.of(snapshot, diagnosis, selected, snapshot.timeMs() - startMs));
+            if (!diagnosis.findings().isEmpty() && diagnosis.findings().stream().noneMatch(selected)) {
+                spec.commandLine()
+                        .getErr()
+                        .println("--where selects none of "
+                                + Counted.of(diagnosis.findings().size(), "finding") + ".");
+            }
+            long sampledMs = Math.max(0, snapshot.coverage().admin().lastSuccessMs() - startMs);
+            return print(snapshot, DoctorReport.of(snapshot, diagnosis, selected, sampledMs));
         }
     }
 

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.command;
 
+import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.fleet.Application;
@@ -84,7 +85,8 @@ final class ShowCommand implements Callable<Integer> {
                 || (idPrefix.length() >= Tables.SHORT_ID_LENGTH && instanceId.startsWith(idPrefix));
         Snapshot snapshot = fleet.read(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)
                 .keepingMetrics(record -> isNamed.test(record.key(), record.label(Label.CLIENT_ID))));
-        FleetView view = new FleetView(snapshot, doctor.examine(snapshot).findings());
+        Diagnosis diagnosis = doctor.examine(snapshot);
+        FleetView view = new FleetView(snapshot, diagnosis.findings());
         Details details = applicationOrGroup(view).orElseGet(() -> instances(view, isNamed));
         if (details.instances().isEmpty() && details.groups().isEmpty()) {
             spec.commandLine()
@@ -110,6 +112,10 @@ final class ShowCommand implements Callable<Integer> {
                             details.metrics()));
         } else {
             spec.commandLine().getOut().println(text(details, fleet.tables(snapshot)));
+            if (details.groups().stream()
+                    .anyMatch(group -> diagnosis.suspectGroups().contains(group.groupId()))) {
+                spec.commandLine().getOut().println("One sample cannot judge the trend. Run doctor for that.");
+            }
             fleet.printNotes(snapshot);
         }
         return ExitCode.OK;

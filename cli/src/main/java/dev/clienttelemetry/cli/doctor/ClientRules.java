@@ -73,8 +73,15 @@ final class ClientRules {
         }
     }
 
+    /** The pushed total restarts whenever the Admin client of Kafka Streams pushes to another broker. */
+    private static double failedThreads(Instance instance) {
+        return Load.max(
+                instance.pushed(Signal.FAILED_THREADS),
+                instance.series(Signal.FAILED_THREADS).latest());
+    }
+
     static boolean hasLostThreads(Instance instance) {
-        if (!(instance.pushed(Signal.FAILED_THREADS) > 0)) {
+        if (!(failedThreads(instance) > 0)) {
             return false;
         }
         Series alive = instance.series(Signal.ALIVE_THREADS);
@@ -82,7 +89,7 @@ final class ClientRules {
     }
 
     static boolean losesThreadsRepeatedly(Instance instance) {
-        return instance.pushed(Signal.FAILED_THREADS) >= 3
+        return failedThreads(instance) >= 3
                 && Trends.tail(instance.series(Signal.FAILED_THREADS), 2 * Trends.RECENT_MS)
                                 .increase()
                         > 0;
@@ -91,7 +98,7 @@ final class ClientRules {
     static FindingBuilder reportFailedThreads(Examination examination, Severity severity, Instance instance) {
         return examination
                 .reportApplication(Rule.STREAMS_THREAD_FAILED, severity, instance)
-                .evidence(Words.count(instance.pushed(Signal.FAILED_THREADS), "stream thread") + " failed.")
+                .evidence(Words.count(failedThreads(instance), "stream thread") + " failed.")
                 .remedy("Fix the uncaught exception in the application's log. If one record causes it, a "
                         + "deserialization or processing exception handler can skip that record.");
     }

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -13,6 +14,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.apache.kafka.clients.admin.TransactionState;
 
 /** Finds out why records wait in the partitions of one consumer. The first cause that the evidence supports is reported. */
 final class ConsumerRules {
@@ -24,6 +26,11 @@ final class ConsumerRules {
             + "that record. Otherwise look for pause() without resume(), and check that the principal may "
             + "still read the topic.";
 
+    private static final String REREADS = "The consumer reads the same records again and again.";
+    private static final String REREAD_REMEDY =
+            "The application seeks back after a failure; its log has the exception. Fix the "
+                    + "cause, or limit the retries and send the record to a dead-letter topic.";
+    private static final int REREAD_FACTOR = 3;
     private static final long SETTLE_MS = 35_000;
     private static final int HOT_FACTOR = 3;
     private static final int WAITING_FETCH_MS = 20;
@@ -61,6 +68,7 @@ final class ConsumerRules {
                 || hung()
                 || throttled(pace)
                 || stuck()
+                || retriesGrowingBatch()
                 || overtaken(pace)
                 || tooSlow(pace)
                 || commitsRarely()
@@ -125,7 +133,14 @@ final class ConsumerRules {
     }
 
     private boolean throttled(Pace pace) {
-        double throttleMs = recent(Signal.FETCH_THROTTLE).max();
+        Series pushed = recent(Signal.FETCH_THROTTLE);
+        double throttleMs = pushed.isEmpty()
+                ? partitions
+                        .get(0)
+                        .owner()
+                        .map(examination.quotas()::fetchDelayMs)
+                        .orElse(Double.NaN)
+                : pushed.max();
         if (!(throttleMs > 0)
                 || pace.isGaining()
                 || !(pace.losing()
@@ -184,18 +199,47 @@ final class ConsumerRules {
                 .evidence(
                         worst.lead().isEmpty()
                                 ? "The same consumer commits its other partitions."
-                                : rereads
-                                        ? "The consumer reads the same records again and again."
-                                        : "The consumer polls, but its position does not move.")
+                                : rereads ? REREADS : "The consumer polls, but its position does not move.")
                 .remedy(
                         rereads
-                                ? "The application seeks back after a failure; its log has the exception. Fix the "
-                                        + "cause, or limit the retries and send the record to a dead-letter topic."
+                                ? REREAD_REMEDY
                                 : isStreams()
                                         ? "Look in the application's log for a task that is paused, restores state, waits "
                                                 + "for another input (max.task.idle.ms) or retries after a timeout."
                                         : STUCK_REMEDY);
         return true;
+    }
+
+    /** If each retry reads on to the end of the log, the position moves although the partition is stuck. */
+    private boolean retriesGrowingBatch() {
+        List<PartitionProgress> stuck = backlog.stream()
+                .filter(each -> each.hasCommit()
+                        && each.positionMoves()
+                        && each.stalledMs() >= stallMs
+                        && each.waitedMs() >= 2 * stallMs)
+                .toList();
+        if (stuck.isEmpty() || !readsMoreThanArrives() || progress.changedWithin(SETTLE_MS)) {
+            return false;
+        }
+        report(Rule.PARTITION_STUCK, Severity.CRITICAL, stuck)
+                .evidence(describeStandstill(stuck.get(0)))
+                .evidence(REREADS)
+                .remedy(REREAD_REMEDY);
+        return true;
+    }
+
+    private boolean readsMoreThanArrives() {
+        double arriving = partitions.stream()
+                .mapToDouble(each -> Load.max(
+                        each.log().end().currentRate(),
+                        Trends.tail(each.lead(), Trends.RECENT_MS).rate()))
+                .reduce(0, Load::sum);
+        // A consumer that works off a large fetch counts its records all at once, so only one at the end of its logs is
+        // judged.
+        return recent(Signal.RECORDS_CONSUMED).rate() > REREAD_FACTOR * arriving
+                && partitions.stream()
+                        .allMatch(each ->
+                                Trends.tail(each.pushedLag(), Trends.RECENT_MS).max() < CERTAIN_LAG);
     }
 
     private static boolean hasRealRecords(PartitionProgress partition) {
@@ -248,6 +292,11 @@ final class ConsumerRules {
             FindingBuilder finding = report(Rule.LAG_GROWS, Severity.WARNING, backlog)
                     .evidence(pace.describe())
                     .remedy(speedRemedy());
+            if (peersKeepUp()) {
+                finding.evidence("The other members keep up.")
+                        .remedy("Compare this member's host, dependencies and partitions with theirs. "
+                                + speedRemedy());
+            }
             if (!Double.isNaN(idleRatio) && !isStreams()) {
                 finding.evidence(
                         idleRatio < PollLoop.BUSY_IDLE_RATIO
@@ -256,6 +305,16 @@ final class ConsumerRules {
             }
         }
         return true;
+    }
+
+    private boolean peersKeepUp() {
+        List<PartitionProgress> others = progress.partitions().stream()
+                .filter(each -> each.owner().isPresent()
+                        && !each.ownerId().equals(partitions.get(0).ownerId()))
+                .toList();
+        return !others.isEmpty()
+                && others.stream()
+                        .allMatch(each -> each.offsets().lagSeconds() < examination.limit(Threshold.LAG_SECONDS) / 2);
     }
 
     /** Returns a partition's share of its topic's records if it far exceeds that of the others, and 0 otherwise. */
@@ -307,23 +366,41 @@ final class ConsumerRules {
         if (!backlog.stream().allMatch(this::readsNewRecords) && !waitsForNewRecords()) {
             return false;
         }
+        if (readsMoreThanArrives()) {
+            examination.suspect(progress.group());
+        }
         long commitMs = examination.limitMs(Threshold.COMMIT_SECONDS);
         PartitionProgress worst = backlog.get(0);
-        if (worst.hasCommit() && worst.waitedMs() >= commitMs) {
+        long pauseMs = unusualCommitPauseMs();
+        boolean stopped =
+                pauseMs >= 2 * stallMs && 1000 * worst.lagSeconds() >= commitMs && worst.waitedMs() >= 2 * stallMs;
+        if (worst.hasCommit() && (stopped || worst.waitedMs() >= commitMs)) {
             examination
                     .report(
                             Rule.NO_COMMITS,
-                            worst.waitedMs() >= 5 * commitMs ? Severity.WARNING : Severity.ADVICE,
+                            stopped || worst.waitedMs() >= 5 * commitMs ? Severity.WARNING : Severity.ADVICE,
                             progress.group())
                     .cause(worst)
                     .since(worst.waitingSinceMs())
-                    .evidence("The consumer keeps reading, but has committed no record of the last "
+                    .evidence("The consumer keeps reading, but its offsets are behind by at least "
                             + Words.duration(worst.waitedMs()) + ".")
                     .consequence("A restart or rebalance repeats " + Words.number(worst.lag()) + " records of "
                             + worst.id() + ".")
                     .remedy(COMMIT_REMEDY);
         }
         return true;
+    }
+
+    /** Returns for how long the consumer has not committed, if that is many times its usual interval, and 0 otherwise. */
+    private long unusualCommitPauseMs() {
+        if (reader.isEmpty() || !(reader.get().pushed(Signal.COMMITS) > 0)) {
+            return 0;
+        }
+        Instance instance = reader.get();
+        long lastCommitMs = instance.series(Signal.COMMITS).unchangedSinceMs();
+        double usualMs = (lastCommitMs - ProducerLifecycle.startMs(instance)) / instance.pushed(Signal.COMMITS);
+        long pauseMs = instance.lastMs() - lastCommitMs;
+        return usualMs > 0 && pauseMs >= 10 * usualMs ? pauseMs : 0;
     }
 
     /** Reports a standstill for which the pushes give no cause. */
@@ -356,9 +433,11 @@ final class ConsumerRules {
         return true;
     }
 
-    /** Returns whether the backlog is one small burst, which may be an aborted transaction. */
+    /** Returns whether the backlog is one burst that may be an aborted transaction. */
     private boolean mayBeAborted(PartitionProgress partition) {
-        return partition.lag() < CERTAIN_LAG
+        return (partition.lag() < CERTAIN_LAG
+                        || examination.snapshot().transactions().values().stream()
+                                .anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT))
                 && !(partition.pushedLag().latest() > 0)
                 && partition.log().end().unchangedSinceMs() - partition.waitingSinceMs() < stallMs;
     }

@@ -46,6 +46,7 @@ public final class Doctor {
         }
         UngroupedConsumers.examine(examination);
         SendRules.examine(examination);
+        examination.quotas().examineProducers(examination);
         ProducerLifecycle.examine(examination);
         SlowBrokers.examine(examination);
         ClientRules.examine(examination);

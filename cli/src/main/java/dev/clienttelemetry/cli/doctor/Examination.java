@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 final class Examination {
     private final Snapshot snapshot;
     private final RuleSettings settings;
+    private final Quotas quotas;
     private final Map<String, List<Instance>> streams;
     private final List<FindingBuilder> reports = new ArrayList<>();
     private final Set<String> suspects = new TreeSet<>();
@@ -29,11 +30,16 @@ final class Examination {
     Examination(Snapshot snapshot, RuleSettings settings) {
         this.snapshot = snapshot;
         this.settings = settings;
+        this.quotas = new Quotas(snapshot);
         this.streams = instances(ClientKind.STREAMS).stream().collect(Collectors.groupingBy(Instance::clientId));
     }
 
     Snapshot snapshot() {
         return snapshot;
+    }
+
+    Quotas quotas() {
+        return quotas;
     }
 
     List<Instance> instances(ClientKind kind) {

@@ -55,6 +55,12 @@ final class FindingBuilder {
         return this;
     }
 
+    /** Names a cause of which only the client id is known. */
+    FindingBuilder client(String clientId) {
+        causeClientIds.add(clientId);
+        return this;
+    }
+
     FindingBuilder cause(Instance instance) {
         host = instance.host();
         causeClientIds.add(instance.clientId());

@@ -106,8 +106,7 @@ final class GroupProgress {
                         || each.reader().isPresent()
                         || (neverJoined && each.committedWithin(3 * Trends.MINUTE_MS)))
                 .collect(Collectors.groupingBy(
-                        each -> each.owner()
-                                .map(Member::id)
+                        each -> each.ownerId()
                                 .or(() -> each.reader().map(Instance::id))
                                 .orElse(""),
                         LinkedHashMap::new,

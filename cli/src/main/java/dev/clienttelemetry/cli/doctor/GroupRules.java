@@ -4,17 +4,23 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Searches for the cause of a group's harm. Causes that disturb the whole group come first. If one of them applies, lag
@@ -22,6 +28,8 @@ import org.apache.kafka.common.GroupType;
  */
 final class GroupRules {
     private static final long HOUR_MS = 3_600_000;
+    /** A clean stop leaves the records of one poll uncommitted: those of at most this time, if the consumer keeps up. */
+    private static final int LAST_POLL_SECONDS = 2;
 
     private final Examination examination;
     private final GroupProgress progress;
@@ -61,6 +69,31 @@ final class GroupRules {
         }
         progress.byConsumer().forEach(partitions -> new ConsumerRules(examination, progress, partitions).examine());
         neverCommitted();
+        unreadTopics();
+    }
+
+    /** Explains lag in a topic for which the group has offsets, but no subscriber. */
+    private void unreadTopics() {
+        Set<String> read = group.members().stream()
+                .flatMap(member -> member.assignment().stream())
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+        List<PartitionProgress> unread = backlog.stream()
+                .filter(each ->
+                        !read.contains(each.id().topic()) && each.reader().isEmpty())
+                .toList();
+        if (group.state() == GroupState.STABLE && !read.isEmpty() && !unread.isEmpty()) {
+            examination
+                    .report(Rule.GROUP_EMPTY, Severity.ADVICE, group)
+                    .cause(unread.get(0))
+                    .since(unread.get(0).waitingSinceMs())
+                    .evidence("The group has offsets in " + unread.get(0).id().topic()
+                            + ", but its members read only other topics.")
+                    .consequence(GroupProgress.describe(unread))
+                    .remedy(
+                            "Start the consumer of this topic, or correct the subscription. If the group no longer needs "
+                                    + "the topic, remove this lag with 'kafka-consumer-groups.sh --delete-offsets'.");
+        }
     }
 
     /** Kafka Streams pushes its failed threads through its Admin client, which has no group id. */
@@ -98,8 +131,8 @@ final class GroupRules {
                 && Stream.concat(group.members().stream(), group.formerMembers().stream())
                         .allMatch(member -> member.instanceId() != null)
                 && progress.instances().stream()
-                        .allMatch(instance ->
-                                group.lastSampleMs() - ProducerLifecycle.startMs(instance) > 3 * Trends.MINUTE_MS);
+                        .allMatch(instance -> progress.instances().size() == 1
+                                || group.lastSampleMs() - ProducerLifecycle.startMs(instance) > 3 * Trends.MINUTE_MS);
         return progress.instances().stream()
                 .filter(instance -> instance.isActive() && PollLoop.losesMembership(instance, keepsMemberIds))
                 .findFirst()
@@ -116,8 +149,9 @@ final class GroupRules {
                     || group.members().stream().anyMatch(member -> instance.id().equals(member.instanceId()))) {
                 continue;
             }
-            long lastPollMs = PollLoop.lastPollMs(instance);
-            if (group.lastSampleMs() - lastPollMs < examination.limitMs(Threshold.NO_POLL_SECONDS)) {
+            // If the process still pushes, the removal itself proves that it has exceeded its own limit.
+            long limitMs = examination.limitMs(Threshold.NO_POLL_SECONDS) / (examination.isPushing(instance) ? 2 : 1);
+            if (group.lastSampleMs() - PollLoop.lastPollMs(instance) < limitMs) {
                 continue;
             }
             // A consumer that waited for records in a long poll did not hang.
@@ -157,21 +191,46 @@ final class GroupRules {
         if (!recentlyAlive && worst.waitedMs() >= stallMs && worst.waitedMs() < HOUR_MS / 4) {
             examination.suspect(group);
         }
+        Optional<Instance> last = progress.instances().stream().max(Comparator.comparingLong(Instance::lastMs));
+        boolean failed = worst.waitedMs() >= 2 * stallMs
+                && last.filter(this::closedWithoutCommit).isPresent();
         FindingBuilder finding = examination
-                .report(Rule.GROUP_EMPTY, severity, group)
+                .report(Rule.GROUP_EMPTY, failed ? Severity.CRITICAL : severity, group)
                 .cause(worst)
                 .since(worst.waitingSinceMs())
                 .evidence("The group has no members.")
-                .remedy("If the application should be running, read its last log lines "
-                        + "and start it. A periodic job looks the same between two runs. "
-                        + "If the group is obsolete, delete it.");
+                .remedy(
+                        "If the process has ended, read its last log lines and start it. If it still runs, its consumer "
+                                + "may hang: take a thread dump. A periodic job looks the same between two runs. "
+                                + "If the group is obsolete, delete it.");
         group.formerMembers().stream()
                 .max(Comparator.comparingLong(Member::lastSeenMs))
                 .ifPresent(finding::cause);
-        progress.instances().stream()
-                .max(Comparator.comparingLong(Instance::lastMs))
-                .ifPresent(finding::cause);
+        last.ifPresent(finding::cause);
+        if (failed) {
+            finding.evidence("Kafka Streams closed without committing the records that it had read.")
+                    .remedy("Either an uncaught exception ended the application, or it was stopped while it was "
+                            + "behind. The end of its log says which. Start it again.");
+        }
         return Optional.of(finding);
+    }
+
+    /** Kafka Streams commits when it is stopped, but not after an exception. It ends too soon to push the failed thread. */
+    private boolean closedWithoutCommit(Instance instance) {
+        Map<TopicPartition, Series> leads = instance.byPartition(Signal.LEAD);
+        return instance.is(ClientKind.STREAMS)
+                && instance.state() == Instance.State.TERMINATED
+                && backlog.stream()
+                        .anyMatch(each -> each.log().start().first()
+                                        + leads.getOrDefault(each.id(), Series.EMPTY)
+                                                .latest()
+                                > each.offset()
+                                        + PartitionProgress.MARKER
+                                        + LAST_POLL_SECONDS
+                                                * Load.max(
+                                                        each.log().end().rate(),
+                                                        instance.series(Signal.RECORDS_CONSUMED)
+                                                                .rate()));
     }
 
     private Optional<FindingBuilder> noAssignment() {
@@ -217,7 +276,7 @@ final class GroupRules {
         }
         for (PartitionProgress partition : progress.partitions()) {
             Member owner = partition.offsets().owner();
-            if (owner == null) {
+            if (owner == null || partition.waitsForTransaction()) {
                 continue;
             }
             Series end = partition.log().end();
@@ -238,7 +297,7 @@ final class GroupRules {
             boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
             if (hasReadNothing(partition, activity.timeMs(0))) {
                 examination
-                        .report(Rule.PARTITION_STUCK, overdue ? Severity.WARNING : Severity.ADVICE, group)
+                        .report(Rule.PARTITION_STUCK, overdue ? Severity.CRITICAL : Severity.ADVICE, group)
                         .cause(owner)
                         .topic(partition.id().topic())
                         .since(sinceMs)

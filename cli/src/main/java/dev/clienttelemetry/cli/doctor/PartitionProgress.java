@@ -44,6 +44,10 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
         return Optional.ofNullable(offsets.owner());
     }
 
+    Optional<String> ownerId() {
+        return owner().map(Member::id);
+    }
+
     boolean hasCommit() {
         return !offsets.committed().isEmpty();
     }
@@ -55,7 +59,15 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
 
     /** Returns the committed offset, or else the position. */
     double offset() {
-        return hasCommit() ? offsets.committed().latest() : position();
+        if (hasCommit()) {
+            return offsets.committed().latest();
+        }
+        // A consumer pushes no position before its first record.
+        boolean waitsAtStart = lead.isEmpty()
+                && log().lastStable().latest() == log().start().latest()
+                && reader.filter(instance -> instance.pushed(Signal.RECORDS_CONSUMED) == 0)
+                        .isPresent();
+        return waitsAtStart ? log().start().latest() : position();
     }
 
     double lag() {

@@ -71,7 +71,11 @@ final class PollLoop {
                                     .count()
                             > 1;
         }
-        if (gapMs < LONG_POLL_GAP_MS) {
+        boolean recovered =
+                Trends.tail(instance.series(Signal.REBALANCES), Math.max(Trends.RECENT_MS, (long) (3 * gapMs)))
+                                .increase()
+                        == 0;
+        if (gapMs < LONG_POLL_GAP_MS || recovered) {
             return false;
         }
         long sinceMs = instance.lastMs() - Math.max(REJOIN_PERIOD_MS, (long) (3 * gapMs));

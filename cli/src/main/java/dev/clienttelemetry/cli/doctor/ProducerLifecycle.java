@@ -92,10 +92,10 @@ final class ProducerLifecycle {
                 .map(broker -> Trends.tail(broker.series(Broker.Counter.INIT_PRODUCER_ID), SUSTAINED_MS))
                 .filter(series -> series.spanMs() >= SUSTAINED_MS)
                 .toList();
-        // A deployment is a burst, and its producers stay.
+        // A deployment is a burst, and its producers stay. Producers that fence each other have their own rule.
         double stayed = producers.stream()
-                        .filter(each ->
-                                examination.isPushing(each) && snapshot.timeMs() - startMs(each) < 3 * Trends.MINUTE_MS)
+                        .filter(each -> (examination.isPushing(each) || mayBeFenced(each))
+                                && snapshot.timeMs() - startMs(each) < 3 * Trends.MINUTE_MS)
                         .count()
                 / 2.0;
         double perMinute = 60
@@ -151,8 +151,13 @@ final class ProducerLifecycle {
         }
     }
 
+    private static boolean mayBeFenced(Instance producer) {
+        return !producer.transactionalId().isEmpty() && producer.pushed(Signal.RECORD_ERRORS) > 0;
+    }
+
     private static boolean isBrief(Examination examination, Instance producer) {
         return producer.pushes().size() == 1
+                && !mayBeFenced(producer)
                 && !examination.isPushing(producer)
                 && producer.lastMs() - startMs(producer) < 10_000;
     }

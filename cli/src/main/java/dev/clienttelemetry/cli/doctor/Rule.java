@@ -28,7 +28,7 @@ public enum Rule {
     HOT_PARTITION("One partition gets more records than one member can process"),
     LAG_GROWS("Consumers fall behind"),
     NO_COMMITS("A group does not commit its offsets"),
-    GROUP_EMPTY("Records wait for a group without members"),
+    GROUP_EMPTY("Records wait, and no member of the group reads them"),
     PRODUCER_BUFFER_SHORT("A producer's buffer is full"),
     PRODUCER_LEAK("Producers are created and never closed"),
     PRODUCER_CHURN("Producers are created for a few records each"),

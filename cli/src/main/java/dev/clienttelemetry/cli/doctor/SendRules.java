@@ -19,9 +19,13 @@ import java.util.stream.Collectors;
 
 /** Finds out why a producer's records fail or wait. The first cause that the evidence supports is reported. */
 final class SendRules {
+    static final String PRODUCE_QUOTA_REMEDY = "Raise producer_byte_rate or request_percentage for this user or"
+            + " client id (kafka-configs.sh shows which is set), or send less:"
+            + " compression and larger batches help.";
+    static final int LONG_WAIT_MS = 1000;
+
     private static final long RECOVERED_MS = 5 * Trends.MINUTE_MS;
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final int LONG_WAIT_MS = 1000;
     private static final int FRESH_METADATA_SECONDS = 3;
     private static final int DEFAULT_MAX_MESSAGE_BYTES = 1_048_588;
 
@@ -85,7 +89,8 @@ final class SendRules {
                         "transaction " + newest.transactionalId())
                 .cause(loser)
                 .since(startMs)
-                .evidence(rivals.size() + " producers use the transactional.id " + newest.transactionalId() + ".")
+                .evidence(rivals.size() + " producer instances have used the transactional.id "
+                        + newest.transactionalId() + ".")
                 .evidence(
                         victim.isPresent()
                                 ? loser.clientId() + " kept running beside the newest one, and sends nothing."
@@ -117,9 +122,7 @@ final class SendRules {
                 .report(Rule.THROTTLED_BY_QUOTA, severity, producer)
                 .since(Trends.firstAboveMs(producer.series(Signal.PRODUCE_THROTTLE), 0, producer.lastMs()))
                 .evidence(ClientRules.describeThrottling("produce request", throttle.max()))
-                .remedy("Raise producer_byte_rate or request_percentage for this user or"
-                        + " client id (kafka-configs.sh shows which is set), or send less:"
-                        + " compression and larger batches help.");
+                .remedy(PRODUCE_QUOTA_REMEDY);
         if (silenced) {
             finding.evidence("Then its pushes stopped: either its backlog blocks them, or the process has ended.");
         }
@@ -178,6 +181,10 @@ final class SendRules {
                 .evidence(Words.count(errors.increase(), "record") + " failed within " + Words.duration(errors.spanMs())
                         + ".")
                 .consequence("A failed record is lost unless the application sends it again.");
+        long quietMs = producer.lastMs() - errors.unchangedSinceMs();
+        if (quietMs >= Trends.RECENT_MS) {
+            finding.evidence("None has failed in the last " + Words.duration(quietMs) + ".");
+        }
         topic.ifPresent(finding::topic);
         explainFailures(finding, topic);
         return true;

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -86,10 +87,11 @@ final class Turnover {
                 progress.changedWithin(Trends.MINUTE_MS) && replaced > (stopped ? 1 : 2 * concurrent(members));
         boolean seenByPeers = replaced >= 1 && hasExcessRebalances();
         boolean loop = generations >= LOOP_GENERATIONS
-                || (quick && survivor)
+                || (quick && (survivor || progress.instances().stream().noneMatch(examination::isPushing)))
                 || manyReplaced
                 || seenByPeers
-                || blocksItself(joined);
+                || blocksItself(joined)
+                || (survivor && diesBeforePushing(joined));
         if (!loop || isPeriodicJob()) {
             return Optional.empty();
         }
@@ -123,7 +125,8 @@ final class Turnover {
 
     /** A job keeps up, and its members start together and leave the group empty between two runs. */
     private boolean isPeriodicJob() {
-        if (progress.observedMs() < Trends.RECENT_MS) {
+        boolean undecided = progress.observedMs() < Trends.RECENT_MS;
+        if (undecided) {
             examination.suspect(group);
         }
         long observedMs =
@@ -135,8 +138,18 @@ final class Turnover {
             occupiedMs += Math.max(0, life.toMs() - Math.max(endMs, life.fromMs()));
             endMs = Math.max(endMs, life.toMs());
         }
+        long lastCommitMs = group.partitions().stream()
+                .mapToLong(GroupPartition::committedSinceMs)
+                .max()
+                .orElse(0);
+        boolean runsInVain = group.formerMembers().stream()
+                                .filter(member -> member.firstSeenMs() > lastCommitMs)
+                                .count()
+                        > 1
+                && progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS));
         return rebalances.isEmpty()
-                && 3 * occupiedMs <= 2 * observedMs
+                && !runsInVain
+                && (undecided || 3 * occupiedMs <= 2 * observedMs)
                 && progress.backlog().stream()
                         .allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.COMMIT_SECONDS));
     }
@@ -197,6 +210,18 @@ final class Turnover {
                         : isLongLived(instance))
                 .count();
         return rebalances.increase() >= 3 * changes + LOOP_GENERATIONS;
+    }
+
+    /** Recognizes members that come and go without a push beside a peer that pushes, while a partition waits for them. */
+    private boolean diesBeforePushing(List<Member> joined) {
+        return joined.size() > 1
+                && !rebalances.isEmpty()
+                && progress.changedWithin(Trends.MINUTE_MS)
+                && group.formerMembers().stream().anyMatch(member -> member.instanceId() == null)
+                && progress.instances().stream().filter(Turnover::isLongLived).allMatch(examination::isPushing)
+                && progress.backlog().stream()
+                        .anyMatch(each -> each.waitedMs() >= 2 * examination.limitMs(Threshold.STALL_SECONDS)
+                                && each.stalledMs() >= examination.limitMs(Threshold.STALL_SECONDS));
     }
 
     private static boolean isLongLived(Instance instance) {

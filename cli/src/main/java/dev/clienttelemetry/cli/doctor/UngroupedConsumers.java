@@ -7,12 +7,15 @@ package dev.clienttelemetry.cli.doctor;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.fleet.Topic;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** Judges consumers by their pushes alone, if they have no group or its offsets cannot be read. */
 final class UngroupedConsumers {
@@ -22,19 +25,24 @@ final class UngroupedConsumers {
         for (Instance instance : examination.instances(ClientKind.CONSUMER)) {
             Group group = examination.snapshot().groups().get(instance.groupId());
             if ((group == null || group.partitions().isEmpty()) && instance.state() != Instance.State.TERMINATED) {
-                examine(examination, instance);
+                examine(examination, instance, group);
             }
         }
     }
 
-    private static void examine(Examination examination, Instance instance) {
+    private static void examine(Examination examination, Instance instance, @Nullable Group group) {
         Map<TopicPartition, Series> lags = instance.byPartition(Signal.LAG);
         Series lag = Trends.tail(Trends.sum(lags.values()), 2 * Trends.RECENT_MS);
         boolean member = !instance.memberIds().isEmpty();
         if (PollLoop.isOverdue(instance)
                 && PollLoop.secondsSincePoll(instance) >= examination.limit(Threshold.NO_POLL_SECONDS)) {
             // Frameworks poll their internal consumers only when they need them.
-            if (member || lag.latest() > PartitionProgress.MARKER) {
+            double unread = unread(examination, instance);
+            if (member && group != null && group.members().isEmpty() && unread > PartitionProgress.MARKER) {
+                PollLoop.reportHung(examination, Severity.CRITICAL, instance)
+                        .evidence("It is no longer a member, and the group is empty and has no offsets.")
+                        .consequence(Words.count(unread, "record") + " arrived after its last position.");
+            } else if (member || lag.latest() > PartitionProgress.MARKER) {
                 PollLoop.reportHung(
                                 examination, member && lag.latest() > 0 ? Severity.CRITICAL : Severity.ADVICE, instance)
                         .evidence("Its committed offsets are unknown.");
@@ -73,5 +81,24 @@ final class UngroupedConsumers {
                             + ". The true lag may be higher.")
                     .remedy("Process records faster, or spread the partitions over more consumers.");
         }
+    }
+
+    /** Returns the records between the pushed positions and the cluster's end offsets. */
+    private static double unread(Examination examination, Instance instance) {
+        double unread = 0;
+        for (Map.Entry<TopicPartition, Series> lead :
+                instance.byPartition(Signal.LEAD).entrySet()) {
+            Topic topic = examination.snapshot().topics().get(lead.getKey().topic());
+            Partition log =
+                    topic == null ? null : topic.partitions().get(lead.getKey().partition());
+            if (log != null) {
+                unread += Math.max(
+                        0,
+                        log.end().latest()
+                                - log.start().latest()
+                                - lead.getValue().latest());
+            }
+        }
+        return unread;
     }
 }

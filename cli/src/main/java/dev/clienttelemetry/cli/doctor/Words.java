@@ -11,6 +11,9 @@ import java.util.stream.Collectors;
 /** Formats numbers and lists for the sentences of findings. */
 final class Words {
     private static final int MAX_LISTED = 5;
+    /** Fits the longest name of a topic with its partition. */
+    private static final int MAX_NAME_LENGTH = 260;
+
     private static final double MAX_PLAIN = 1e15;
 
     private Words() {}
@@ -39,7 +42,11 @@ final class Words {
     }
 
     static String list(Collection<?> items) {
-        String first = items.stream().limit(MAX_LISTED).map(String::valueOf).collect(Collectors.joining(", "));
+        String first = items.stream()
+                .limit(MAX_LISTED)
+                .map(String::valueOf)
+                .map(name -> name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) + "..." : name)
+                .collect(Collectors.joining(", "));
         return items.size() > MAX_LISTED ? first + " and " + (items.size() - MAX_LISTED) + " more" : first;
     }
 }

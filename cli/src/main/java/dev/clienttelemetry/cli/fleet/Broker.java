@@ -11,8 +11,22 @@ import java.util.Map;
  *
  * @param lastMs the time of the last record
  * @param connections the open connections by client software, including those of brokers
+ * @param throttles the average delays in milliseconds, of the quotas that were exceeded within three minutes before the last record
  */
-public record Broker(int nodeId, long lastMs, Map<Counter, Series> counters, Map<Software, Integer> connections) {
+public record Broker(
+        int nodeId,
+        long lastMs,
+        Map<Counter, Series> counters,
+        Map<Software, Integer> connections,
+        Map<Quota, Series> throttles) {
+    /**
+     * Names a byte rate quota. An empty user or client id means that all share it.
+     *
+     * @param request {@code Produce} or {@code Fetch}
+     * @param user URL-encoded, and without the principal's type
+     */
+    public record Quota(String request, String user, String clientId) {}
+
     /** The counters that the model reads. */
     public enum Counter {
         /** Successful InitProducerId requests. */

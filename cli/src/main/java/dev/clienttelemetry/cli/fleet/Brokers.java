@@ -5,7 +5,9 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Broker.Counter;
+import dev.clienttelemetry.cli.fleet.Broker.Quota;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
@@ -13,6 +15,7 @@ import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -24,6 +27,8 @@ final class Brokers {
     private static final String PREFIX = "client_telemetry.";
     private static final Set<String> REFUSALS = Set.of("INVALID_RECORD", "TELEMETRY_TOO_LARGE");
     private static final int MAX_SOFTWARE = 256;
+    private static final int MAX_QUOTAS = 256;
+    private static final long QUOTA_MEMORY_MS = 180_000;
 
     private final Map<Integer, Entry> entries = new LinkedHashMap<>();
     private final PushReader reader = new PushReader();
@@ -39,6 +44,14 @@ final class Brokers {
                             .sum()
                     + broker.connections().keySet().stream()
                             .mapToLong(each -> 80 + Texts.bytes(each.name(), each.version()))
+                            .sum()
+                    + broker.throttles().entrySet().stream()
+                            .mapToLong(each -> 80
+                                    + each.getValue().bytes()
+                                    + Texts.bytes(
+                                            each.getKey().request(),
+                                            each.getKey().user(),
+                                            each.getKey().clientId()))
                             .sum();
         }
     }
@@ -48,7 +61,7 @@ final class Brokers {
         this.maxBytes = maxBytes;
     }
 
-    void add(TelemetryRecord record, long nowMs) {
+    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
         Entry last = entries.get(record.nodeId());
         Arrival arrival = last == null
                 ? Arrival.FIRST
@@ -65,11 +78,15 @@ final class Brokers {
         }
     }
 
-    private Entry read(TelemetryRecord record, @Nullable Entry previous) {
+    private Entry read(TelemetryRecord record, @Nullable Entry previous) throws MalformedPushException {
         Map<Counter, Double> pushed = new EnumMap<>(Counter.class);
         Set<Counter> deltas = EnumSet.noneOf(Counter.class);
         Map<Software, Integer> connections = new TreeMap<>();
-        for (PushedMetric metric : reader.readChecked(record.value()).metrics()) {
+        Map<Quota, Series> throttles =
+                new HashMap<>(previous == null ? Map.of() : previous.broker().throttles());
+        throttles.values().removeIf(delays -> delays.since(record.receivedMs() - QUOTA_MEMORY_MS)
+                .isEmpty());
+        for (PushedMetric metric : reader.read(record.value()).metrics()) {
             String name = metric.name().toString();
             for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
                 if (!point.hasValue() || !point.isFinite()) {
@@ -86,6 +103,14 @@ final class Brokers {
                         && point.doubleValue() > 0
                         && connections.size() < MAX_SOFTWARE) {
                     connections.put(software(attributes), (int) point.doubleValue());
+                } else if (name.equals(PREFIX + "broker.throttle.time") && throttles.size() < MAX_QUOTAS) {
+                    Quota quota = quota(attributes);
+                    throttles.put(
+                            quota,
+                            retention.append(
+                                    throttles.getOrDefault(quota, Series.EMPTY),
+                                    record.receivedMs(),
+                                    point.doubleValue()));
                 }
             }
         }
@@ -104,7 +129,8 @@ final class Brokers {
                         record.nodeId(),
                         record.receivedMs(),
                         Map.copyOf(counters),
-                        Collections.unmodifiableMap(connections)),
+                        Collections.unmodifiableMap(connections),
+                        Map.copyOf(throttles)),
                 pushed);
     }
 
@@ -121,6 +147,13 @@ final class Brokers {
                 };
             default -> null;
         };
+    }
+
+    private static Quota quota(Map<String, String> attributes) {
+        return new Quota(
+                attributes.getOrDefault(PREFIX + "request", ""),
+                attributes.getOrDefault("user", ""),
+                attributes.getOrDefault(Label.CLIENT_ID.key(), ""));
     }
 
     private static Software software(Map<String, String> attributes) {

@@ -13,6 +13,7 @@ import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.label.ApplicationId;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class Fleet {
         brokers = new Brokers(samples, 2 * percent);
     }
 
-    /** Adds an observation. */
+    /** Adds an observation. A malformed record is counted and skipped. */
     public void add(Observation observation) {
         if (observation instanceof TopicRecord record) {
             addRecord(record.record());
@@ -80,10 +81,15 @@ public final class Fleet {
     private void addRecord(TelemetryRecord record) {
         newestRecordMs = Math.max(newestRecordMs, record.receivedMs());
         long nowMs = statusMs > 0 ? statusMs : newestRecordMs;
-        if (record.isOfBroker()) {
-            brokers.add(record, nowMs);
-        } else {
-            instances.add(record, nowMs);
+        try {
+            if (record.isOfBroker()) {
+                brokers.add(record, nowMs);
+            } else {
+                instances.add(record, nowMs);
+            }
+        } catch (MalformedPushException e) {
+            skipped++;
+            lastSkippedMs = nowMs;
         }
     }
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param log the offsets of the partition itself
  * @param owner the member to which the partition is assigned
  * @param committed the committed offsets; empty if the group has none
- * @param committedSinceMs the first sample with the current committed offset, or without any. May be before the window
+ * @param committedSinceMs the first sample with the current committed offset, or without any, plus later outages of the
+ *     cluster. May be before the window
  * @param lag the end offset minus the committed offset, at the times of {@code committed}
  * @param lagSeconds the estimated age of the oldest uncommitted record, at most an hour
  */
@@ -26,9 +27,13 @@ public record GroupPartition(
         return log.id();
     }
 
+    boolean lagsMoreThanOnePoll() {
+        return lag.latest() > POLL_RECORDS;
+    }
+
     /** Returns whether the group committed repeatedly within the last minute, but never caught up. */
     boolean hasSteadyBacklog() {
-        if (lag.isEmpty() || lag.latest() <= POLL_RECORDS) {
+        if (!lagsMoreThanOnePoll()) {
             return false;
         }
         long fromMs = lag.timeMs(lag.size() - 1) - 60_000;

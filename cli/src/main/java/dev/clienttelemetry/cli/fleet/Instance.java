@@ -168,16 +168,39 @@ public final class Instance {
     public Load load() {
         Load pushed = isActive() ? history.load() : Load.unknown(lastMs());
         Load offsets = Load.of(lastMs(), partitions);
-        boolean usesCommits = Double.isNaN(pushed.consumed()) || countsInBursts();
-        return pushed.plus(offsets).withConsumed(usesCommits ? offsets.consumed() : pushed.consumed());
+        double consumed = countsInBursts()
+                ? positionRates().values().stream().reduce(Double::sum).orElse(Double.NaN)
+                : pushed.consumed();
+        return pushed.plus(offsets).withConsumed(Double.isNaN(consumed) ? offsets.consumed() : consumed);
     }
 
     /**
-     * Returns whether commits measure consumption better than the pushed count. The Java consumer counts a fetch only after
+     * Returns whether offsets measure consumption better than the pushed count. The Java consumer counts a fetch only after
      * its last record, which with a backlog can take several push intervals.
      */
     public boolean countsInBursts() {
+        return hasSteadyBacklog()
+                || (partitions.stream().anyMatch(GroupPartition::lagsMoreThanOnePoll)
+                        && byPartition(Signal.LAG).values().stream()
+                                .anyMatch(lag -> lag.last(2).max() > 0));
+    }
+
+    private boolean hasSteadyBacklog() {
         return partitions.stream().anyMatch(GroupPartition::hasSteadyBacklog);
+    }
+
+    /**
+     * Returns by topic how many offsets a second the pushed positions advance; NaN if one fell, as after retention. Empty if
+     * there are enough samples of committed offsets, which are more recent.
+     */
+    public Map<String, Double> positionRates() {
+        Map<String, Double> rates = new LinkedHashMap<>();
+        if (isActive() && !hasSteadyBacklog()) {
+            byPartition(Signal.LEAD)
+                    .forEach((id, lead) -> rates.merge(
+                            id.topic(), lead.currentRate() < 0 ? Double.NaN : lead.currentRate(), Double::sum));
+        }
+        return rates;
     }
 
     /** Returns the load between the two pushes around a time. */

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Instance.State;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,7 +49,7 @@ final class Instances {
         this.retention = new Retention(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
     }
 
-    void add(TelemetryRecord record, long nowMs) {
+    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
         Entry entry = entries.get(record.key());
         if (record.isEnd()) {
             if (entry != null) {

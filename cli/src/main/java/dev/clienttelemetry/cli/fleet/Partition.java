@@ -57,7 +57,8 @@ public record Partition(
 
     /**
      * Estimates how many seconds before the last sample an offset was written, by interpolation between end offsets.
-     * Returns 0 for the end offset, at most an hour, and NaN if the history does not reach back far enough.
+     * Returns 0 for the end offset, at most an hour, and NaN if the history does not reach back far enough. For a deleted
+     * offset before the history, returns the age of the oldest remaining record.
      */
     public double ageSeconds(double offset) {
         if (Double.isNaN(offset) || offset >= end.latest()) {
@@ -72,6 +73,9 @@ public record Partition(
                 double writtenMs = ends.timeMs(i) + share * (ends.timeMs(i + 1) - ends.timeMs(i));
                 return Math.min((double) HOUR_MS, nowMs - writtenMs) / 1000;
             }
+        }
+        if (offset < start.latest()) {
+            return ageSeconds(start.latest());
         }
         return ends.spanMs() >= HOUR_MS - COARSE_STEP_MS ? Math.min(HOUR_MS, ends.spanMs()) / 1000.0 : Double.NaN;
     }

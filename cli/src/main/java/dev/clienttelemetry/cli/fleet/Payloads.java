@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.fleet;
 
 import com.github.luben.zstd.Zstd;
 import dev.clienttelemetry.core.otlp.AttributeReader;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
@@ -31,7 +32,6 @@ final class Payloads {
         this.last = last;
     }
 
-    /** Adds a push that was checked. */
     Payloads plus(byte[] push) {
         return new Payloads(last, Zstd.compress(push, FASTEST_LEVEL));
     }
@@ -53,7 +53,7 @@ final class Payloads {
             return values;
         }
         byte[] push = Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
-        for (PushedMetric metric : new PushReader().readChecked(push).metrics()) {
+        for (PushedMetric metric : metricsOf(push)) {
             String name = Texts.truncate(metric.name().toString());
             boolean isNumber = metric.isNumber();
             for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
@@ -69,6 +69,15 @@ final class Payloads {
             }
         }
         return values;
+    }
+
+    /** Returns none for a malformed push. Only its signals were checked when it arrived. */
+    private static List<PushedMetric> metricsOf(byte[] push) {
+        try {
+            return new PushReader().read(push).metrics();
+        } catch (MalformedPushException e) {
+            return List.of();
+        }
     }
 
     static SortedMap<String, String> attributes(PushedPoint point) {

@@ -60,11 +60,19 @@ public final class Series {
     }
 
     public double min() {
-        return values().min().orElse(Double.NaN);
+        double min = first();
+        for (double value : values) {
+            min = Math.min(min, value);
+        }
+        return min;
     }
 
     public double max() {
-        return values().max().orElse(Double.NaN);
+        double max = first();
+        for (double value : values) {
+            max = Math.max(max, value);
+        }
+        return max;
     }
 
     /** Returns the latest value minus the first. */

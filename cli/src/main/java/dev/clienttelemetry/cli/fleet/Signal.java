@@ -46,6 +46,7 @@ public enum Signal {
     POLL_IDLE(Prefix.CONSUMER + "poll.idle.ratio.avg", Form.PLAIN),
 
     REBALANCES(Prefix.COORDINATOR + "rebalance.total", Form.COUNTER),
+    COMMITS(Prefix.COORDINATOR + "commit.total", Form.COUNTER),
     COMMIT_LATENCY(Prefix.COORDINATOR + "commit.latency.avg", Form.PLAIN),
     ASSIGNED_PARTITIONS(Prefix.COORDINATOR + "assigned.partitions", Form.PLAIN),
 
@@ -58,7 +59,7 @@ public enum Signal {
     THREAD_STATE(Prefix.STREAM_THREAD + "thread.state", Form.THREAD),
 
     ALIVE_THREADS("org.apache.kafka.stream.alive.stream.threads", Form.THREAD),
-    FAILED_THREADS("org.apache.kafka.stream.failed.stream.threads", Form.THREAD),
+    FAILED_THREADS("org.apache.kafka.stream.failed.stream.threads", Form.COUNTER),
     RESTORED_RECORDS("org.apache.kafka.stream.task.restore.total", Form.COUNTER_SUM),
 
     DROPPED_RECORDS("org.apache.kafka.stream.task.dropped.records.total", Form.COUNTER_SUM);

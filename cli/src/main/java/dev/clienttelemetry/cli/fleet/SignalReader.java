@@ -5,6 +5,8 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.core.otlp.AttributeReader;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.MetricFilter;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
@@ -40,11 +42,11 @@ final class SignalReader {
     private static final byte[] LIBRDKAFKA_NODE_ID = utf8("node.id");
     private static final String NODE_PREFIX = "node-";
 
-    private final PushReader reader = new PushReader(this::skips);
+    private final MetricFilter filter = new MetricFilter(this::keeps);
+    private final PushReader reader = new PushReader();
 
     private boolean classifiesAllNames;
     private int kinds;
-    private byte[] firstName = {};
 
     @SuppressWarnings("ArrayRecordComponent")
     private record Name(
@@ -75,19 +77,20 @@ final class SignalReader {
     }
 
     /**
-     * Reads a push that was checked.
+     * Reads a push. Skipped metrics are not checked.
      *
      * @param first whether it is the first of its instance. In later pushes, skipped metrics do not count for the kinds
      */
-    Reading read(byte[] payload, boolean first) {
+    Reading read(byte[] payload, boolean first) throws MalformedPushException {
         classifiesAllNames = first;
         kinds = 0;
-        try (Push push = reader.readChecked(payload)) {
+        try (Push push = reader.read(filter.apply(payload))) {
             List<Point> points = new ArrayList<>();
             for (PushedMetric metric : push.metrics()) {
                 Name name = find(metric.name());
+                kinds |= name == null ? ClientKind.bitOf(metric.name()) : name.kindBit();
                 if (name != null && metric.isNumber()) {
-                    kinds |= name.kindBit();
+
                     for (int i = 0; i < name.signals().size(); i++) {
                         readPoints(metric, name.signals().get(i), points);
                     }
@@ -97,15 +100,13 @@ final class SignalReader {
         }
     }
 
-    /** Notes the kind of a metric, and skips it unless it is a signal. The first is kept, so that the push keeps its resource. */
-    private boolean skips(Utf8 metric) {
-        if (kinds == 0) {
-            firstName = utf8(metric.toString());
-        }
-        if (kinds == 0 || classifiesAllNames) {
+    /** Keeps the signals, and the first metric so that the push keeps its resource. */
+    private boolean keeps(Utf8 metric) {
+        boolean first = kinds == 0;
+        if (first || classifiesAllNames) {
             kinds |= ClientKind.bitOf(metric);
         }
-        return find(metric) == null && !metric.is(firstName);
+        return first || find(metric) != null;
     }
 
     private static @Nullable Name find(Utf8 metric) {
@@ -134,7 +135,8 @@ final class SignalReader {
                 }
             }
         }
-        return new Reading(groupId, memberId, transactionalId, kinds, points);
+        // The Java client trims its settings, but pushes them as they were written.
+        return new Reading(groupId.trim(), memberId, transactionalId.trim(), kinds, points);
     }
 
     private static void readPoints(PushedMetric metric, Signal signal, List<Point> points) {

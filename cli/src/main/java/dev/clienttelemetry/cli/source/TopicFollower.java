@@ -5,8 +5,8 @@
 package dev.clienttelemetry.cli.source;
 
 import dev.clienttelemetry.core.message.Quoted;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.MalformedRecordException;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -148,8 +148,8 @@ final class TopicFollower implements AutoCloseable {
                 invalid++;
             } else if (record.timestamp() >= oldestMs) {
                 try {
-                    observations.add(TopicRecord.parse(record));
-                } catch (MalformedRecordException | MalformedPushException e) {
+                    observations.add(new TopicRecord(TelemetryRecord.parse(record)));
+                } catch (MalformedRecordException e) {
                     invalid++;
                 }
             }

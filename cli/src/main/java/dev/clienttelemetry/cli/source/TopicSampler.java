@@ -108,7 +108,10 @@ final class TopicSampler {
                 ListOffsetsResultInfo end = ends.get(id);
                 if (start != null && stable != null && end != null) {
                     Map<Long, Long> earlier = earlierEnds(
-                            lookups.getOrDefault(id, Collections.emptySortedMap()), end.offset(), clock.millis());
+                            lookups.getOrDefault(id, Collections.emptySortedMap()),
+                            start.offset(),
+                            end.offset(),
+                            clock.millis());
                     partitions.add(new PartitionSample(
                             id.partition(),
                             partition.leader().id(),
@@ -148,7 +151,11 @@ final class TopicSampler {
         lookedUp.retainAll(ends.keySet());
         Map<TopicPartition, Long> lowestCommitted = new HashMap<>();
         for (GroupSample group : groups) {
-            group.committed().forEach((partition, committed) -> {
+            // All records of an assigned partition without an offset are uncommitted.
+            Map<TopicPartition, Long> offsets = new HashMap<>(group.committed());
+            group.members()
+                    .forEach(member -> member.assignment().forEach(partition -> offsets.putIfAbsent(partition, 0L)));
+            offsets.forEach((partition, committed) -> {
                 ListOffsetsResultInfo end = ends.get(partition);
                 if (end != null && committed < end.offset() && !lookedUp.contains(partition)) {
                     lowestCommitted.merge(partition, committed, Math::min);
@@ -179,7 +186,8 @@ final class TopicSampler {
      * Turns the first records at or after some times into end offsets by time. Returns none if a timestamp is in the
      * future, because that record answers every lookup, or if no record is recent, because timestamps may be event times.
      */
-    static Map<Long, Long> earlierEnds(SortedMap<Long, ListOffsetsResultInfo> lookups, long end, long nowMs) {
+    static Map<Long, Long> earlierEnds(
+            SortedMap<Long, ListOffsetsResultInfo> lookups, long start, long end, long nowMs) {
         if (lookups.values().stream().allMatch(first -> first.offset() < 0)
                 || lookups.values().stream().anyMatch(first -> first.timestamp() > nowMs + MAX_AHEAD_MS)) {
             return Map.of();
@@ -189,7 +197,10 @@ final class TopicSampler {
             if (first.offset() < 0 || first.offset() >= end) {
                 ends.put(timeMs, end);
             } else {
-                ends.put(timeMs, first.offset());
+                // Retention may have deleted records that were written after this time.
+                if (start == 0 || first.offset() > start) {
+                    ends.put(timeMs, first.offset());
+                }
                 ends.put(first.timestamp(), first.offset());
                 ends.put(first.timestamp() + 1, first.offset() + 1);
             }

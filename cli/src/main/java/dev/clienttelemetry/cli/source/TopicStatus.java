@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timeMs the time by this machine's clock
  * @param remaining the number of records that are still to be read
- * @param invalid the number of records since the previous status with an invalid key, header, value or timestamp
+ * @param invalid the number of records since the previous status with an invalid key, header or timestamp
  * @param failure why the topic cannot be read
  */
 public record TopicStatus(

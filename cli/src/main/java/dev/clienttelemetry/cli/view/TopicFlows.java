@@ -69,9 +69,10 @@ final class TopicFlows {
                         rate(sent.get(topic)),
                         null));
         Map<String, Series> consumed = instance.byTopic(Signal.TOPIC_BYTES_CONSUMED);
-        boolean usesCommits = instance.countsInBursts();
+        boolean inBursts = instance.countsInBursts();
+        Map<String, Double> positionRates = inBursts ? instance.positionRates() : Map.of();
         instance.byTopic(Signal.TOPIC_RECORDS_CONSUMED).forEach((topic, records) -> {
-            double rate = usesCommits ? Double.NaN : rate(records);
+            double rate = inBursts ? positionRates.getOrDefault(topic, Double.NaN) : rate(records);
             add(
                     readers,
                     topic,

@@ -157,6 +157,13 @@ class DoctorCommandTest {
     }
 
     @Test
+    void saysIfTheSelectionHidesAllFindings() throws Exception {
+        assertThat(run(producer("checkout", 0, 5), "--where", "application = chekout")
+                        .err())
+                .contains("selects none of 1 finding");
+    }
+
+    @Test
     void alsoSamplesAGroupWhoseLagIsStillBelowTheThreshold() {
         Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         for (int second = 0; second <= 40; second += 20) {

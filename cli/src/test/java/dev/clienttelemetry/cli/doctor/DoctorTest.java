@@ -47,6 +47,7 @@ class DoctorTest {
     private List<Transaction> transactions = List.of();
     private String clientId = "billing";
     private long stableLimit = Long.MAX_VALUE;
+    private long endLimit = Long.MAX_VALUE;
 
     private static long ms(long second) {
         return START_MS + 1000 * second;
@@ -64,8 +65,8 @@ class DoctorTest {
     }
 
     private void sample(long second, GroupSample... groups) {
-        PartitionSample partition =
-                new PartitionSample(0, 1, 0, Math.min(stableLimit, 10 * second), 10 * second, Map.of(), null);
+        long end = Math.min(endLimit, 10 * second);
+        PartitionSample partition = new PartitionSample(0, 1, 0, Math.min(stableLimit, end), end, Map.of(), null);
         fleet.add(new ClusterSample(
                 ms(second),
                 Stream.of(groups).map(GroupSample::id).collect(Collectors.toSet()),
@@ -255,6 +256,102 @@ class DoctorTest {
         assertThat(verdicts(300)).containsExactly(severity + " partition-stuck");
     }
 
+    @ParameterizedTest
+    @CsvSource({"COMPLETE_ABORT, advice", "COMPLETE_COMMIT, critical"})
+    void aLargeBurstMayBeAbortedOnlyIfATransactionWas(TransactionState state, String severity) {
+        transactions = List.of(new Transaction("tx", state, 1, 0, 0, List.of()));
+        endLimit = 300;
+        seconds(300, 5).forEach(second -> sample(second, group("billing", 0, "m")));
+
+        assertThat(verdicts(300)).containsExactly(severity + " partition-stuck");
+    }
+
+    @Test
+    void anOutageOfTheClusterIsNoStandstillOfItsGroups() {
+        endLimit = 600;
+        seconds(60, 5).forEach(second -> sample(second, group("billing", second / 25 * 250L, "m")));
+        sample(400, group("billing", 500, "m"));
+
+        assertThat(findings(400)).allMatch(finding -> finding.severity() == Severity.ADVICE);
+    }
+
+    @Test
+    void explainsTheLagOfATopicThatNoMemberReads() {
+        List<MemberSample> members =
+                List.of(new MemberSample("m", "", "billing", "10.0.0.1", List.of(new TopicPartition("other", 0))));
+        sample(300, new GroupSample("billing", GroupType.CLASSIC, GroupState.STABLE, members, Map.of(ORDERS, 0L)));
+
+        assertThat(verdicts(300)).containsExactly("advice group-empty");
+        assertThat(findings(300).get(0).remedy()).contains("--delete-offsets");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, warning crash-loop", "200, ''"})
+    void aJobThatRunsWithoutProgressIsACrashLoop(long recordsPerRun, String expected) {
+        seconds(100, 5)
+                .forEach(second -> sample(
+                        second,
+                        second % 20 == 0
+                                ? group("billing", second / 20 * recordsPerRun, "m" + second)
+                                : group("billing", second / 20 * recordsPerRun)));
+
+        assertThat(String.join(", ", verdicts(100))).isEqualTo(expected);
+    }
+
+    @Test
+    void aTransactionAtTheStartOfALogBlocksAGroupWithoutOffsets() {
+        stableLimit = 0;
+        transactions = List.of(new Transaction("tx", TransactionState.ONGOING, 1, START_MS, 900_000, List.of(ORDERS)));
+        List<MemberSample> members = group("billing", 0, "m").members();
+        seconds(300, 60).forEach(second -> {
+            push(second, push -> member(push).with(Signal.LAST_POLL, 0).with(Signal.RECORDS_CONSUMED, 0));
+            sample(second, new GroupSample("billing", GroupType.CLASSIC, GroupState.STABLE, members, Map.of()));
+        });
+
+        assertThat(verdicts(300)).containsExactly("critical open-transaction");
+    }
+
+    @Test
+    void producersThatFenceEachOtherAreNoChurn() {
+        seconds(300, 3)
+                .forEach(second -> fleet.add(Records.of(second, "checkout")
+                        .with("terminating", "true")
+                        .at(
+                                ms(second),
+                                PushBytes.cumulative(1, ms(second))
+                                        .resource("transactional_id", "tx")
+                                        .with(Signal.RECORD_ERRORS, 1)
+                                        .bytes())));
+
+        assertThat(verdicts(300)).containsExactly("critical producer-fenced");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3000, other, 120, warning throttled-by-quota",
+        "20, other, 120, advice throttled-by-quota",
+        "20, ANONYMOUS, 120, warning throttled-by-quota",
+        "3000, other, 300, ''"
+    })
+    void aBrokersDelayIsAWarningIfItIsLongOrSilencesTheProducer(int delayMs, String user, int now, String expected) {
+        push(0, push -> push.with(Signal.PRODUCE_THROTTLE, 0));
+        seconds(120, 60)
+                .forEach(second -> fleet.add(Records.ofBroker(1)
+                        .at(
+                                ms(second),
+                                PushBytes.cumulative(1, ms(second))
+                                        .gauge(
+                                                "client_telemetry.broker.throttle.time",
+                                                delayMs,
+                                                "client_telemetry.request",
+                                                "Produce",
+                                                "user",
+                                                user)
+                                        .bytes())));
+
+        assertThat(String.join(", ", verdicts(now))).isEqualTo(expected);
+    }
+
     @Test
     void aSteadyDelayIsAdvice() {
         seconds(400, 5).forEach(second -> sample(second, group("retries", Math.max(0, 10L * (second - 120)), "m")));
@@ -305,7 +402,7 @@ class DoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, warning no-commits", "0, warning partition-stuck"})
+    @CsvSource({"10, warning no-commits", "0, critical partition-stuck"})
     void aConsumerThatReadsNothingIsNotToldToCommit(int readPerSecond, String expected) {
         List<MemberSample> members = group("billing", 0, "m").members();
         seconds(300, 60).forEach(second -> {

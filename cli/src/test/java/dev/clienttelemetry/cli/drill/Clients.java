@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,7 +46,7 @@ import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThr
 /** Creates the topics and real clients of one scenario. Its sleeps are the work and the pace of these clients. */
 final class Clients {
     /** The environment variable that names a Python with confluent-kafka. */
-    static final String PYTHON = "CONFLUENT_KAFKA_PYTHON";
+    private static final String PYTHON = "CONFLUENT_KAFKA_PYTHON";
 
     static final String VALUE = "x".repeat(100);
     static final Duration POLL = Duration.ofMillis(500);
@@ -70,6 +71,11 @@ final class Clients {
         this.drill = drill;
         this.name = name;
         this.feeder = feeder;
+    }
+
+    static Path pythonInterpreter() {
+        return Path.of(
+                Objects.requireNonNull(System.getenv(PYTHON), PYTHON + " must name a Python with confluent-kafka"));
     }
 
     static Handler work(long msPerRecord) {
@@ -237,7 +243,7 @@ final class Clients {
                 Files.createTempDirectory(drill.cluster().directory(), name),
                 "python",
                 List.of(
-                        System.getenv(PYTHON),
+                        pythonInterpreter().toString(),
                         Path.of(Clients.class.getResource("consumer.py").toURI())
                                 .toString(),
                         drill.clientAddress(),
@@ -255,7 +261,12 @@ final class Clients {
     }
 
     /** Starts a Streams application that copies the topic. */
-    void streams(Runnable processRecord, String... settings) throws Exception {
+    KafkaStreams streams(Runnable processRecord, String... settings) throws Exception {
+        return streams(StreamThreadExceptionResponse.REPLACE_THREAD, processRecord, settings);
+    }
+
+    KafkaStreams streams(StreamThreadExceptionResponse onFailure, Runnable processRecord, String... settings)
+            throws Exception {
         StreamsBuilder topology = new StreamsBuilder();
         topology.stream(name).peek((key, value) -> processRecord.run()).to(outputTopic());
         Map<String, Object> configuration = configuration("streams", settings);
@@ -265,8 +276,9 @@ final class Clients {
         configuration.put("default.value.serde", Serdes.StringSerde.class);
         KafkaStreams streams = new KafkaStreams(topology.build(), new StreamsConfig(configuration));
         drill.closeAtEnd(() -> streams.close(Duration.ZERO));
-        streams.setUncaughtExceptionHandler(e -> StreamThreadExceptionResponse.REPLACE_THREAD);
+        streams.setUncaughtExceptionHandler(e -> onFailure);
         streams.start();
+        return streams;
     }
 
     private Map<String, Object> configuration(String role, String... settings) {

@@ -13,7 +13,9 @@ import static dev.clienttelemetry.cli.drill.Clients.SMALL_BATCHES;
 import static dev.clienttelemetry.cli.drill.Clients.work;
 
 import java.util.List;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /** The incidents that consumers cause. */
 final class ConsumerIncidents {
@@ -28,6 +30,17 @@ final class ConsumerIncidents {
                 new Scenario("poison-pill-new-protocol", "partition-stuck", c -> poison(c, NEW_PROTOCOL)),
                 new Scenario("poison-pill-no-push", "partition-stuck", c -> poison(c, NO_PUSH)),
                 new Scenario("endless-retry", "partition-stuck", ConsumerIncidents::retryForever),
+                new Scenario("retry-to-the-end", "partition-stuck", ConsumerIncidents::retryOnePartition),
+                new Scenario("hung-before-commit", "consumer-hung", c -> c.input(10)
+                        .consume(work(3_600_000), MANUAL_COMMIT, "max.poll.interval.ms=200000")),
+                new Scenario("stops-committing", "no-commits", ConsumerIncidents::stopCommitting),
+                new Scenario("dead-streams", "group-empty", ConsumerIncidents::endStreams),
+                new Scenario("crashing-static", "crash-loop", c -> c.input(10)
+                        .every(25_000, () -> c.crashAt(c.seconds() + 20, "group.instance.id=pod-0"))),
+                new Scenario(
+                        "fetch-quota-python", "throttled-by-quota", c -> c.quota("reader", "consumer_byte_rate", 1024)
+                                .input(30)
+                                .python("healthy", FOREVER)),
                 new Scenario("paused", "partition-stuck", ConsumerIncidents::pauseOnePartition),
                 new Scenario("paused-python", "partition-stuck", c -> c.input(10, 10, 10)
                         .python("pause", FOREVER)),
@@ -82,6 +95,39 @@ final class ConsumerIncidents {
                         .forEach(partition -> consumer.seek(
                                 partition, records.records(partition).get(0).offset()));
                 Thread.sleep(1000);
+            }
+        });
+    }
+
+    /** The backlog fits into one poll, so each retry moves the position to the end of the log. */
+    private static void retryOnePartition(Clients c) throws Exception {
+        TopicPartition failing = new TopicPartition(c.name(), 1);
+        c.input(1, 1, 1).consume((consumer, records) -> {
+            if (c.seconds() > FAULT_SECOND && !records.records(failing).isEmpty()) {
+                consumer.seek(failing, records.records(failing).get(0).offset());
+                Thread.sleep(1000);
+            }
+        });
+    }
+
+    private static void stopCommitting(Clients c) throws Exception {
+        c.input(10)
+                .consume(
+                        (consumer, records) -> {
+                            if (c.seconds() < FAULT_SECOND) {
+                                consumer.commitSync();
+                            }
+                        },
+                        MANUAL_COMMIT);
+    }
+
+    /** Fails in the middle between two commits, which are 30 s apart. */
+    private static void endStreams(Clients c) throws Exception {
+        int[] firstSecond = {FOREVER};
+        c.input(10).streams(StreamThreadExceptionResponse.SHUTDOWN_CLIENT, () -> {
+            firstSecond[0] = Math.min(firstSecond[0], c.seconds());
+            if (c.seconds() - firstSecond[0] > 105) {
+                throw new IllegalStateException("cannot process the record");
             }
         });
     }

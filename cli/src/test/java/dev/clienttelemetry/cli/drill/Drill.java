@@ -52,7 +52,7 @@ final class Drill implements AutoCloseable {
         void run() throws Exception;
     }
 
-    /** Prepares one broker, or three, of which the third answers its clients late. */
+    /** Prepares up to three brokers. The third answers its clients late. */
     Drill(int brokers) throws IOException {
         cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                 .separate(brokers, 1)
@@ -61,6 +61,8 @@ final class Drill implements AutoCloseable {
                 .jars(Path.of(System.getProperty("plugin.jar")))
                 .property("metric.reporters", "dev.clienttelemetry.reporter.ClientTelemetryReporter")
                 .property("client.telemetry.exporters", "topic")
+                .property("default.replication.factor", Integer.toString(Math.min(brokers, 2)))
+                .property("telemetry.max.bytes", "8388608")
                 .property("auto.create.topics.enable", "false")
                 .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .property("allow.everyone.if.no.acl.found", "true")

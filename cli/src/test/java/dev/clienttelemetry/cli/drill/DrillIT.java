@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.Finding;
 import dev.clienttelemetry.cli.doctor.RuleSettings;
+import dev.clienttelemetry.cli.doctor.Severity;
 import dev.clienttelemetry.cli.fleet.FleetReader;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSource;
@@ -21,6 +22,8 @@ import dev.clienttelemetry.cli.source.Recording;
 import dev.clienttelemetry.cli.source.Source;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.fleet.RealFleet;
+import dev.clienttelemetry.testing.fleet.RealFleet.Program;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -33,8 +36,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +50,11 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @Tag("extended")
 class DrillIT {
     private static final Duration HISTORY = Duration.ofSeconds(270);
+    private static final Duration FLEET_HISTORY = Duration.ofSeconds(120);
+    /** The build redirects System.out to a file, and passes the process's standard error on. */
+    private static final PrintStream TERMINAL =
+            new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+
     private static final Set<String> SHORT_FORM = Set.of(
             "poison-pill",
             "paused",
@@ -95,19 +105,16 @@ class DrillIT {
     @Test
     @EnabledIfSystemProperty(named = "drill", matches = ".+", disabledReason = "the full drill runs with -Ddrill=60,10")
     void fullDrill() throws Exception {
-        assertThat(System.getenv(Clients.PYTHON))
-                .as(Clients.PYTHON + " must name a Python with confluent-kafka")
-                .isNotNull();
-        // The build redirects System.out to a file, and passes the process's standard error on.
-        PrintStream terminal = new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
+        Clients.pythonInterpreter();
         List<String> mistakes = new ArrayList<>();
         for (String seconds : System.getProperty("drill").split(",")) {
             try (Drill drill = new Drill(3)) {
                 drill.start(Duration.ofSeconds(Long.parseLong(seconds)));
                 drill.play(Scenario.all());
                 Score score = new Score(
-                        Scenario.all(), recordAndExamine(drill, Path.of("target", "drill-" + seconds + "s.zst")));
-                terminal.println("Push interval " + seconds + " s\n" + score);
+                        Scenario.all(),
+                        record(drill, "drill-" + seconds + "s.zst", HISTORY, () -> runDoctor(drill, "60s")));
+                TERMINAL.println("Push interval " + seconds + " s\n" + score);
                 assertThat(drill.failures()).isEmpty();
                 mistakes.addAll(score.mistakes());
             }
@@ -115,12 +122,69 @@ class DrillIT {
         assertThat(mistakes).isEmpty();
     }
 
-    private static List<Finding> recordAndExamine(Drill drill, Path file) throws Exception {
+    /** Runs the doctor again and again while a broker restarts, and then every application of the healthy fleet. */
+    @Test
+    @EnabledIfSystemProperty(named = "drill", matches = ".+", disabledReason = "the full drill runs with -Ddrill=60,10")
+    void healthyFleet() throws Exception {
+        for (String seconds : System.getProperty("drill").split(",")) {
+            try (Drill drill = new Drill(2)) {
+                drill.start(Duration.ofSeconds(Long.parseLong(seconds)));
+                RealFleet fleet = new RealFleet(
+                        drill.cluster().directory().resolve("fleet"), Clients.pythonInterpreter(), drill.admin());
+                drill.closeAtEnd(fleet);
+                startInTurn(drill, fleet);
+
+                List<Finding> findings =
+                        record(drill, "fleet-" + seconds + "s.zst", FLEET_HISTORY, () -> examineRestarts(drill, fleet));
+
+                assertThat(findings).isNotEmpty().allMatch(finding -> finding.severity() == Severity.ADVICE);
+            }
+        }
+    }
+
+    private static List<Finding> examineRestarts(Drill drill, RealFleet fleet) throws Exception {
+        FutureTask<Void> restarts = new FutureTask<>(() -> {
+            drill.cluster().node(Drill.RESTARTED_BROKER).restart();
+            startInTurn(drill, fleet);
+            return null;
+        });
+        drill.fork("restarts", restarts::run);
+        List<Finding> all = new ArrayList<>();
+        boolean last;
+        do {
+            last = restarts.isDone();
+            List<Finding> findings = runDoctor(drill, "60s");
+            TERMINAL.println("Healthy fleet: "
+                    + findings.stream()
+                            .map(finding -> finding.severity() + " " + finding.rule())
+                            .distinct()
+                            .toList());
+            all.addAll(findings);
+        } while (!last);
+        restarts.get();
+        return all;
+    }
+
+    /** Starts or restarts each program, and waits until all have processed a record. */
+    private static void startInTurn(Drill drill, RealFleet fleet) throws Exception {
+        for (Program program : Program.values()) {
+            fleet.start(program, drill.clientAddress());
+        }
+        for (Program program : Program.values()) {
+            await(program.name())
+                    .atMost(Duration.ofMinutes(10))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> fleet.consumed(program) > 0);
+        }
+    }
+
+    /** Records the cluster into a file in {@code target}, for a period and then until an examination has ended. */
+    private static List<Finding> record(Drill drill, String file, Duration history, Callable<List<Finding>> examination)
+            throws Exception {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-        try (Recording recording = new Recording(file);
+        try (Recording recording = new Recording(Path.of("target", file));
                 Source source = open(drill)) {
-            Future<List<Finding>> findings =
-                    timer.schedule(() -> runDoctor(drill, "60s"), HISTORY.toSeconds(), TimeUnit.SECONDS);
+            Future<List<Finding>> findings = timer.schedule(examination, history.toSeconds(), TimeUnit.SECONDS);
             source.describeProducers(true);
             while (!findings.isDone()) {
                 for (Observation observation : source.poll(Duration.ofSeconds(1))) {
@@ -144,13 +208,15 @@ class DrillIT {
     private static List<Finding> runDoctor(Drill drill, String sampling) throws IOException {
         JavaProcess doctor = drill.command("doctor", "--format", "json", "--for", sampling);
         System.out.println(doctor.out());
-        assertThat(doctor.exitCode()).as(doctor.err()).isEqualTo(1);
+        assertThat(doctor.exitCode()).as(doctor.err()).isIn(0, 1);
         JsonNode findings = Json.mapper().readTree(doctor.out()).path("findings");
         // The mapper writes times but does not read them.
         findings.forEach(finding -> ((ObjectNode) finding).remove("since"));
-        return Json.mapper()
+        List<Finding> parsed = Json.mapper()
                 .readerForListOf(Finding.class)
                 .with(DeserializationFeature.READ_ENUMS_USING_TO_STRING)
                 .readValue(findings);
+        assertThat(doctor.exitCode()).isEqualTo(parsed.stream().anyMatch(Score::isAlarm) ? 1 : 0);
+        return parsed;
     }
 }

@@ -78,6 +78,20 @@ class DrillReplayTest {
         }
     }
 
+    /** The recording is from {@link DrillIT#healthyFleet}. */
+    @Test
+    void theHealthyFleetGetsOnlyAdviceAtEveryMomentOfItsRestarts() throws IOException {
+        Replay replay = new Replay(Replay.class.getResourceAsStream("fleet-60s.zst"));
+
+        for (int second = 0; second < replay.seconds(); second += 90) {
+            assertThat(replay.snapshots(second, replay.seconds()).stream()
+                            .flatMap(snapshot -> examine(snapshot).findings().stream()))
+                    .as("start at %d s", second)
+                    .isNotEmpty()
+                    .noneMatch(Score::isAlarm);
+        }
+    }
+
     @Test
     void onlyGroupsThatPushesDoNotDecideNeedSampling() throws IOException {
         Snapshot first = lastMinute(60).get(0);

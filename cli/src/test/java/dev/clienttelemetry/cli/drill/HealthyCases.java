@@ -25,6 +25,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.streams.KafkaStreams;
 
 /** Healthy applications that look like an incident. */
 final class HealthyCases {
@@ -69,6 +70,11 @@ final class HealthyCases {
                 healthy("exactly-once", HealthyCases::exactlyOnce),
                 healthy("exactly-once-streams", c -> c.input(10)
                         .streams(() -> {}, "processing.guarantee=exactly_once_v2", "transaction.timeout.ms=60000")),
+                healthy("stopped-streams", c -> {
+                    KafkaStreams streams = c.input(10).streams(() -> {});
+                    c.idleUntil(125);
+                    streams.close();
+                }),
                 healthy("transaction-marker", HealthyCases::transactionMarker),
                 healthy("broker-restart", HealthyCases::restartBroker),
                 healthy("connect-configs", HealthyCases::readLikeConnect),

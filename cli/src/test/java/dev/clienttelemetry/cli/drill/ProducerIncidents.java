@@ -37,6 +37,10 @@ final class ProducerIncidents {
                 new Scenario("produce-quota", "throttled-by-quota", c -> c.quota("writer", "producer_byte_rate", 4096)
                         .topic(1)
                         .produce(1, VALUE.repeat(6))),
+                new Scenario("produce-quota-no-push", "throttled-by-quota", c -> c.quota(
+                                "writer", "producer_byte_rate", 4096)
+                        .topic(1)
+                        .produce(1, VALUE.repeat(12), Clients.NO_PUSH)),
                 new Scenario("late-broker", "slow-broker", ProducerIncidents::useAllBrokers));
     }
 

@@ -111,8 +111,10 @@ public final class Replay {
 
     /** The recorder looked offsets up at its own start only, so its earlier samples answer the lookups of a later start. */
     private ClusterSample withLookups(ClusterSample sample) {
-        Set<TopicPartition> committed = sample.groups().stream()
-                .flatMap(group -> group.committed().keySet().stream())
+        Set<TopicPartition> consumed = sample.groups().stream()
+                .flatMap(group -> Stream.concat(
+                        group.committed().keySet().stream(),
+                        group.members().stream().flatMap(member -> member.assignment().stream())))
                 .collect(Collectors.toSet());
         List<TopicSample> topics = new ArrayList<>();
         for (TopicSample topic : sample.topics()) {
@@ -123,7 +125,7 @@ public final class Replay {
                             each.start(),
                             each.lastStable(),
                             each.end(),
-                            committed.contains(new TopicPartition(topic.name(), each.partition()))
+                            consumed.contains(new TopicPartition(topic.name(), each.partition()))
                                     ? earlierEnds(topic.name(), each.partition(), sample.timeMs())
                                     : Map.of(),
                             each.producers()))

@@ -19,7 +19,7 @@ record Score(List<Scenario> scenarios, List<Finding> findings) {
                 .anyMatch(scenario::owns);
     }
 
-    private static boolean isAlarm(Finding finding) {
+    static boolean isAlarm(Finding finding) {
         return finding.severity().isAtLeast(Severity.WARNING);
     }
 
@@ -27,15 +27,15 @@ record Score(List<Scenario> scenarios, List<Finding> findings) {
         return findings.stream().filter(finding -> concerns(finding, scenario));
     }
 
-    /** An incident needs an alarm by its rule and by no other. An empty group may be intended, so advice is right for it. */
+    /** An incident needs an alarm by its rule and by no other. A clean stop may be intended, so advice is right for it. */
     private boolean passes(Scenario scenario) {
         String rule = scenario.rule();
         return of(scenario).filter(Score::isAlarm).allMatch(finding -> finding.rule()
                         .equals(rule))
                 && (rule == null
                         || of(scenario)
-                                .anyMatch(finding ->
-                                        finding.rule().equals(rule) && isAlarm(finding) != rule.equals("group-empty")));
+                                .anyMatch(finding -> finding.rule().equals(rule)
+                                        && isAlarm(finding) != scenario.name().equals("abandoned")));
     }
 
     /** Returns the warnings and critical findings that concern a healthy case, or no scenario. */

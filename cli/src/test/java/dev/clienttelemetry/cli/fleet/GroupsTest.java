@@ -57,6 +57,27 @@ class GroupsTest {
     }
 
     @Test
+    void aMemberThatWorksOffOneLargeFetchHasARateAfterOneSample() {
+        for (int minute = 0; minute < 2; minute++) {
+            long timeMs = T + 60_000L * (minute - 1);
+            fleet.add(Records.of(1, "billing")
+                    .at(
+                            timeMs,
+                            PushBytes.cumulative(1, timeMs)
+                                    .resource("group_id", "g ")
+                                    .resource("group_member_id", "a")
+                                    .with(Signal.RECORDS_CONSUMED, 0)
+                                    .with(Signal.LAG, 5000, "topic", "t", "partition", "0")
+                                    .with(Signal.LEAD, 600 * minute, "topic", "t", "partition", "0")
+                                    .bytes()));
+        }
+        sample(T, "id", 9000, 600, "a");
+
+        assertThat(fleet.snapshot(T).instances().get(Records.id(1)).load().consumed())
+                .isEqualTo(10);
+    }
+
+    @Test
     void memberThatRejoinedKeepsItsInstance() {
         push("g-0", "member_id", "a");
         sample(T, "id", 0, 0, "a");

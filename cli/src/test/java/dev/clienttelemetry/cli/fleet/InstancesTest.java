@@ -10,6 +10,7 @@ import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.core.label.Label;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,5 +199,22 @@ class InstancesTest {
                         .series(Broker.Counter.INIT_PRODUCER_ID)
                         .values())
                 .containsExactly(0.0, 10.0, 13.0);
+    }
+
+    @Test
+    void aMalformedMetricThatIsNoSignalHidesOnlyTheListOfAllMetrics() {
+        Fleet keepingAll =
+                new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
+        byte[] push = PushBytes.cumulative(1, 1000)
+                .with(Signal.LAST_POLL, 7)
+                .gauge("other", 1)
+                .bytes();
+        push[new String(push, StandardCharsets.ISO_8859_1).indexOf("other")] = (byte) 0xff;
+
+        keepingAll.add(Records.of(1, "billing").at(1000, push));
+
+        Instance instance = keepingAll.snapshot(1000).instances().get(Records.id(1));
+        assertThat(instance.latest(Signal.LAST_POLL)).isEqualTo(7);
+        assertThat(instance.metrics()).isEmpty();
     }
 }

@@ -137,6 +137,7 @@ class ClientMetricsCliIT {
     }
 
     @Test
+    @Tag("extended")
     void saysWhyAListenerCannotBeUsed() throws Exception {
         String login = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
                 + " password=\"%s-secret\";";

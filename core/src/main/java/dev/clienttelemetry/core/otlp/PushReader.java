@@ -7,7 +7,6 @@ package dev.clienttelemetry.core.otlp;
 import dev.clienttelemetry.core.otlp.Push.Omission;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Reads OTLP {@code MetricsData} into a {@link Push}, in time and memory linear in its size. It merges equal resources,
@@ -25,7 +24,7 @@ public final class PushReader {
     private final Push push = new Push();
 
     private final TopicTwins twins = new TopicTwins(push);
-    private final Predicate<Utf8> excluded;
+    private final byte[][] excluded;
 
     /** The latest metric of each name and kind. Merging with an earlier one would reorder the points of a series. */
     private final HashIndex latestMetrics = new HashIndex();
@@ -44,23 +43,16 @@ public final class PushReader {
 
     /** Creates a reader that skips the metrics whose names start with one of the prefixes. */
     public PushReader(List<String> excludedPrefixes) {
-        this(startsWithAny(Utf8.encode(excludedPrefixes)));
+        excluded = Utf8.encode(excludedPrefixes);
     }
 
-    /** Creates a reader that skips the metrics whose names match. */
-    public PushReader(Predicate<Utf8> excluded) {
-        this.excluded = excluded;
-    }
-
-    private static Predicate<Utf8> startsWithAny(byte[][] prefixes) {
-        return name -> {
-            for (byte[] prefix : prefixes) {
-                if (name.startsWith(prefix)) {
-                    return true;
-                }
+    private boolean isExcluded(Utf8 name) {
+        for (byte[] prefix : excluded) {
+            if (name.startsWith(prefix)) {
+                return true;
             }
-            return false;
-        };
+        }
+        return false;
     }
 
     /**
@@ -152,7 +144,7 @@ public final class PushReader {
         metric.end = end;
         int nameEnd = afterString(b, Tag.NAME, start, end);
         metric.name.set(nameEnd == start ? start : Wire.content(b, start + 1), nameEnd);
-        if (excluded.test(metric.name)) {
+        if (isExcluded(metric.name)) {
             return;
         }
         metric.unitStart = afterString(b, Tag.DESCRIPTION, nameEnd, end);

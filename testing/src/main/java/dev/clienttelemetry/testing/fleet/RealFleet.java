@@ -33,8 +33,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Runs healthy applications of real frameworks, with default client ids and dots in topic names, on a cluster of one broker. Not
- * thread-safe.
+ * Runs healthy applications of real frameworks, with default client ids and dots in topic names. Topics have the cluster's
+ * default replication factor. Not thread-safe.
  *
  * <p>Our applications print {@code SENT} or {@code CONSUMED} for each record, and create no records while the file {@code paused}
  * exists. Connect and MirrorMaker get a known number of records.
@@ -44,6 +44,7 @@ public final class RealFleet implements AutoCloseable {
     public static final int WIDE_PARTITIONS = 1_000;
 
     private static final int PARTITIONS = 3;
+    private static final short DEFAULT_REPLICAS = -1;
     private static final int BATCH = 50;
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String LOG_LEVEL = "-Dlog4j2.level=INFO";
@@ -103,9 +104,10 @@ public final class RealFleet implements AutoCloseable {
                         "audit.v1",
                         "east.audit.v1",
                         "log.lines")
-                .map(topic -> new NewTopic(topic, PARTITIONS, (short) 1));
-        admin.createTopics(Stream.concat(narrow, Stream.of(new NewTopic("events.v1", WIDE_PARTITIONS, (short) 1)))
-                        .toList())
+                .map(topic -> new NewTopic(topic, PARTITIONS, DEFAULT_REPLICAS));
+        admin.createTopics(
+                        Stream.concat(narrow, Stream.of(new NewTopic("events.v1", WIDE_PARTITIONS, DEFAULT_REPLICAS)))
+                                .toList())
                 .all()
                 .get();
         spring = FleetSoftware.install(directory, "spring", "OrderService.java");
@@ -154,13 +156,13 @@ public final class RealFleet implements AutoCloseable {
                 east->west.enabled=true
                 east->west.topics=orders[.]v1,audit[.]v1
                 heartbeats.replication.enabled=false
-                replication.factor=1
-                checkpoints.topic.replication.factor=1
-                heartbeats.topic.replication.factor=1
-                offset-syncs.topic.replication.factor=1
-                offset.storage.replication.factor=1
-                status.storage.replication.factor=1
-                config.storage.replication.factor=1
+                replication.factor=-1
+                checkpoints.topic.replication.factor=-1
+                heartbeats.topic.replication.factor=-1
+                offset-syncs.topic.replication.factor=-1
+                offset.storage.replication.factor=-1
+                status.storage.replication.factor=-1
+                config.storage.replication.factor=-1
                 east.plugin.discovery=service_load
                 west.plugin.discovery=service_load
                 """.formatted(servers));
@@ -183,9 +185,9 @@ public final class RealFleet implements AutoCloseable {
                 offset.storage.topic=connect-offsets
                 status.storage.topic=connect-status
                 config.storage.topic=connect-configs
-                offset.storage.replication.factor=1
-                status.storage.replication.factor=1
-                config.storage.replication.factor=1
+                offset.storage.replication.factor=-1
+                status.storage.replication.factor=-1
+                config.storage.replication.factor=-1
                 plugin.discovery=service_load
                 """.formatted(servers, restPort));
         return connect.java(LOG_LEVEL, "org.apache.kafka.connect.cli.ConnectDistributed", "worker.properties");
