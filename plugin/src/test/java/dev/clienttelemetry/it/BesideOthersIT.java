@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A broker with the OpenTelemetry Java agent, another OpenTelemetry SDK with its OkHttp and Kotlin, another metrics reporter and a
  * second telemetry plugin: each does its work.
  */
+@Tag("extended")
 class BesideOthersIT {
     private static final String STRIMZI = "io.strimzi.kafka.metrics.KafkaPrometheusMetricsReporter";
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -346,6 +347,7 @@ class OwnMetricsIT {
 
     @Test
     @Order(8)
+    @Tag("extended")
     void silentInstancesExpireAfterAMinute() throws Exception {
         await().atMost(BrokerWithPlugin.ARRIVAL.plusMinutes(1))
                 .untilAsserted(() ->

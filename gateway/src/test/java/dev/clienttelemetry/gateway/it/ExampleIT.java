@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code examples/gateway/run.sh} runs, with the files beside it and the packaged jar. */
+@Tag("extended")
 class ExampleIT {
     @Test
     void theExampleSeesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {

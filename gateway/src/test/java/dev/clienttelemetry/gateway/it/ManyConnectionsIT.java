@@ -35,10 +35,12 @@ import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.message.PushTelemetryResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.CompressionType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A thousand connections that push, and a proxy with little memory. Prints what it took. */
+@Tag("extended")
 class ManyConnectionsIT {
     private static final int CONNECTIONS = 1_000;
     private static final int ROUNDS = 2;

@@ -12,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What Kroxylicious makes of a wrong filter configuration: its own parser passes over what it does not know. */
+@Tag("extended")
 class RefusedConfigurationIT {
     private static final Path JAR = Path.of(System.getProperty("gateway.jar"));
 

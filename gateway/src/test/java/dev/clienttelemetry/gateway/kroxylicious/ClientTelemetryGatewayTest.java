@@ -11,6 +11,7 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.gateway.CapturedWarnings;
 import dev.clienttelemetry.gateway.Gateway;
 import dev.clienttelemetry.gateway.Workers;
+import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import io.kroxylicious.proxy.plugin.PluginConfigurationException;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
@@ -34,6 +35,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.provider.ConfigProvider;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +44,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientTelemetryGatewayTest {
+    /** Without a backend, each close would wait for its last export. */
+    @AutoClose
+    private static OtlpReceiver backend;
+
     private final String name = UUID.randomUUID().toString();
     private final Map<String, Object> values = new HashMap<>();
     private final ClientTelemetryGateway factory = new ClientTelemetryGateway();
@@ -133,11 +140,22 @@ class ClientTelemetryGatewayTest {
         }
     }
 
+    @BeforeAll
+    static void startBackend() throws IOException {
+        backend = OtlpReceiver.start(request -> {});
+    }
+
     @BeforeEach
     void aConfiguration() throws IOException {
         CountingProvider.reset(null);
         values.put("name", name);
-        values.put("exporterConfig", Map.of("otel.exporter.otlp.endpoint", "http://127.0.0.1:1"));
+        values.put(
+                "exporterConfig",
+                Map.of(
+                        "otel.exporter.otlp.endpoint",
+                        backend.httpEndpoint().toString(),
+                        "otel.exporter.otlp.protocol",
+                        "http/protobuf"));
         values.put("subscriptions", Map.of("path", "/any", "provider", CountingProvider.class.getName()));
     }
 
