@@ -10,7 +10,9 @@ import dev.clienttelemetry.core.subscription.InvalidSourceException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.ForkJoinPool;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.protocol.ApiKeys;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -62,6 +64,8 @@ public final class RootCommand implements Runnable {
 
     /** Creates the parser of all commands. */
     public static CommandLine commandLine() {
+        // Loading Kafka's protocol classes takes as long as building the parser.
+        ForkJoinPool.commonPool().execute(ApiKeys::values);
         CommandLine command = new CommandLine(new RootCommand());
         command.setCaseInsensitiveEnumValuesAllowed(true);
         command.registerConverter(Path.class, new PathArgument());

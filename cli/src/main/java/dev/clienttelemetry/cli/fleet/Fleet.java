@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Coverage.SourceState;
 import dev.clienttelemetry.cli.fleet.Instances.Entry;
+import dev.clienttelemetry.cli.fleet.SignalReader.Reading;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.source.Observation;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -69,8 +71,27 @@ public final class Fleet {
 
     /** Adds an observation. A malformed record is counted and skipped. */
     public void add(Observation observation) {
+        add(observation, read(observation));
+    }
+
+    /** Adds observations in order. Reading the pushes is most of the work, so all cores do it. */
+    void addAll(List<Observation> observations) {
+        List<Optional<Reading>> readings =
+                observations.parallelStream().map(this::read).toList();
+        for (int i = 0; i < observations.size(); i++) {
+            add(observations.get(i), readings.get(i));
+        }
+    }
+
+    private Optional<Reading> read(Observation observation) {
+        return observation instanceof TopicRecord each && !each.record().isOfBroker()
+                ? instances.read(each.record())
+                : Optional.empty();
+    }
+
+    private void add(Observation observation, Optional<Reading> reading) {
         if (observation instanceof TopicRecord record) {
-            addRecord(record.record());
+            addRecord(record.record(), reading);
         } else if (observation instanceof TopicStatus status) {
             addStatus(status);
         } else if (observation instanceof ClusterSample sample) {
@@ -78,19 +99,23 @@ public final class Fleet {
         }
     }
 
-    private void addRecord(TelemetryRecord record) {
+    private void addRecord(TelemetryRecord record, Optional<Reading> reading) {
         newestRecordMs = Math.max(newestRecordMs, record.receivedMs());
         long nowMs = statusMs > 0 ? statusMs : newestRecordMs;
         try {
             if (record.isOfBroker()) {
                 brokers.add(record, nowMs);
             } else {
-                instances.add(record, nowMs);
+                reading.ifPresentOrElse(signals -> instances.add(record, signals, nowMs), () -> skip(nowMs));
             }
         } catch (MalformedPushException e) {
-            skipped++;
-            lastSkippedMs = nowMs;
+            skip(nowMs);
         }
+    }
+
+    private void skip(long nowMs) {
+        skipped++;
+        lastSkippedMs = nowMs;
     }
 
     private void addStatus(TopicStatus status) {

@@ -36,7 +36,7 @@ public final class FleetReader implements AutoCloseable {
     /** Replays the window of the topic, and waits for the first sample of the Admin API. */
     public Snapshot load(Progress progress) throws InterruptedException {
         while (!fleet.isLoaded()) {
-            source.poll(POLL).forEach(fleet::add);
+            fleet.addAll(source.poll(POLL));
             fleet.report(progress);
         }
         return snapshot(false);

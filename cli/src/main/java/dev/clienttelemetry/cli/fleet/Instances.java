@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Instance.State;
+import dev.clienttelemetry.cli.fleet.SignalReader.Reading;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.ArrayList;
@@ -14,15 +15,17 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Keeps the push histories of all instances within a budget. For one thread. */
 final class Instances {
     private static final int RECENT_PUSHES = 4;
     private static final int STEPS = 10;
     private static final long MIN_SILENCE_MS = 60_000;
+    private static final ThreadLocal<SignalReader> READERS = ThreadLocal.withInitial(SignalReader::new);
 
     private final Map<String, Entry> entries = new HashMap<>();
-    private final SignalReader reader = new SignalReader();
+
     private final FleetSettings settings;
     private final Retention retention;
     private final long maxBytes;
@@ -49,7 +52,16 @@ final class Instances {
         this.retention = new Retention(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
     }
 
-    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
+    /** Returns the signals of a record, unless it is malformed. Several threads may call this while none changes the instances. */
+    Optional<Reading> read(TelemetryRecord record) {
+        try {
+            return Optional.of(READERS.get().read(record.value(), !entries.containsKey(record.key())));
+        } catch (MalformedPushException e) {
+            return Optional.empty();
+        }
+    }
+
+    void add(TelemetryRecord record, Reading reading, long nowMs) {
         Entry entry = entries.get(record.key());
         if (record.isEnd()) {
             if (entry != null) {
@@ -63,11 +75,7 @@ final class Instances {
         }
         PushHistory previous = entry == null || arrival == Arrival.FIRST ? null : entry.history();
         PushHistory history = new PushHistory(
-                previous,
-                record,
-                reader.read(record.value(), previous == null),
-                retention,
-                settings.keepsMetrics().test(record));
+                previous, record, reading, retention, settings.keepsMetrics().test(record));
         pushes++;
         put(new Entry(record.key(), history, record.terminating() ? State.TERMINATED : State.ACTIVE, history.bytes()));
         if (bytes > maxBytes) {
