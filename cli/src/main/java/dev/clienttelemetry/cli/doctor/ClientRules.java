@@ -120,9 +120,8 @@ final class ClientRules {
         }
         Series unacknowledged = instance.series(Signal.SHARE_ACK_ERRORS);
         if (unacknowledged.increase() > 0) {
-            boolean persists = Trends.rises(Trends.tail(unacknowledged, 3 * Trends.RECENT_MS))
-                            .spanMs()
-                    >= 2 * Trends.RECENT_MS;
+            boolean persists = Trends.rises(unacknowledged).spanMs() >= 2 * Trends.RECENT_MS
+                    && Trends.tail(unacknowledged, 3 * Trends.RECENT_MS).increase() > 0;
             examination
                     .report(Rule.ACKNOWLEDGEMENTS_FAIL, persists ? Severity.WARNING : Severity.ADVICE, instance)
                     .evidence(Words.count(unacknowledged.increase(), "acknowledgement") + " failed.")

@@ -273,9 +273,17 @@ final class ConsumerRules {
                                 >= examination.limit(Threshold.LAG_SECONDS));
     }
 
+    private boolean wasBehindAtLastPoll() {
+        return reader.isPresent()
+                && backlog.stream()
+                        .anyMatch(each -> each.log().ageSeconds(each.position())
+                                        - (each.nowMs() - PollLoop.lastPollMs(reader.get())) / 1000.0
+                                >= examination.limit(Threshold.LAG_SECONDS));
+    }
+
     private boolean tooSlow(Pace pace) {
         if (!pace.losing()
-                || !wasBehindAtLastCommit()
+                || !(pace.pushed() ? wasBehindAtLastPoll() : wasBehindAtLastCommit())
                 || (!commits() && backlog.get(0).stalledMs() >= examination.limitMs(Threshold.COMMIT_SECONDS))) {
             return false;
         }

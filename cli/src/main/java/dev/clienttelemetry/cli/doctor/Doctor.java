@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.GroupType;
 
 /** Applies all rules to a snapshot. Stateless and thread-safe. */
 public final class Doctor {
@@ -76,6 +77,12 @@ public final class Doctor {
                         .filter(instance -> instance.is(ClientKind.PRODUCER)
                                 && instance.series(Signal.RECORD_ERRORS).isEmpty())
                         .map(Instance::clientId));
+        note(
+                notes,
+                "Lag is unknown for share groups",
+                snapshot.groups().values().stream()
+                        .filter(group -> group.type() == GroupType.SHARE)
+                        .map(Group::id));
         return List.copyOf(notes);
     }
 

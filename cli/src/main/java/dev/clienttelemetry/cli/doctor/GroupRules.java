@@ -55,6 +55,7 @@ final class GroupRules {
                 .or(this::pollIntervalExceeded)
                 .or(turnover::crashLoop)
                 .or(this::evicted)
+                .or(this::readsOutsideGroup)
                 .or(this::empty)
                 .or(this::noAssignment)
                 .or(turnover::rebalances);
@@ -134,10 +135,19 @@ final class GroupRules {
                         .allMatch(instance -> progress.instances().size() == 1
                                 || group.lastSampleMs() - ProducerLifecycle.startMs(instance) > 3 * Trends.MINUTE_MS);
         return progress.instances().stream()
-                .filter(instance -> instance.isActive() && PollLoop.losesMembership(instance, keepsMemberIds))
+                .filter(instance -> (instance.isActive() || rejoinsSilently(instance))
+                        && PollLoop.losesMembership(instance, keepsMemberIds))
                 .findFirst()
                 .map(instance -> PollLoop.reportLatePolls(
                         examination, stopped ? Severity.CRITICAL : Severity.WARNING, instance));
+    }
+
+    /** A Java client stops pushing for minutes after a failed push. */
+    private boolean rejoinsSilently(Instance instance) {
+        return instance.state() == Instance.State.SILENT
+                && group.formerMembers().size() > 1
+                && progress.changedWithin(Trends.MINUTE_MS)
+                && progress.instances().stream().noneMatch(examination::isPushing);
     }
 
     /** Finds a hung consumer that the group has already removed. */
@@ -172,6 +182,27 @@ final class GroupRules {
         return Optional.empty();
     }
 
+    private Optional<FindingBuilder> readsOutsideGroup() {
+        if (!group.members().isEmpty() || progress.changedWithin(2 * Trends.MINUTE_MS) || backlog.isEmpty()) {
+            return Optional.empty();
+        }
+        PartitionProgress worst = backlog.get(0);
+        return progress.instances().stream()
+                .filter(instance -> examination.isPushing(instance)
+                        && !instance.memberIds().isEmpty()
+                        && instance.lastMs() > group.firstSampleMs()
+                        && worst.waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS)
+                        && Trends.recent(instance, Signal.RECORDS_CONSUMED).increase() > 0)
+                .findFirst()
+                .map(instance -> examination
+                        .report(Rule.NO_COMMITS, Severity.WARNING, instance)
+                        .at(worst.id(), worst.offset())
+                        .since(worst.waitingSinceMs())
+                        .evidence("The consumer keeps reading, but it is no longer a member and commits nothing.")
+                        .remedy("Either its principal has lost READ on the group, or it cannot reach the group's "
+                                + "coordinator. Its log says which."));
+    }
+
     private Optional<FindingBuilder> empty() {
         if (!group.members().isEmpty()
                 || backlog.isEmpty()
@@ -188,7 +219,9 @@ final class GroupRules {
                 .filter(risk -> recentlyAlive || !risk.lost())
                 .map(RetentionRisk::severity)
                 .orElse(Severity.ADVICE);
-        if (!recentlyAlive && worst.waitedMs() >= stallMs && worst.waitedMs() < HOUR_MS / 4) {
+        if ((!recentlyAlive || progress.instances().stream().anyMatch(examination::isPushing))
+                && worst.waitedMs() >= stallMs
+                && worst.waitedMs() < HOUR_MS / 4) {
             examination.suspect(group);
         }
         Optional<Instance> last = progress.instances().stream().max(Comparator.comparingLong(Instance::lastMs));
@@ -276,7 +309,7 @@ final class GroupRules {
         }
         for (PartitionProgress partition : progress.partitions()) {
             Member owner = partition.offsets().owner();
-            if (owner == null || partition.waitsForTransaction()) {
+            if (owner == null || partition.waitsForTransaction() || readsOnlyAbortedRecords(partition)) {
                 continue;
             }
             Series end = partition.log().end();
@@ -295,28 +328,44 @@ final class GroupRules {
             boolean steady = activity.size() + 1 == (partition.lead().isEmpty() ? end : partition.lead()).size();
             long sinceMs = steady ? startMs : Math.max(startMs, activity.timeMs(0));
             boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
-            if (hasReadNothing(partition, activity.timeMs(0))) {
-                examination
-                        .report(Rule.PARTITION_STUCK, overdue ? Severity.CRITICAL : Severity.ADVICE, group)
-                        .cause(owner)
-                        .topic(partition.id().topic())
-                        .since(sinceMs)
-                        .evidence("Records arrive, but the consumer has read none, and the group has no offsets.")
-                        .remedy("Look for an exception of poll() in the application's log. Typical causes are "
-                                + "auto.offset.reset=none, missing READ on the topic, and a wrong deserializer. "
-                                + "Otherwise look for pause() without resume().");
-                continue;
-            }
-            examination
-                    .report(Rule.NO_COMMITS, overdue ? Severity.WARNING : Severity.ADVICE, group)
+            reportMissingOffsets(partition, overdue, activity.timeMs(0))
                     .cause(owner)
                     .topic(partition.id().topic())
-                    .since(sinceMs)
+                    .since(sinceMs);
+        }
+    }
+
+    private FindingBuilder reportMissingOffsets(PartitionProgress partition, boolean overdue, long arrivalMs) {
+        if (!hasReadNothing(partition, arrivalMs)) {
+            return examination
+                    .report(Rule.NO_COMMITS, overdue ? Severity.WARNING : Severity.ADVICE, group)
                     .evidence("Records arrive in assigned partitions, but the group has no committed offset.")
                     .consequence(
                             "After a restart or rebalance, auto.offset.reset makes the group skip or repeat records.")
                     .remedy(ConsumerRules.COMMIT_REMEDY);
         }
+        double throttleMs = partition.pushed(Signal.FETCH_THROTTLE);
+        FindingBuilder finding = examination
+                .report(
+                        throttleMs > 0 ? Rule.THROTTLED_BY_QUOTA : Rule.PARTITION_STUCK,
+                        overdue ? Severity.CRITICAL : Severity.ADVICE,
+                        group)
+                .evidence("Records arrive, but the consumer has read none, and the group has no offsets.");
+        return throttleMs > 0
+                ? finding.evidence(ClientRules.describeThrottling("fetch", throttleMs))
+                        .remedy(ClientRules.FETCH_QUOTA_REMEDY)
+                : finding.remedy("Look for an exception of poll() in the application's log. Typical causes are "
+                        + "auto.offset.reset=none, missing READ on the topic, and a wrong deserializer. "
+                        + "Otherwise look for pause() without resume().");
+    }
+
+    private static boolean readsOnlyAbortedRecords(PartitionProgress partition) {
+        return partition.positionMoves()
+                && partition.pushedLag().max() == 0
+                && partition
+                        .reader()
+                        .filter(reader -> reader.pushed(Signal.RECORDS_CONSUMED) == 0)
+                        .isPresent();
     }
 
     /** Returns whether the consumer has pushed after a record arrived, and its pushes count no record. */

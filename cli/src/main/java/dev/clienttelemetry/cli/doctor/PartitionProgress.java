@@ -112,7 +112,8 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
 
     /** Returns for how long samples have shown a backlog without a commit. */
     long stalledMs() {
-        return Math.min(waitedMs(), nowMs - offsets.committedSinceMs());
+        // With only two samples, the time between them may have been an outage.
+        return offsets.committed().size() == 2 ? 0 : Math.min(waitedMs(), nowMs - offsets.committedSinceMs());
     }
 
     /** Returns for how long pushes have shown the same position although records waited. */

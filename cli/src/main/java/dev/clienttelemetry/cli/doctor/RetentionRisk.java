@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Topic;
 import java.util.Comparator;
@@ -19,6 +20,8 @@ import java.util.Optional;
 record RetentionRisk(PartitionProgress partition, boolean lost, String evidence) {
     /** The share of the retained records or time that a group may be behind. */
     private static final double NEAR = 0.8;
+
+    private static final int SAMPLE_SKEW_SECONDS = 2;
 
     /** Returns the worst risk among partitions with a backlog. */
     static Optional<RetentionRisk> of(Examination examination, List<PartitionProgress> backlog) {
@@ -39,7 +42,11 @@ record RetentionRisk(PartitionProgress partition, boolean lost, String evidence)
         boolean readsAhead =
                 partition.positionMoves() && lead.min() > partition.pushedLag().max();
         double deleted = -Trends.tail(headroom, 2 * Trends.MINUTE_MS).min();
-        if (deleted > PartitionProgress.MARKER && !readsAhead) {
+        // The log start is sampled after the committed offset, so a purge of processed records can seem ahead of it.
+        double tolerance = Load.max(
+                PartitionProgress.MARKER,
+                SAMPLE_SKEW_SECONDS * partition.offsets().commitRate());
+        if (deleted > tolerance && !readsAhead) {
             return Optional.of(new RetentionRisk(
                     partition,
                     true,
@@ -51,7 +58,11 @@ record RetentionRisk(PartitionProgress partition, boolean lost, String evidence)
                 retention.matches("\\d{1,18}") && 1000 * partition.lagSeconds() >= NEAR * Long.parseLong(retention);
         boolean deleting = partition.log().start().increase() > 0
                 || (lead.latest() < lead.max() && partition.log().start().latest() > 0);
-        if (expires || (deleting && partition.lag() >= NEAR * (partition.lag() + headroom.latest()))) {
+        // An application that deletes its processed records keeps the log start at its offset.
+        if (expires
+                || (deleting
+                        && headroom.latest() != 0
+                        && partition.lag() >= NEAR * (partition.lag() + headroom.latest()))) {
             return Optional.of(new RetentionRisk(
                     partition,
                     false,

@@ -113,7 +113,12 @@ final class SendRules {
         double queuedMs = recent(Signal.QUEUE_TIME).max();
         // A backlog of throttled requests fills the connection that pushes use too.
         boolean silenced = producer.state() != Instance.State.TERMINATED && !examination.isPushing(producer);
-        boolean harmful = silenced || throttle.max() >= LONG_WAIT_MS || queuedMs >= LONG_WAIT_MS;
+        // Records also wait without a quota, for linger.ms.
+        double usualMs = producer.series(Signal.PRODUCE_THROTTLE).min() == 0
+                ? producer.series(Signal.QUEUE_TIME).min()
+                : 0;
+        boolean harmful = throttle.latest() > 0
+                && (silenced || throttle.max() >= LONG_WAIT_MS || queuedMs - usualMs >= LONG_WAIT_MS);
         double failed = recent(Signal.RECORD_ERRORS).increase();
         Severity severity = harmful && failed > 0
                 ? Severity.CRITICAL
@@ -221,7 +226,10 @@ final class SendRules {
         } else {
             finding.remedy("Log the exception that send() passes to its callback. Typical causes are "
                     + "records above max.request.size or the topic's max.message.bytes, invalid "
-                    + "records, and expiry after delivery.timeout.ms.");
+                    + "records, and expiry after delivery.timeout.ms."
+                    + (producer.transactionalId().isEmpty()
+                            ? ""
+                            : " Records also fail if their transaction is aborted or exceeds transaction.timeout.ms."));
         }
     }
 

@@ -66,6 +66,11 @@ final class Trends {
         return rises;
     }
 
+    /** Returns the time from which all series have values. None may be empty. */
+    static long commonStartMs(Collection<Series> parts) {
+        return parts.stream().mapToLong(part -> part.timeMs(0)).max().orElse(0);
+    }
+
     /** Adds series up at the times of the longest one. */
     static Series sum(Collection<Series> parts) {
         Series longest =

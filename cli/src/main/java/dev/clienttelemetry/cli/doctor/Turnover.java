@@ -92,7 +92,7 @@ final class Turnover {
                 || seenByPeers
                 || blocksItself(joined)
                 || (survivor && diesBeforePushing(joined));
-        if (!loop || isPeriodicJob()) {
+        if (!loop || isRedeployed() || isPeriodicJob()) {
             return Optional.empty();
         }
         FindingBuilder finding = examination
@@ -123,6 +123,19 @@ final class Turnover {
         return Optional.of(finding);
     }
 
+    /** Recognizes several deployments in a row: each member ran for a while and closed, and no record waits. */
+    private boolean isRedeployed() {
+        List<Instance> ended = progress.instances().stream()
+                .filter(instance -> !examination.isPushing(instance))
+                .toList();
+        return ended.size() >= Math.max(1, group.formerMembers().size())
+                && ended.stream()
+                        .allMatch(instance -> instance.state() == Instance.State.TERMINATED && isLongLived(instance))
+                && !hasExcessRebalances()
+                && progress.backlog().stream()
+                        .allMatch(each -> each.waitedMs() < examination.limitMs(Threshold.STALL_SECONDS));
+    }
+
     /** A job keeps up, and its members start together and leave the group empty between two runs. */
     private boolean isPeriodicJob() {
         boolean undecided = progress.observedMs() < Trends.RECENT_MS;
@@ -131,11 +144,15 @@ final class Turnover {
         }
         long observedMs =
                 Math.min(progress.observedMs(), examination.snapshot().window().toMillis());
+        // A member lives for about one period longer than the samples show.
+        long periodMs = group.partitions().isEmpty()
+                ? 0
+                : group.partitions().get(0).committed().last(2).spanMs();
         long occupiedMs = 0;
         long endMs = group.lastSampleMs() - observedMs;
         for (Life life :
                 members.stream().sorted(Comparator.comparingLong(Life::fromMs)).toList()) {
-            occupiedMs += Math.max(0, life.toMs() - Math.max(endMs, life.fromMs()));
+            occupiedMs += Math.max(0, life.toMs() - Math.max(endMs, life.fromMs() - periodMs));
             endMs = Math.max(endMs, life.toMs());
         }
         long lastCommitMs = group.partitions().stream()
@@ -159,9 +176,7 @@ final class Turnover {
         boolean rebalancing = !group.members().isEmpty() && group.state() != GroupState.STABLE;
         String remedy = "The coordinator's log gives the reason for each rebalance. Look for members that "
                 + "restart, miss heartbeats, poll late, or change their subscription.";
-        if (rebalancing
-                && progress.byConsumer().isEmpty()
-                && progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS))) {
+        if (rebalancing && progress.stalledFor(examination.limitMs(Threshold.STALL_SECONDS))) {
             // A rebalance waits for every member to poll.
             Optional<Instance> hung = progress.instances().stream()
                     .filter(instance -> examination.isPushing(instance)
@@ -172,8 +187,9 @@ final class Turnover {
                 return hung.map(instance -> PollLoop.reportHung(examination, Severity.CRITICAL, instance)
                         .consequence("The group's rebalance waits for this member."));
             }
-            if (progress.backlog().stream()
-                    .anyMatch(each -> each.waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS))) {
+            if (progress.byConsumer().isEmpty()
+                    && progress.backlog().stream()
+                            .anyMatch(each -> each.waitedMs() >= examination.limitMs(Threshold.COMMIT_SECONDS))) {
                 return Optional.of(examination
                         .report(Rule.REBALANCES, Severity.WARNING, group)
                         .evidence("The group is in the state " + group.state() + " and commits nothing.")
@@ -246,8 +262,9 @@ final class Turnover {
                                 .count()
                         == 1
                 && progress.instances().stream().noneMatch(Turnover::isLongLived)
-                && group.members().stream()
-                        .anyMatch(member -> member.assignment().isEmpty())
+                && (group.state() != GroupState.STABLE
+                        || group.members().stream()
+                                .anyMatch(member -> member.assignment().isEmpty()))
                 && progress.partitions().stream()
                         .anyMatch(each -> each.offsets().lag().max()
                                 > Math.max(

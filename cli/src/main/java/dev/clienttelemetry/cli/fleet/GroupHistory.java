@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Accumulates the samples of one group. For one thread. */
 final class GroupHistory {
     private static final int MAX_FORMER_MEMBERS = 200;
-    /** Longer than any pause between two samples. */
-    private static final long OUTAGE_MS = 90_000;
+    private static final long MIN_OUTAGE_MS = 15_000;
 
     private static final Comparator<TopicPartition> PARTITION_ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
@@ -100,19 +99,24 @@ final class GroupHistory {
         Offsets before = offsets.get(log.id());
         if (before == null
                 || !before.topicId().equals(topicId)
+                || followsOutage(before.log().end())
                 || (committed == null && !before.committed().isEmpty())) {
             before = new Offsets(topicId, log, Series.EMPTY, lastMs, Series.EMPTY);
         }
-        // Consumers cannot commit either while the cluster is away, so that time is no standstill.
-        long gapMs = lastMs - before.log().end().timeMs(before.log().end().size() - 1);
-        long sinceMs = before.sinceMs() + (gapMs > OUTAGE_MS ? gapMs : 0);
+
         double offset = committed == null ? Double.NaN : committed.doubleValue();
         return new Offsets(
                 topicId,
                 log,
                 retention.append(before.committed(), lastMs, offset),
-                committed == null || offset == before.committed().latest() ? sinceMs : lastMs,
+                committed == null || offset == before.committed().latest() ? before.sinceMs() : lastMs,
                 retention.append(before.lag(), lastMs, Math.max(0, log.end().latest() - offset)));
+    }
+
+    /** Detects missed samples of a partition. Its consumers could not work either, so no trend or standstill may span that time. */
+    private boolean followsOutage(Series samples) {
+        long gapMs = lastMs - samples.timeMs(samples.size() - 1);
+        return samples.size() > 1 && gapMs >= samples.last(2).spanMs() + MIN_OUTAGE_MS;
     }
 
     private void updateMembers(GroupSample sample, Retention retention) {

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param log the offsets of the partition itself
  * @param owner the member to which the partition is assigned
  * @param committed the committed offsets; empty if the group has none
- * @param committedSinceMs the first sample with the current committed offset, or without any, plus later outages of the
- *     cluster. May be before the window
+ * @param committedSinceMs the first sample with the current committed offset, or without any, since the last outage. May be before the window
  * @param lag the end offset minus the committed offset, at the times of {@code committed}
  * @param lagSeconds the estimated age of the oldest uncommitted record, at most an hour
  */

@@ -353,6 +353,82 @@ class DoctorTest {
     }
 
     @Test
+    void theLagThatAnOutageLeavesIsNoTrend() {
+        seconds(60, 5).forEach(second -> sample(second, group("billing", 10L * second, "m")));
+        sample(125, group("billing", 620, "m"));
+
+        assertThat(findings(125)).allMatch(finding -> finding.severity() == Severity.ADVICE);
+    }
+
+    @Test
+    void aConsumerWhoseBatchesOutlastTheSamplingIsJudgedByItsPosition() {
+        seconds(360, 60)
+                .forEach(second -> push(second, push -> member(push)
+                        .with(Signal.LAST_POLL, second % 100)
+                        .with(Signal.POLL_INTERVAL_MAX, 100_000)
+                        .with(Signal.POLL_IDLE, 0)
+                        .with(Signal.LEAD, 500 * (second / 100 + 1), "topic", "orders", "partition", "0")));
+        seconds(370, 5)
+                .forEach(second -> sample(
+                        second, second < 310 ? new GroupSample[0] : new GroupSample[] {group("billing", 1500, "m")}));
+
+        assertThat(verdicts(370)).containsExactly("warning lag-grows");
+    }
+
+    @Test
+    void aConsumerThatReadsOutsideItsGroupIsNoEmptyGroup() {
+        seconds(300, 60).forEach(second -> {
+            push(second, push -> member(push).with(Signal.RECORDS_CONSUMED, 10 * second));
+            sample(second, group("billing", 0));
+        });
+
+        assertThat(verdicts(300)).containsExactly("warning no-commits");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, ''", "false, warning crash-loop"})
+    void membersThatCloseAfterAWhileAreDeployments(boolean close, String expected) {
+        seconds(330, 10).forEach(second -> {
+            String member = "m" + second / 100;
+            fleet.add(Records.of(second / 100, "billing")
+                    .with("terminating", Boolean.toString(close && second % 100 == 90))
+                    .at(
+                            ms(second),
+                            PushBytes.cumulative(1, ms(second))
+                                    .resource("group_id", "billing")
+                                    .resource("group_member_id", member)
+                                    .with(Signal.LAST_POLL, 0)
+                                    .bytes()));
+            sample(second, group("billing", 10L * second, member));
+        });
+
+        assertThat(String.join(", ", verdicts(330))).isEqualTo(expected);
+    }
+
+    @Test
+    void lingeringIsNoHarmOfAQuota() {
+        seconds(120, 60)
+                .forEach(second -> push(second, push -> push.with(Signal.PRODUCE_THROTTLE, second)
+                        .with(Signal.QUEUE_TIME, 2000 + second)));
+
+        assertThat(verdicts(120)).containsExactly("advice throttled-by-quota");
+    }
+
+    @Test
+    void aCommitOfOneRecordAfterABatchIsNoRate() {
+        seconds(400, 5)
+                .forEach(second -> sample(
+                        second,
+                        second < 340
+                                ? new GroupSample[0]
+                                : new GroupSample[] {
+                                    group("billing", second < 355 ? 3000 : second < 400 ? 3500 : 3501, "m")
+                                }));
+
+        assertThat(findings(400)).allMatch(finding -> finding.severity() == Severity.ADVICE);
+    }
+
+    @Test
     void aSteadyDelayIsAdvice() {
         seconds(400, 5).forEach(second -> sample(second, group("retries", Math.max(0, 10L * (second - 120)), "m")));
 
