@@ -234,8 +234,7 @@ final class ConsumerRules {
                         each.log().end().currentRate(),
                         Trends.tail(each.lead(), Trends.RECENT_MS).rate()))
                 .reduce(0, Load::sum);
-        // A consumer that works off a large fetch counts its records all at once, so only one at the end of its logs is
-        // judged.
+        // A consumer with a backlog counts a large fetch all at once, so it must be at the end of its logs.
         return recent(Signal.RECORDS_CONSUMED).rate() > REREAD_FACTOR * arriving
                 && partitions.stream()
                         .allMatch(each ->

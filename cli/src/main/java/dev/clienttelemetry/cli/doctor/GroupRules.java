@@ -69,7 +69,9 @@ final class GroupRules {
             return;
         }
         progress.byConsumer().forEach(partitions -> new ConsumerRules(examination, progress, partitions).examine());
-        neverCommitted();
+        if (hasNoOffsets()) {
+            new MissingOffsets(examination, progress).examine();
+        }
         unreadTopics();
     }
 
@@ -250,20 +252,17 @@ final class GroupRules {
 
     /** Kafka Streams commits when it is stopped, but not after an exception. It ends too soon to push the failed thread. */
     private boolean closedWithoutCommit(Instance instance) {
+        if (!instance.is(ClientKind.STREAMS) || instance.state() != Instance.State.TERMINATED) {
+            return false;
+        }
         Map<TopicPartition, Series> leads = instance.byPartition(Signal.LEAD);
-        return instance.is(ClientKind.STREAMS)
-                && instance.state() == Instance.State.TERMINATED
-                && backlog.stream()
-                        .anyMatch(each -> each.log().start().first()
-                                        + leads.getOrDefault(each.id(), Series.EMPTY)
-                                                .latest()
-                                > each.offset()
-                                        + PartitionProgress.MARKER
-                                        + LAST_POLL_SECONDS
-                                                * Load.max(
-                                                        each.log().end().rate(),
-                                                        instance.series(Signal.RECORDS_CONSUMED)
-                                                                .rate()));
+        double read = instance.series(Signal.RECORDS_CONSUMED).rate();
+        return backlog.stream().anyMatch(each -> {
+            Series lead = leads.getOrDefault(each.id(), Series.EMPTY);
+            double uncommitted = each.log().start().first() + lead.latest() - each.offset();
+            double onePoll = LAST_POLL_SECONDS * Load.max(each.log().end().rate(), read);
+            return uncommitted > onePoll + PartitionProgress.MARKER;
+        });
     }
 
     private Optional<FindingBuilder> noAssignment() {
@@ -301,79 +300,5 @@ final class GroupRules {
                 .remedy("Either the subscribed topic or pattern matches no topic, or the "
                         + "principal may not describe it. Run kafka-topics.sh --list with "
                         + "the application's credentials, and compare."));
-    }
-
-    private void neverCommitted() {
-        if (!hasNoOffsets()) {
-            return;
-        }
-        for (PartitionProgress partition : progress.partitions()) {
-            Member owner = partition.offsets().owner();
-            if (owner == null || partition.waitsForTransaction() || readsOnlyAbortedRecords(partition)) {
-                continue;
-            }
-            Series end = partition.log().end();
-            if (partition.lead().isEmpty()
-                    && end.latest() > partition.log().start().latest()
-                    && progress.observedMs() < Trends.MINUTE_MS) {
-                examination.suspect(group);
-            }
-            Series activity = Trends.rises(partition.lead().isEmpty() ? end : partition.lead());
-            if (activity.spanMs() < stallMs / 2) {
-                continue;
-            }
-            // If records have flowed during the whole history, they are taken to have flowed since the consumer
-            // started.
-            long startMs = partition.reader().map(ProducerLifecycle::startMs).orElse(owner.firstSeenMs());
-            boolean steady = activity.size() + 1 == (partition.lead().isEmpty() ? end : partition.lead()).size();
-            long sinceMs = steady ? startMs : Math.max(startMs, activity.timeMs(0));
-            boolean overdue = partition.nowMs() - sinceMs >= examination.limitMs(Threshold.COMMIT_SECONDS);
-            reportMissingOffsets(partition, overdue, activity.timeMs(0))
-                    .cause(owner)
-                    .topic(partition.id().topic())
-                    .since(sinceMs);
-        }
-    }
-
-    private FindingBuilder reportMissingOffsets(PartitionProgress partition, boolean overdue, long arrivalMs) {
-        if (!hasReadNothing(partition, arrivalMs)) {
-            return examination
-                    .report(Rule.NO_COMMITS, overdue ? Severity.WARNING : Severity.ADVICE, group)
-                    .evidence("Records arrive in assigned partitions, but the group has no committed offset.")
-                    .consequence(
-                            "After a restart or rebalance, auto.offset.reset makes the group skip or repeat records.")
-                    .remedy(ConsumerRules.COMMIT_REMEDY);
-        }
-        double throttleMs = partition.pushed(Signal.FETCH_THROTTLE);
-        FindingBuilder finding = examination
-                .report(
-                        throttleMs > 0 ? Rule.THROTTLED_BY_QUOTA : Rule.PARTITION_STUCK,
-                        overdue ? Severity.CRITICAL : Severity.ADVICE,
-                        group)
-                .evidence("Records arrive, but the consumer has read none, and the group has no offsets.");
-        return throttleMs > 0
-                ? finding.evidence(ClientRules.describeThrottling("fetch", throttleMs))
-                        .remedy(ClientRules.FETCH_QUOTA_REMEDY)
-                : finding.remedy("Look for an exception of poll() in the application's log. Typical causes are "
-                        + "auto.offset.reset=none, missing READ on the topic, and a wrong deserializer. "
-                        + "Otherwise look for pause() without resume().");
-    }
-
-    private static boolean readsOnlyAbortedRecords(PartitionProgress partition) {
-        return partition.positionMoves()
-                && partition.pushedLag().max() == 0
-                && partition
-                        .reader()
-                        .filter(reader -> reader.pushed(Signal.RECORDS_CONSUMED) == 0)
-                        .isPresent();
-    }
-
-    /** Returns whether the consumer has pushed after a record arrived, and its pushes count no record. */
-    private static boolean hasReadNothing(PartitionProgress partition, long arrivalMs) {
-        return partition.lead().isEmpty()
-                && partition
-                        .reader()
-                        .filter(reader -> reader.lastMs() > arrivalMs && reader.pushed(Signal.RECORDS_CONSUMED) == 0)
-                        .isPresent();
     }
 }

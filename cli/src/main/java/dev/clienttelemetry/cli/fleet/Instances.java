@@ -22,10 +22,9 @@ final class Instances {
     private static final int RECENT_PUSHES = 4;
     private static final int STEPS = 10;
     private static final long MIN_SILENCE_MS = 60_000;
-    private static final ThreadLocal<SignalReader> READERS = ThreadLocal.withInitial(SignalReader::new);
 
     private final Map<String, Entry> entries = new HashMap<>();
-
+    private final ThreadLocal<SignalReader> readers = ThreadLocal.withInitial(SignalReader::new);
     private final FleetSettings settings;
     private final Retention retention;
     private final long maxBytes;
@@ -55,7 +54,7 @@ final class Instances {
     /** Returns the signals of a record, unless it is malformed. Several threads may call this while none changes the instances. */
     Optional<Reading> read(TelemetryRecord record) {
         try {
-            return Optional.of(READERS.get().read(record.value(), !entries.containsKey(record.key())));
+            return Optional.of(readers.get().read(record.value(), !entries.containsKey(record.key())));
         } catch (MalformedPushException e) {
             return Optional.empty();
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Extracts the signals from pushes. It knows the attribute names of both the Java client and librdkafka. For one thread. */
 final class SignalReader {
     /** Names end alike, mostly with {@code .total}, {@code .rate}, {@code .avg} or {@code .max}. They differ this far from the end. */
-    private static final int TELLING_BYTE = 7;
+    private static final int HASHED_BYTE = 7;
 
     private static final int SLOTS = 1 << 12;
     /** A hash table that rejects most other names by their length and one byte. */
@@ -66,14 +66,14 @@ final class SignalReader {
                 .collect(Collectors.groupingBy(Signal::metric))
                 .forEach((metric, signals) -> {
                     byte[] name = utf8(metric);
-                    int slot = slot(name.length, name[name.length - TELLING_BYTE]);
+                    int slot = slot(name.length, name[name.length - HASHED_BYTE]);
                     names[slot] = new Name(name, ClientKind.bitOf(metric), signals, names[slot]);
                 });
         return names;
     }
 
-    private static int slot(int length, byte telling) {
-        return (32 * length + telling) & (SLOTS - 1);
+    private static int slot(int length, byte hashedByte) {
+        return (32 * length + hashedByte) & (SLOTS - 1);
     }
 
     /**
@@ -90,7 +90,6 @@ final class SignalReader {
                 Name name = find(metric.name());
                 kinds |= name == null ? ClientKind.bitOf(metric.name()) : name.kindBit();
                 if (name != null && metric.isNumber()) {
-
                     for (int i = 0; i < name.signals().size(); i++) {
                         readPoints(metric, name.signals().get(i), points);
                     }
@@ -111,7 +110,7 @@ final class SignalReader {
 
     private static @Nullable Name find(Utf8 metric) {
         int length = metric.length();
-        Name name = length < TELLING_BYTE ? null : NAMES[slot(length, metric.byteAt(length - TELLING_BYTE))];
+        Name name = length < HASHED_BYTE ? null : NAMES[slot(length, metric.byteAt(length - HASHED_BYTE))];
         while (name != null && !metric.is(name.utf8())) {
             name = name.next();
         }

@@ -30,6 +30,7 @@ import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -151,6 +152,9 @@ final class TopicSampler {
         lookedUp.retainAll(ends.keySet());
         Map<TopicPartition, Long> lowestCommitted = new HashMap<>();
         for (GroupSample group : groups) {
+            if (group.type() == GroupType.SHARE) {
+                continue;
+            }
             // All records of an assigned partition without an offset are uncommitted.
             Map<TopicPartition, Long> offsets = new HashMap<>(group.committed());
             group.members()

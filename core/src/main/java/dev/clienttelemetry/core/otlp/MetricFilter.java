@@ -16,11 +16,14 @@ public final class MetricFilter {
     private static final byte[] PATH = {Tag.RESOURCE_METRICS, Tag.SCOPE_METRICS, Tag.METRICS};
 
     private static final int MAX_LENGTH_BITS = 28;
+    /** Fits most pushes. Nothing of a larger one is retained. */
+    private static final int SCRATCH_BYTES = 65_536;
 
     private final Predicate<Utf8> keeps;
     private final Push source = new Push();
     private final Utf8 name = new Utf8(source);
-    private byte[] out = {};
+    private final byte[] scratch = new byte[SCRATCH_BYTES];
+    private byte[] out = scratch;
     private int size;
 
     /** Creates a filter. The names that it passes to {@code keeps} may be invalid UTF-8. */
@@ -33,7 +36,10 @@ public final class MetricFilter {
         source.bytes = payload;
         out = out.length < payload.length ? new byte[payload.length] : out;
         size = 0;
-        return copyFields(payload, 0, payload.length, 0) ? Arrays.copyOf(out, size) : payload;
+        byte[] filtered = copyFields(payload, 0, payload.length, 0) ? Arrays.copyOf(out, size) : payload;
+        out = scratch;
+        source.bytes = scratch;
+        return filtered;
     }
 
     private boolean copyFields(byte[] b, int start, int end, int depth) {

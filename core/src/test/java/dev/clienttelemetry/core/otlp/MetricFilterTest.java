@@ -6,10 +6,12 @@ package dev.clienttelemetry.core.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.clienttelemetry.testing.otlp.Payloads;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,11 +47,14 @@ class MetricFilterTest {
     @FieldSource("PAYLOADS")
     void removesTheSameMetricsAsTheOfficialClasses(String name) throws Exception {
         byte[] payload = Payloads.read(name);
+        byte[] large = ByteString.copyFrom(Collections.nCopies(200, ByteString.copyFrom(payload)))
+                .toByteArray();
 
         byte[] filtered = filter.apply(payload);
 
         assertThat(filtered).hasSizeLessThan(payload.length);
         assertThat(MetricsData.parseFrom(filtered)).isEqualTo(averages(payload));
+        assertThat(MetricsData.parseFrom(filter.apply(large))).isEqualTo(averages(large));
     }
 
     @ParameterizedTest
