@@ -305,6 +305,8 @@
                     <version>3.5.5</version>
                     <configuration>
                         <forkCount>${it.forks}</forkCount>
+                        <!-- The output has its own file. The summary parses the XML reports. -->
+                        <enableOutErrElements>false</enableOutErrElements>
                         <runOrder>${test.order}</runOrder>
                         <systemPropertyVariables>
                             <!-- The tests fetch Kafka with Maven: from where this build fetches what it needs. Alone,

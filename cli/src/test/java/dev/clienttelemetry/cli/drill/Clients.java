@@ -275,8 +275,10 @@ final class Clients {
         configuration.put("default.key.serde", Serdes.StringSerde.class);
         configuration.put("default.value.serde", Serdes.StringSerde.class);
         KafkaStreams streams = new KafkaStreams(topology.build(), new StreamsConfig(configuration));
-        drill.closeAtEnd(() -> streams.close(Duration.ZERO));
-        streams.setUncaughtExceptionHandler(e -> onFailure);
+        // A stream thread that outlives its cluster reconnects in a busy loop.
+        drill.closeAtEnd(() -> streams.close(Duration.ofMinutes(1)));
+        streams.setUncaughtExceptionHandler(
+                e -> drill.hasEnded() ? StreamThreadExceptionResponse.SHUTDOWN_CLIENT : onFailure);
         streams.start();
         return streams;
     }

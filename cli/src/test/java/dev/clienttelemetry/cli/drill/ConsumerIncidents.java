@@ -14,7 +14,6 @@ import static dev.clienttelemetry.cli.drill.Clients.work;
 
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /** The incidents that consumers cause. */
@@ -57,7 +56,7 @@ final class ConsumerIncidents {
                         .python("late", FOREVER)),
                 new Scenario("failing-streams", "streams-thread-failed", ConsumerIncidents::failStreams),
                 new Scenario("hung-streams", "consumer-hung", c -> c.input(10)
-                        .streams(() -> pause(c.seconds() > 2 * FAULT_SECOND ? 600_000 : 0))),
+                        .streams(() -> c.drill().pause(c.seconds() > 2 * FAULT_SECOND ? 600_000 : 0))),
                 new Scenario("crashing-new-protocol", "crash-loop", c -> crashLoop(c, NEW_PROTOCOL)),
                 new Scenario("crashing-long-session", "crash-loop", c -> crashLoop(c)),
                 new Scenario("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
@@ -70,7 +69,8 @@ final class ConsumerIncidents {
                         .consume(work(100), SMALL_BATCHES, NO_PUSH)),
                 new Scenario(
                         "slow-python", "lag-grows", c -> c.input(10, 10, 10).python("slow", FOREVER)),
-                new Scenario("slow-streams", "lag-grows", c -> c.input(30, 30).streams(() -> pause(40))),
+                new Scenario("slow-streams", "lag-grows", c -> c.input(30, 30)
+                        .streams(() -> c.drill().pause(40))),
                 new Scenario("skewed", "hot-partition", ConsumerIncidents::skew),
                 new Scenario("overtaken", "retention-risk", c -> c.topic(1, "retention.ms=60000", "segment.ms=10000")
                         .feed(30)
@@ -183,17 +183,9 @@ final class ConsumerIncidents {
     private static void failStreams(Clients c) throws Exception {
         c.input(10).streams(() -> {
             if (c.seconds() > FAULT_SECOND) {
-                pause(20_000);
+                c.drill().pause(20_000);
                 throw new IllegalStateException("cannot process the record");
             }
         });
-    }
-
-    private static void pause(long ms) {
-        try {
-            Thread.sleep(ms);
-        } catch (InterruptedException e) {
-            throw new InterruptException(e);
-        }
     }
 }

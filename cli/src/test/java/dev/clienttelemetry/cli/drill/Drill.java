@@ -24,11 +24,14 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A cluster with the plugin and the recommended subscriptions, and the threads of the scenarios that run on it. */
@@ -44,6 +47,7 @@ final class Drill implements AutoCloseable {
     private Admin admin;
     private Duration pushInterval;
     private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final CountDownLatch ended = new CountDownLatch(1);
     private final Deque<AutoCloseable> resources = new ConcurrentLinkedDeque<>();
     private final Queue<Exception> failures = new ConcurrentLinkedQueue<>();
 
@@ -145,12 +149,25 @@ final class Drill implements AutoCloseable {
             try {
                 task.run();
             } catch (Exception e) {
-                if (!threads.isShutdown()) {
+                if (!hasEnded()) {
                     failures.add(new IllegalStateException("scenario " + name + " failed: " + e, e));
                     System.err.println("Scenario " + name + " failed: " + e);
                 }
             }
         });
+    }
+
+    /** Blocks a thread that the drill does not own, at most until the drill ends. */
+    void pause(long ms) {
+        try {
+            ended.await(ms, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+    }
+
+    boolean hasEnded() {
+        return ended.getCount() == 0;
     }
 
     void closeAtEnd(AutoCloseable resource) {
@@ -184,6 +201,7 @@ final class Drill implements AutoCloseable {
 
     @Override
     public void close() {
+        ended.countDown();
         threads.shutdownNow();
         try (cluster) {
             for (AutoCloseable resource : resources) {
