@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,9 +35,15 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -256,6 +263,7 @@ class OwnMetricsIT {
     @Test
     @Order(5)
     void theDocumentedTableIsWhatTheBrokerExposes() throws Exception {
+        Metric delay = exceedAQuota();
         Set<String> documentedMBeans = new TreeSet<>();
         Map<String, Set<String>> documentedOtel = new TreeMap<>();
         for (List<String> row : MetricsPage.rows("## The table")) {
@@ -285,6 +293,7 @@ class OwnMetricsIT {
                     new TreeSet<>(MetricsPage.codes(row.get(1))));
         }
         Map<String, Set<String>> exposed = new TreeMap<>();
+        exposed.put(delay.getName() + " in " + delay.getUnit(), new TreeSet<>(attributeKeys(delay)));
         for (Metric metric : own().values().stream().flatMap(List::stream).toList()) {
             exposed.computeIfAbsent(metric.getName() + " in " + metric.getUnit(), name -> new TreeSet<>())
                     .addAll(attributeKeys(metric));
@@ -292,6 +301,41 @@ class OwnMetricsIT {
 
         assertThat(jmx.ours()).isEqualTo(documentedMBeans);
         assertThat(exposed).isEqualTo(documentedOtel);
+    }
+
+    /** Returns the metric of the delay, which exists only while a quota is exceeded. */
+    private static Metric exceedAQuota() throws Exception {
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers",
+                broker.node().bootstrapServer(KafkaCluster.DEFAULT_LISTENER),
+                "client.id",
+                "loader",
+                "enable.metrics.push",
+                false);
+        try (Admin admin = Admin.create(settings);
+                var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            admin.createTopics(List.of(new NewTopic("load", 1, (short) 1)))
+                    .all()
+                    .get();
+            admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
+                            new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "loader")),
+                            List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 1000.0)))))
+                    .all()
+                    .get();
+            return await().atMost(Duration.ofMinutes(2))
+                    .until(
+                            () -> {
+                                producer.send(new ProducerRecord<>("load", new byte[2000]))
+                                        .get();
+                                return own().values().stream()
+                                        .flatMap(List::stream)
+                                        .filter(metric ->
+                                                metric.getName().equals("client_telemetry.broker.throttle.time"))
+                                        .findAny();
+                            },
+                            Optional::isPresent)
+                    .orElseThrow();
+        }
     }
 
     @Test

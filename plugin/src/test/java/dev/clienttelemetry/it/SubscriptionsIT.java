@@ -38,6 +38,7 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ class SubscriptionsIT {
 
     /** While nothing changes nobody alters anything, and what changes is altered once, by one broker. */
     @Test
+    @Tag("extended")
     void brokersNeverFight() throws Exception {
         awaitRounds(2);
         long appliedBefore = applied(1);
@@ -184,6 +186,7 @@ class SubscriptionsIT {
     }
 
     @Test
+    @Tag("extended")
     void anotherBrokerTakesOverWhenTheActingOneIsKilled() throws Exception {
         write("subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         awaitSubscriptions(Map.of("one", Map.of("metrics", "org.apache.kafka.producer.")));
