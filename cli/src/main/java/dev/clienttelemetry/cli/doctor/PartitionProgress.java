@@ -74,9 +74,9 @@ record PartitionProgress(GroupPartition offsets, Optional<Instance> reader, Seri
         return log().end().latest() - Math.max(offset(), log().start().latest());
     }
 
-    /** Returns whether the partition has records that the consumer has not read. */
+    /** Returns whether the partition has uncommitted records. If the consumer rests at its end, they may be aborted ones. */
     boolean hasBacklog() {
-        return lag() > MARKER && !(position() == log().end().latest() && pushedLag.latest() == 0);
+        return lag() > MARKER && !(position() == log().end().latest() && pushedLag.latest() == 0 && !positionMoves());
     }
 
     /** Returns whether the group stands at the first record of an open transaction. */

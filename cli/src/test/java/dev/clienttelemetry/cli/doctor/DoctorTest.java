@@ -429,6 +429,22 @@ class DoctorTest {
     }
 
     @Test
+    void missingCommitsAreFoundAlsoIfThePushIsAsRecentAsTheSample() {
+        String[] partition = {"topic", "orders", "partition", "0"};
+        seconds(300, 60).forEach(second -> {
+            push(second, push -> member(push)
+                    .with(Signal.START_TIME, START_MS - 50_000)
+                    .with(Signal.COMMITS, 10)
+                    .with(Signal.POLL_IDLE, 0.5)
+                    .with(Signal.LAG, 0, partition)
+                    .with(Signal.LEAD, 10 * second, partition));
+            sample(second, group("billing", 0, "m"));
+        });
+
+        assertThat(verdicts(300)).containsExactly("warning no-commits");
+    }
+
+    @Test
     void aSteadyDelayIsAdvice() {
         seconds(400, 5).forEach(second -> sample(second, group("retries", Math.max(0, 10L * (second - 120)), "m")));
 
