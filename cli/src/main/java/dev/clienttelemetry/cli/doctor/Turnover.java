@@ -235,9 +235,7 @@ final class Turnover {
                 && progress.changedWithin(Trends.MINUTE_MS)
                 && group.formerMembers().stream().anyMatch(member -> member.instanceId() == null)
                 && progress.instances().stream().filter(Turnover::isLongLived).allMatch(examination::isPushing)
-                && progress.backlog().stream()
-                        .anyMatch(each -> each.waitedMs() >= 2 * examination.limitMs(Threshold.STALL_SECONDS)
-                                && each.stalledMs() >= examination.limitMs(Threshold.STALL_SECONDS));
+                && recordsHaveWaited();
     }
 
     private static boolean isLongLived(Instance instance) {
@@ -265,12 +263,17 @@ final class Turnover {
                 && (group.state() != GroupState.STABLE
                         || group.members().stream()
                                 .anyMatch(member -> member.assignment().isEmpty()))
-                && progress.partitions().stream()
-                        .anyMatch(each -> each.offsets().lag().max()
-                                > Math.max(
-                                        PartitionProgress.MARKER,
-                                        examination.limit(Threshold.STALL_SECONDS)
-                                                * each.log().end().rate()));
+                && recordsHaveWaited();
+    }
+
+    /** Returns whether any sample had a lag of {@code stall-seconds}. Between two crashes a group may catch up. */
+    private boolean recordsHaveWaited() {
+        return progress.partitions().stream()
+                .anyMatch(each -> each.offsets().lag().max()
+                        > Math.max(
+                                PartitionProgress.MARKER,
+                                examination.limit(Threshold.STALL_SECONDS)
+                                        * each.log().end().rate()));
     }
 
     /** Returns the length of the longest sequence of lives that do not overlap, or 0 if none began recently. */
