@@ -8,6 +8,7 @@ import dev.clienttelemetry.core.otlp.AttributeReader;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.MetricFilter;
 import dev.clienttelemetry.core.otlp.Push;
+import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
@@ -77,11 +78,14 @@ final class SignalReader {
     }
 
     /**
-     * Reads a push. Skipped metrics are not checked.
+     * Reads a push.
      *
-     * @param first whether it is the first of its instance. In later pushes, skipped metrics do not count for the kinds
+     * @param first whether it is the first of its instance. In later pushes, skipped metrics are neither checked nor classified
      */
     Reading read(byte[] payload, boolean first) throws MalformedPushException {
+        if (first) {
+            PushCheck.check(payload, payload.length);
+        }
         classifiesAllNames = first;
         kinds = 0;
         try (Push push = reader.read(filter.apply(payload))) {

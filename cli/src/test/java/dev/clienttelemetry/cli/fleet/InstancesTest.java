@@ -211,6 +211,12 @@ class InstancesTest {
                 .bytes();
         push[new String(push, StandardCharsets.ISO_8859_1).indexOf("other")] = (byte) 0xff;
 
+        keepingAll.add(Records.of(1, "billing").at(400, push));
+        assertThat(keepingAll.snapshot(400).instances())
+                .as("a first push is checked in full")
+                .isEmpty();
+        keepingAll.add(Records.of(1, "billing")
+                .at(500, PushBytes.cumulative(1, 500).with(Signal.LAST_POLL, 1).bytes()));
         keepingAll.add(Records.of(1, "billing").at(1000, push));
 
         Instance instance = keepingAll.snapshot(1000).instances().get(Records.id(1));
