@@ -135,9 +135,15 @@ class TopicIT {
                     new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL),
                     new AccessControlEntry("User:*", "*", AclOperation.READ, AclPermissionType.ALLOW));
             admin.createAcls(List.of(readOnly)).all().get();
-            long since = System.currentTimeMillis();
             awaitLine(broker, "Topic client-telemetry: TOPIC_AUTHORIZATION_FAILED");
             long until = System.currentTimeMillis();
+            // The refused push may have arrived before the ACL, but after the last one in the topic.
+            long since = 1
+                    + records(broker).stream()
+                            .filter(record -> record.key().equals(client))
+                            .mapToLong(TelemetryRecord::receivedMs)
+                            .max()
+                            .orElseThrow();
             admin.deleteAcls(List.of(readOnly.toFilter())).all().get();
             awaitPush(broker, client, since, until);
             awaitLine(broker, "Topic client-telemetry is reachable again");
