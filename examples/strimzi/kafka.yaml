@@ -39,9 +39,6 @@ spec:
       # Kafka 3.7 to 4.1: dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter
       metric.reporters: org.apache.kafka.common.metrics.JmxReporter,dev.clienttelemetry.reporter.ClientTelemetryReporter
       otel.exporter.otlp.endpoint: http://otel-collector.monitoring.svc:4317
-      config.providers: telemetry
-      config.providers.telemetry.class: dev.clienttelemetry.subscription.ClientMetricsConfigProvider
-      client.telemetry.subscriptions.provider: telemetry
       client.telemetry.subscriptions.path: /mnt/client-metrics
     metricsConfig:
       type: jmxPrometheusExporter

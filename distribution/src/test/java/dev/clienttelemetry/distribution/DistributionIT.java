@@ -146,27 +146,9 @@ class DistributionIT {
 
     /** Returns the last release's jar; before the first release there is only the one that is tested. */
     private static Path lastRelease(Path tested) throws IOException {
-        if (LAST_RELEASE.equals("none")) {
-            return tested;
-        }
-        String pom = """
-                <project>
-                    <modelVersion>4.0.0</modelVersion>
-                    <groupId>dev.clienttelemetry</groupId>
-                    <artifactId>last-release</artifactId>
-                    <version>0</version>
-                    <packaging>pom</packaging>
-                    <dependencies>
-                        <dependency>
-                            <groupId>dev.clienttelemetry</groupId>
-                            <artifactId>kafka-client-telemetry</artifactId>
-                            <version>%s</version>
-                        </dependency>
-                    </dependencies>
-                </project>
-                """.formatted(LAST_RELEASE);
-        return MavenArtifacts.layOut("plugin-" + LAST_RELEASE, pom, "the last release", List.of(), artifact -> {})
-                .resolve("libs/kafka-client-telemetry-" + LAST_RELEASE + ".jar");
+        return LAST_RELEASE.equals("none")
+                ? tested
+                : MavenArtifacts.jar("dev.clienttelemetry", "kafka-client-telemetry", LAST_RELEASE);
     }
 
     /** Returns the archive's example with every setting that it has, also those that are commented out. */

@@ -11,6 +11,7 @@ import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.convert.ZstdLibrary;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
@@ -30,10 +31,13 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads the plugin's keys from the host's configuration, and checks that they fit together. Immutable. */
 public final class ClientTelemetryConfig extends AbstractConfig {
@@ -41,6 +45,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     public static final String TOPIC = "topic";
     public static final String PROMETHEUS = "prometheus";
 
+    private static final Logger LOG = LoggerFactory.getLogger(ClientTelemetryConfig.class);
     private static final String METRIC_REPORTERS = "metric.reporters";
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
     private static final String EXPORTER_REPORTER = "dev.clienttelemetry.reporter.ClientTelemetryReporter";
@@ -53,14 +58,15 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     private final BiPredicate<ClientInstance, Client> exportedInstances;
 
     /**
-     * Reads and checks the plugin's keys.
+     * Reads and checks the plugin's keys. An unknown or unused key is only a warning, because the environment can cause it:
+     * Kafka's container images turn variables into keys.
      *
      * @param host the host's whole configuration. Kafka passes Strings at its start, and parsed values if the reporter is
      *     added later. A null value counts as missing
-     * @throws ConfigException if a value is invalid, a key is unknown or unused, or settings contradict each other
+     * @throws ConfigException if a value is invalid, or settings contradict each other
      */
     public ClientTelemetryConfig(Map<String, ?> host) {
-        this(host, Runtime.getRuntime().maxMemory());
+        this(withoutIgnoredKeys(host), Runtime.getRuntime().maxMemory());
     }
 
     ClientTelemetryConfig(Map<String, ?> host, long heapBytes) {
@@ -68,7 +74,6 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         super(Keys.DEFINITION, texts(host, Keys.DEFINITION.names()::contains), false);
         this.host = new TreeMap<>(host);
         this.heapBytes = heapBytes;
-        this.host.keySet().forEach(Keys::requireKnown);
         this.exportedInstances = selectInstances();
         checkReporters();
         checkMemory();
@@ -92,6 +97,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
      */
     public TopicSettings topic() {
         Map<String, Object> producer = ClientSettings.check(PluginClient.PRODUCER, host, TOPIC_CLIENT_ID);
+        producer.putIfAbsent(ProducerConfig.COMPRESSION_TYPE_CONFIG, ZstdLibrary.failure() == null ? "zstd" : "gzip");
         return new TopicSettings(
                 getString(Keys.TOPIC_NAME),
                 getBoolean(Keys.TOPIC_CREATE),
@@ -109,7 +115,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     }
 
     public @Nullable SynchronizerSettings subscriptions() {
-        if (!isSet(Keys.SUBSCRIPTIONS_PROVIDER)) {
+        if (!isSet(Keys.SUBSCRIPTIONS_PATH)) {
             return null;
         }
         return new SynchronizerSettings(
@@ -198,7 +204,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     private BiPredicate<ClientInstance, Client> selectInstances() {
         String export = getString(Keys.INSTANCES_EXPORT);
         if (!export.equals("selected")) {
-            refuseUnused("set " + Keys.INSTANCES_EXPORT + " to selected", Keys.INSTANCES_MATCH);
+            warnIfUnused("set " + Keys.INSTANCES_EXPORT + " to selected", Keys.INSTANCES_MATCH);
             boolean all = export.equals("all");
             return (instance, client) -> all;
         }
@@ -241,10 +247,10 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     private void checkExporters() {
         List<String> exporters = exporters();
         if (!exporters.contains(TOPIC)) {
-            refuseUnused("add topic to " + Keys.EXPORTERS, Keys.PREFIX + "topic.", PluginClient.PRODUCER.prefix());
+            warnIfUnused("add topic to " + Keys.EXPORTERS, Keys.PREFIX + "topic.", PluginClient.PRODUCER.prefix());
         }
         if (!exporters.contains(PROMETHEUS)) {
-            refuseUnused("add prometheus to " + Keys.EXPORTERS, Keys.PREFIX + "prometheus.");
+            warnIfUnused("add prometheus to " + Keys.EXPORTERS, Keys.PREFIX + "prometheus.");
         }
         boolean instancesOverOtlp =
                 exporters.contains(OTLP) && !getString(Keys.INSTANCES_EXPORT).equals("none");
@@ -256,12 +262,11 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     }
 
     private void checkSubscriptions() {
+        if (!isSet(Keys.SUBSCRIPTIONS_PATH)) {
+            warnIfUnused("set " + Keys.SUBSCRIPTIONS_PATH, PluginClient.ADMIN.prefix());
+        }
         String provider = getString(Keys.SUBSCRIPTIONS_PROVIDER);
         if (provider == null) {
-            refuseUnused(
-                    "set " + Keys.SUBSCRIPTIONS_PROVIDER + " to a name listed in config.providers",
-                    Keys.SUBSCRIPTIONS_PATH,
-                    PluginClient.ADMIN.prefix());
             return;
         }
         List<String> providers = ConfigText.list(host.get("config.providers"));
@@ -282,10 +287,10 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     }
 
     /** The message omits the value, which may be a password. */
-    private void refuseUnused(String remedy, String... prefixes) {
+    private void warnIfUnused(String remedy, String... prefixes) {
         for (String key : host.keySet()) {
             if (isSet(key) && Stream.of(prefixes).anyMatch(key::startsWith)) {
-                throw new ConfigException(key + " is set, but nothing uses it: " + remedy + ", or remove " + key);
+                LOG.warn("{} is set, but nothing uses it: {}, or remove the key", key, remedy);
             }
         }
     }
@@ -302,6 +307,23 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         Set<Label> labels = EnumSet.noneOf(Label.class);
         getList(key).forEach(label -> labels.add(Label.valueOf(label.toUpperCase(Locale.ROOT))));
         return labels;
+    }
+
+    private static Map<String, ?> withoutIgnoredKeys(Map<String, ?> host) {
+        Map<String, Object> kept = new TreeMap<>();
+        new TreeMap<>(host).forEach((key, value) -> {
+            String warning = Keys.DEFINITION.names().contains(key)
+                            && ConfigText.of(value).startsWith("tcp://")
+                    ? "Ignoring " + key
+                            + ", because its value is a link to a Kubernetes Service. Set enableServiceLinks: false in the pod"
+                    : Keys.warningIfUnknown(key);
+            if (warning == null) {
+                kept.put(key, value);
+            } else {
+                LOG.warn(warning);
+            }
+        });
+        return kept;
     }
 
     private static Map<String, String> texts(Map<String, ?> host, Predicate<String> keys) {

@@ -30,15 +30,18 @@ import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.prometheus.PrometheusSettings;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigDef.CompositeValidator;
 import org.apache.kafka.common.config.ConfigDef.NonEmptyString;
-import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /** Defines the plugin's keys. A test compares them with the tables in {@code configuration.md}. */
 final class Keys {
@@ -284,15 +287,15 @@ final class Keys {
                     null,
                     new NonEmptyString(),
                     MEDIUM,
-                    "The provider of the subscriptions, by its name in config.providers. Without it the plugin"
-                            + " does not change the cluster's subscriptions.")
+                    "Another provider than ClientMetricsConfigProvider with its defaults, by its name in config.providers.")
             .define(
                     SUBSCRIPTIONS_PATH,
                     STRING,
                     null,
                     new NonEmptyString(),
                     MEDIUM,
-                    "The path that is passed to that provider, for example a file.")
+                    "The file or directory of the subscriptions, or the path for another provider. Without it the plugin"
+                            + " does not change the cluster's subscriptions.")
             .define(
                     SUBSCRIPTIONS_PRUNE,
                     BOOLEAN,
@@ -309,27 +312,40 @@ final class Keys {
 
     private Keys() {}
 
-    /** Refuses an unknown key that has the plugin's prefix, in any letter case and with any separators. */
-    static void requireKnown(String key) {
+    /**
+     * Returns the warning for a key that is meant for the plugin but unknown, or null. The plugin's prefix counts in any letter
+     * case and with any separators.
+     */
+    static @Nullable String warningIfUnknown(String key) {
         String dotted = key.replace('-', '.').replace('_', '.') + '.';
         if (!dotted.regionMatches(true, 0, PREFIX, 0, PREFIX.length())
                 || DEFINITION.names().contains(key)) {
-            return;
+            return null;
         }
         // Without the common prefix, which would make all keys look similar.
         String name = key.substring(Math.min(key.length(), PREFIX.length()));
-        Set<String> known = new TreeSet<>();
+        Set<String> known = new LinkedHashSet<>();
         DEFINITION.names().forEach(defined -> known.add(defined.substring(PREFIX.length())));
         for (PluginClient client : PluginClient.values()) {
-            if (key.startsWith(client.prefix()) && !key.equals(client.prefix())) {
-                return;
+            String prefix = client.prefix();
+            if (key.startsWith(prefix) && !key.equals(prefix)) {
+                // Only typing errors count, because classes that the settings name may have keys of their own.
+                String meant = NearestName.correctionOf(key.substring(prefix.length()), client.configNames());
+                return meant == null ? null : unknown(key, prefix + meant);
             }
-            client.configNames().forEach(defined -> known.add(client.prefix().substring(PREFIX.length()) + defined));
+            new TreeSet<>(client.configNames())
+                    .forEach(defined -> known.add(prefix.substring(PREFIX.length()) + defined));
         }
-        String nearest = NearestName.of(name, known);
-        throw new ConfigException("Unknown configuration " + key
-                + (nearest == null
-                        ? ": configuration.md lists all keys"
-                        : ": the nearest known key is " + PREFIX + nearest));
+        String nearest = Optional.ofNullable(NearestName.of(name, known))
+                .or(() -> known.stream()
+                        .filter(other -> other.endsWith("." + name))
+                        .findFirst())
+                .orElse(null);
+        return unknown(key, nearest == null ? null : PREFIX + nearest);
+    }
+
+    private static String unknown(String key, @Nullable String nearest) {
+        return "Ignoring the unknown key " + Quoted.line(key)
+                + (nearest == null ? ": configuration.md lists all keys" : ": the nearest known key is " + nearest);
     }
 }

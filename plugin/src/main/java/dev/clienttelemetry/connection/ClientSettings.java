@@ -7,7 +7,6 @@ package dev.clienttelemetry.connection;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.Causes;
-import dev.clienttelemetry.core.message.NearestName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +62,7 @@ public final class ClientSettings {
      * @param broker the broker's whole configuration, values as Strings or parsed
      * @param clientId the client id that the client gets
      * @return the settings
-     * @throws ConfigException if the inter-broker listener cannot be found, a key looks like a typing error, or the
-     *     client uses SASL and nothing configures the login
+     * @throws ConfigException if the inter-broker listener cannot be found
      */
     public static Map<String, Object> of(PluginClient kind, Map<String, ?> broker, String clientId) {
         return new ClientSettings(kind, broker).derive(clientId);
@@ -96,6 +95,26 @@ public final class ClientSettings {
         return settings;
     }
 
+    /**
+     * Checks that a client can log in. To be called before each client is created, because a missing login must not stop the broker.
+     *
+     * @param settings as {@link #of} returns them
+     * @throws KafkaException if the client uses SASL and nothing configures the login
+     */
+    public static void requireLogin(PluginClient kind, Map<String, Object> settings) {
+        String protocol = ConfigText.of(settings.get(SECURITY_PROTOCOL));
+        boolean login = settings.containsKey("sasl.jaas.config")
+                || settings.keySet().stream().anyMatch(key -> key.startsWith("sasl.login."))
+                || settings.containsKey("sasl.client.callback.handler.class")
+                // The JVM's login configuration is enough if a mechanism is chosen for this client.
+                || settings.containsKey("sasl.mechanism")
+                        && System.getProperty("java.security.auth.login.config") != null;
+        if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
+            throw new KafkaException(protocol + " needs a login. Set " + kind.prefix() + "sasl.mechanism and "
+                    + kind.prefix() + "sasl.jaas.config, and restart the broker");
+        }
+    }
+
     /** Refuses a private key in place of its path: Kafka's client would write it to the broker's log. */
     private static void refusePemAsPath(PluginClient kind, Map<String, Object> settings) {
         for (String key : List.of("ssl.keystore.location", "ssl.truststore.location")) {
@@ -123,7 +142,6 @@ public final class ClientSettings {
     }
 
     private Map<String, Object> derive(String clientId) {
-        refuseMisspelt();
         Map<String, Object> settings = new HashMap<>();
         settings.put("client.id", clientId);
         if (kind == PluginClient.ADMIN && !own.containsKey(API_TIMEOUT) && !own.containsKey(REQUEST_TIMEOUT)) {
@@ -137,7 +155,6 @@ public final class ClientSettings {
             settings.put(BOOTSTRAP_SERVERS, address(listener));
             settings.put(SECURITY_PROTOCOL, protocol);
         }
-        requireLogin(listener, ConfigText.of(settings.get(SECURITY_PROTOCOL)));
         if (protocol.endsWith("SSL")) {
             putSsl(settings, listener);
         }
@@ -152,35 +169,6 @@ public final class ClientSettings {
         putIfKnown(settings, "enable.metrics.push", "false");
         putIfKnown(settings, "auto.include.jmx.reporter", "false");
         return settings;
-    }
-
-    /** Refuses only keys that look like a known one, because classes named in settings may have keys of their own. */
-    private void refuseMisspelt() {
-        for (String key : own.keySet()) {
-            String meant = NearestName.correctionOf(key, kind.configNames());
-            if (meant != null) {
-                throw new ConfigException(
-                        "Unknown key " + prefix + key + ": the " + kind.text() + " knows " + prefix + meant + ".");
-            }
-        }
-    }
-
-    private void requireLogin(String listener, String listenersProtocol) {
-        String ownProtocol = ConfigText.of(own.get(SECURITY_PROTOCOL));
-        String protocol = !ownProtocol.isEmpty() ? ownProtocol : listenersProtocol;
-        boolean login = own.containsKey("sasl.jaas.config")
-                || own.keySet().stream().anyMatch(key -> key.startsWith("sasl.login."))
-                || own.containsKey("sasl.client.callback.handler.class")
-                // The JVM's login configuration is enough if a mechanism is chosen for this client.
-                || own.containsKey("sasl.mechanism") && System.getProperty("java.security.auth.login.config") != null;
-        if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
-            throw new ConfigException((!ownProtocol.isEmpty()
-                            ? prefix + SECURITY_PROTOCOL + " is " + protocol
-                            : "The inter-broker listener " + listener + " uses " + protocol)
-                    + ", so " + kind.purpose() + " needs to know how to log in: set " + prefix + "sasl.mechanism and "
-                    + prefix + "sasl.jaas.config, or name another listener by " + prefix + BOOTSTRAP_SERVERS + " and "
-                    + prefix + SECURITY_PROTOCOL + ".");
-        }
     }
 
     private String listenerName() {

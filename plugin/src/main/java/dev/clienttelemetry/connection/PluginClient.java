@@ -18,28 +18,20 @@ public enum PluginClient {
     /** Applies subscriptions. */
     ADMIN(
             "client.telemetry.admin.",
-            "Admin client",
-            "applying subscriptions",
             "DESCRIBE_CONFIGS, and to apply ALTER_CONFIGS, on the resource Cluster",
             AdminClientConfig.configDef()),
     /** Writes to the telemetry topic. */
     PRODUCER(
             "client.telemetry.producer.",
-            "producer",
-            "the exporter topic",
             "DESCRIBE and WRITE on the topic, and CREATE if the plugin is to create it",
             ProducerConfig.configDef());
 
     private final String prefix;
-    private final String text;
-    private final String purpose;
     private final String permission;
     private final ConfigDef definition;
 
-    PluginClient(String prefix, String text, String purpose, String permission, ConfigDef definition) {
+    PluginClient(String prefix, String permission, ConfigDef definition) {
         this.prefix = prefix;
-        this.text = text;
-        this.purpose = purpose;
         this.permission = permission;
         this.definition = definition;
     }
@@ -47,16 +39,6 @@ public enum PluginClient {
     /** Returns the prefix of the operator's keys. */
     public String prefix() {
         return prefix;
-    }
-
-    /** Returns its name in messages. */
-    String text() {
-        return text;
-    }
-
-    /** Returns its purpose, for messages. */
-    String purpose() {
-        return purpose;
     }
 
     /** Returns the permissions that its principal needs. */

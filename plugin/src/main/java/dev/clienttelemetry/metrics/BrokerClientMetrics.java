@@ -34,10 +34,14 @@ public final class BrokerClientMetrics {
     private final AtomicLong highestThrottled = new AtomicLong();
     private volatile boolean hasGroup;
 
-    /** Must be called before the pipeline starts to export {@code metrics}. */
-    public BrokerClientMetrics(TelemetryMetrics metrics) {
+    /**
+     * Must be called before the pipeline starts to export {@code metrics}.
+     *
+     * @param zstdWorks if false, refused pushes are not logged, because the log has their cause already
+     */
+    public BrokerClientMetrics(TelemetryMetrics metrics, boolean zstdWorks) {
         this.metrics = metrics;
-        this.network = new BrokerNetworkMetrics(metrics);
+        this.network = new BrokerNetworkMetrics(metrics, zstdWorks);
         metrics.addHostInstruments(network::register);
         metrics.addHostInstruments(quotas::register);
     }

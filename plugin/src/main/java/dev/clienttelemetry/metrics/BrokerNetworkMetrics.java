@@ -52,6 +52,7 @@ final class BrokerNetworkMetrics {
             "UNKNOWN_SUBSCRIPTION_ID");
 
     private final TelemetryMetrics metrics;
+    private final boolean logRefusals;
     private final RateLimitedLog log =
             new RateLimitedLog(LoggerFactory.getLogger(BrokerNetworkMetrics.class), System::nanoTime);
     /** Kafka's own objects. It keeps at most 100 for each network thread. */
@@ -61,8 +62,9 @@ final class BrokerNetworkMetrics {
     /** A host without a socket server is no broker, and may lack Yammer's classes. */
     private volatile boolean hasSocketServer;
 
-    BrokerNetworkMetrics(TelemetryMetrics metrics) {
+    BrokerNetworkMetrics(TelemetryMetrics metrics, boolean logRefusals) {
         this.metrics = metrics;
+        this.logRefusals = logRefusals;
     }
 
     void changed(KafkaMetric metric) {
@@ -135,7 +137,7 @@ final class BrokerNetworkMetrics {
         long refused = responses(PUSH, "INVALID_RECORD")
                 + responses(PUSH, "TELEMETRY_TOO_LARGE")
                 - metrics.refusals().total();
-        if (refused > loggedRefusals.getAndAccumulate(refused, Math::max)) {
+        if (logRefusals && refused > loggedRefusals.getAndAccumulate(refused, Math::max)) {
             log.warn(
                     "refused",
                     "Kafka refused pushes as too large or malformed (" + refused

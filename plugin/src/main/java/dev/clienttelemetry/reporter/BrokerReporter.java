@@ -6,12 +6,15 @@ package dev.clienttelemetry.reporter;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.config.ClientTelemetryConfig;
+import dev.clienttelemetry.convert.ZstdLibrary;
+import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.metrics.BrokerClientMetrics;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.pipeline.Pipeline;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.MetricsContext;
 import org.apache.kafka.common.metrics.MetricsReporter;
@@ -56,12 +59,13 @@ abstract class BrokerReporter implements MetricsReporter {
      * Checks the configuration and creates the pipeline. In a process to which no client pushes it only logs why, and
      * the reporter does nothing.
      *
-     * @throws org.apache.kafka.common.config.ConfigException if a setting is invalid; the broker then does not start
+     * @throws ConfigException if a setting is invalid; the broker then does not start. Any
+     *     other failure only turns the reporter off
      */
     @Override
     public final synchronized void configure(Map<String, ?> configs) {
         switch (Host.of(configs)) {
-            case BROKER -> open(new ClientTelemetryConfig(configs));
+            case BROKER -> runOrTurnOff(() -> open(new ClientTelemetryConfig(configs)));
             case CONTROLLER ->
                 LOG.info("This node is a controller and not a broker. No client pushes metrics to it, so nothing is"
                         + " started");
@@ -81,17 +85,30 @@ abstract class BrokerReporter implements MetricsReporter {
     private synchronized void open(ClientTelemetryConfig config) {
         nodeId = config.nodeId();
         pipeline = Pipeline.create(config, compressionIsLeftToPlugins);
-        brokerMetrics = new BrokerClientMetrics(pipeline.metrics());
+        String zstdFailure = ZstdLibrary.failure();
+        brokerMetrics = new BrokerClientMetrics(pipeline.metrics(), zstdFailure == null);
         BrokerReceiver.loadClasses();
         receiver.connect(pipeline);
         warnOfJars(BrokerReporter.class.getClassLoader());
+        if (zstdFailure != null) {
+            LOG.warn(
+                    "The pushes of most clients will fail, because {}. Then restart the broker, and the clients that were refused",
+                    zstdFailure);
+        }
         RunningKafka kafka = RunningKafka.detect();
         if (kafka.decompressesWithoutLimit()) {
             LOG.warn(
                     "Kafka {} decompresses client telemetry without a limit, before any plugin sees it. While a"
                             + " telemetry plugin is installed, any client that can connect can exhaust this broker's heap."
-                            + " Upgrade to Kafka 4.2.2, 4.3.1, 4.4.0 or later, or trust all clients; see SECURITY.md",
+                            + " Upgrade to Apache Kafka 4.2.2, 4.3.1, 4.4.0 or later, or trust all clients; see SECURITY.md",
                     kafka.version());
+        }
+        if (!compressionIsLeftToPlugins && kafka.snappyTrustsDeclaredSizes()) {
+            LOG.warn(
+                    "Kafka's snappy-java {} allocates any size that a client declares. While a telemetry plugin is installed,"
+                            + " any client that can connect can cause an OutOfMemoryError in this broker. Replace that jar in"
+                            + " libs/ with snappy-java 1.1.10.12 or later; see SECURITY.md",
+                    kafka.snappyVersion());
         }
         if (config.isJmxReporterMissing() && kafka.isAtLeast(4, 0, 0)) {
             LOG.warn(
@@ -168,8 +185,27 @@ abstract class BrokerReporter implements MetricsReporter {
     }
 
     private synchronized void start() {
-        if (pipeline != null) {
-            pipeline.start(nodeId, clusterId);
+        Pipeline starting = pipeline;
+        String node = nodeId;
+        String cluster = clusterId;
+        if (starting != null) {
+            runOrTurnOff(() -> starting.start(node, cluster));
+        }
+    }
+
+    /** Runs a step of the start. Only an invalid setting may stop the broker. */
+    private void runOrTurnOff(Runnable step) {
+        try {
+            step.run();
+        } catch (ConfigException invalidSetting) {
+            throw invalidSetting;
+        } catch (RuntimeException | Error e) {
+            LOG.error(
+                    "Client telemetry is off, because the plugin cannot start: {}. The broker runs without it. Correct the"
+                            + " cause, and restart the broker",
+                    Causes.text(e),
+                    e);
+            close();
         }
     }
 

@@ -7,30 +7,46 @@ package dev.clienttelemetry.reporter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.config.ConfigException;
+import org.xerial.snappy.SnappyInputStream;
 
 /**
- * The version of Kafka on the class path.
+ * The versions of Kafka and of its snappy-java on the class path. Each is empty if it is unknown.
  *
- * @param version for example 4.4.0; empty if it is unknown
+ * @param version for example 4.4.0, or Confluent's 7.9.0-ccs
+ * @param snappyVersion for example 1.1.10.7
  */
-record RunningKafka(String version) {
+record RunningKafka(String version, String snappyVersion) {
     // The class that returns it changed in 4.4; the resource is the same in all versions.
     private static final String RESOURCE = "/kafka/kafka-version.properties";
-    private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
+    private static final Pattern NUMBERS = Pattern.compile("\\d{1,4}(\\.\\d{1,4}){2,3}");
 
     static RunningKafka detect() {
+        return new RunningKafka(readVersion(), readSnappyVersion());
+    }
+
+    private static String readVersion() {
         try (InputStream in = ConfigException.class.getResourceAsStream(RESOURCE)) {
             Properties properties = new Properties();
             if (in != null) {
                 properties.load(in);
             }
-            return new RunningKafka(properties.getProperty("version", ""));
+            return properties.getProperty("version", "");
         } catch (IOException e) {
-            return new RunningKafka("");
+            return "";
+        }
+    }
+
+    private static String readSnappyVersion() {
+        try {
+            return Objects.requireNonNullElse(
+                    SnappyInputStream.class.getPackage().getImplementationVersion(), "");
+        } catch (NoClassDefFoundError removed) {
+            return "";
         }
     }
 
@@ -39,12 +55,26 @@ record RunningKafka(String version) {
         return (isAtLeast(3, 8, 0) && !isAtLeast(4, 2, 2)) || (isAtLeast(4, 3, 0) && !isAtLeast(4, 3, 1));
     }
 
+    /** Returns whether snappy-java allocates the size that a block or a chunk declares, before Kafka applies its limit. */
+    boolean snappyTrustsDeclaredSizes() {
+        int[] numbers = numbers(snappyVersion);
+        return numbers.length > 0 && Arrays.compare(numbers, new int[] {1, 1, 10, 10}) < 0;
+    }
+
     boolean isAtLeast(int major, int minor, int patch) {
-        Matcher matcher = NUMBERS.matcher(version);
-        int[] numbers = new int[3];
-        if (matcher.lookingAt()) {
-            Arrays.setAll(numbers, i -> Integer.parseInt(matcher.group(i + 1)));
+        int[] numbers = numbers(version);
+        if (numbers.length > 0 && version.matches(".*-(ccs|ce)")) {
+            numbers = new int[] {numbers[0] - 4, numbers[1], 0};
         }
         return Arrays.compare(numbers, new int[] {major, minor, patch}) >= 0;
+    }
+
+    private static int[] numbers(String version) {
+        Matcher matcher = NUMBERS.matcher(version);
+        return matcher.lookingAt()
+                ? Arrays.stream(matcher.group().split("\\."))
+                        .mapToInt(Integer::parseInt)
+                        .toArray()
+                : new int[0];
     }
 }

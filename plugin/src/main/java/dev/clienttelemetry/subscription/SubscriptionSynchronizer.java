@@ -135,8 +135,10 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
      */
     public static SubscriptionSynchronizer create(SynchronizerSettings settings) {
         ClientSettings.check(PluginClient.ADMIN, settings.broker(), ADMIN_CLIENT_ID);
-        ConfigProvider provider = NamedConfigProvider.create(
-                "client.telemetry.subscriptions.provider", settings.provider(), settings.broker());
+        String name = settings.provider();
+        ConfigProvider provider = name == null
+                ? new ClientMetricsConfigProvider()
+                : NamedConfigProvider.create("client.telemetry.subscriptions.provider", name, settings.broker());
         return new SubscriptionSynchronizer(
                 provider,
                 settings.path(),
@@ -153,6 +155,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
                 Map<String, Object> admin = settings.get();
                 ConnectionFailure failure = ClientSettings.failure(PluginClient.ADMIN, admin);
                 try {
+                    ClientSettings.requireLogin(PluginClient.ADMIN, admin);
                     return new AdminClusterSubscriptions(Admin.create(admin), failure);
                 } catch (KafkaException e) {
                     throw new ClusterException(failure.text(e), e);

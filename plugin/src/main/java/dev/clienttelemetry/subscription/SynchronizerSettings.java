@@ -5,11 +5,12 @@
 package dev.clienttelemetry.subscription;
 
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a broker keeps the cluster's subscriptions equal to a source.
  *
- * @param provider a name in {@code config.providers}
+ * @param provider a name in {@code config.providers}; null for a {@link ClientMetricsConfigProvider} with its defaults
  * @param path the path handed to that provider
  * @param prune whether subscriptions that are not supplied are deleted
  * @param refreshMs how often the source is read again if it gives no TTL, and how often the cluster is compared at
@@ -17,7 +18,8 @@ import java.util.Map;
  * @param broker the broker's whole configuration: the providers, the inter-broker listener, {@code
  *     client.telemetry.admin.*}. Holds secrets
  */
-public record SynchronizerSettings(String provider, String path, boolean prune, long refreshMs, Map<String, ?> broker) {
+public record SynchronizerSettings(
+        @Nullable String provider, String path, boolean prune, long refreshMs, Map<String, ?> broker) {
 
     /** Omits the broker's configuration, which contains secrets. */
     @Override

@@ -67,7 +67,6 @@ class ApplicationConfigTest {
             value = {
                 "client.telemetry.instances.export=some|must be one of: all, none, selected",
                 "client.telemetry.instances.export=selected|client.telemetry.instances.match must be set",
-                "client.telemetry.instances.match=client_id=a|instances.export to selected",
                 "client.telemetry.instances.export=selected;client.telemetry.instances.match=client=a"
                         + "|the unknown attribute 'client'",
                 "client.telemetry.instances.export=none;client.telemetry.applications.labels="

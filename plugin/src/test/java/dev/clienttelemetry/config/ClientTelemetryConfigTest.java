@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,12 +170,13 @@ class ClientTelemetryConfigTest {
         "client.telemetry.producr.security.protocol, client.telemetry.producer.security.protocol",
         "client.telemetry.exporter, client.telemetry.exporters",
         "client.telemetry.subscription.path, client.telemetry.subscriptions.path",
+        "client.telemetry.port, client.telemetry.prometheus.port",
+        "client.telemetry.admin.sasl.jaas.confg, client.telemetry.admin.sasl.jaas.config",
+        "client.telemetry.producer.buffer.memry, client.telemetry.producer.buffer.memory",
     })
     void anUnknownKeyIsNamedWithTheNearestKnownOneAndNotWithItsValue(String key, String nearest) {
-        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, "s3cret")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessage("Unknown configuration " + key + ": the nearest known key is " + nearest)
-                .hasMessageNotContaining("s3cret");
+        assertThat(logOf(Map.of(key, "s3cret")))
+                .containsExactly("WARN Ignoring the unknown key " + key + ": the nearest known key is " + nearest);
     }
 
     @ParameterizedTest
@@ -186,10 +188,38 @@ class ClientTelemetryConfigTest {
                 "client.telemetry",
                 "client-telemetry"
             })
-    void anUnknownKeyWithoutASimilarOneIsRefused(String key) {
-        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, "s3cret")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessage("Unknown configuration " + key + ": configuration.md lists all keys");
+    void anUnknownKeyWithoutASimilarOneIsAWarningToo(String key) {
+        assertThat(logOf(Map.of(key, "s3cret")))
+                .containsExactly("WARN Ignoring the unknown key " + key + ": configuration.md lists all keys");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "prometheus.", "topic.", "admin.", "producer."})
+    void theVariablesOfAKubernetesServiceChangeNothing(String service) {
+        String prefix = Keys.PREFIX + service;
+        Map<String, String> host = Map.of(
+                Keys.EXPORTERS,
+                "prometheus",
+                prefix + "port",
+                "tcp://10.0.0.7:80",
+                prefix + "port.80.tcp",
+                "tcp://10.0.0.7:80",
+                prefix + "port.80.tcp.port",
+                "80",
+                prefix + "service.host",
+                "10.0.0.7",
+                prefix + "service.port",
+                "80");
+
+        assertThat(new ClientTelemetryConfig(host).prometheus().port()).isEqualTo(9464);
+        assertThat(logOf(host)).hasSize(5).allMatch(line -> line.startsWith("WARN "));
+    }
+
+    private static List<String> logOf(Map<String, String> host) {
+        try (CapturedLog log = new CapturedLog()) {
+            new ClientTelemetryConfig(host);
+            return log.lines();
+        }
     }
 
     @Test
@@ -227,9 +257,7 @@ class ClientTelemetryConfigTest {
         "client.telemetry.topic.name, a b, must be a legal name",
         "client.telemetry.topic.retention.ms, 0, must be -1 for no limit",
         "client.telemetry.topic.partitions, 0, must be at least 1",
-        "client.telemetry.producer.buffer.memry, 1, client.telemetry.producer.buffer.memory",
         "client.telemetry.producer.acks, 1, must not be set",
-        "client.telemetry.producer.security.protocol, SASL_SSL, the exporter topic needs to know how to log in",
     })
     void aWrongSettingOfTheTopicIsRefused(String key, String value, String message) {
         Map<String, String> host =
@@ -243,36 +271,40 @@ class ClientTelemetryConfigTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"client.telemetry.topic.name", "client.telemetry.producer.sasl.jaas.config"})
-    void settingsOfTheTopicWithoutTheExporterAreRefusedWithoutTheirValues(String key) {
-        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, "s3cret")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(key + " is set")
-                .hasMessageContaining("client.telemetry.exporters")
-                .hasMessageNotContaining("s3cret");
+    @CsvSource({
+        "client.telemetry.topic.name, add topic to client.telemetry.exporters",
+        "client.telemetry.instances.match, set client.telemetry.instances.export to selected",
+        "client.telemetry.producer.sasl.jaas.config, add topic to client.telemetry.exporters",
+        "client.telemetry.admin.sasl.jaas.config, set client.telemetry.subscriptions.path",
+    })
+    void anUnusedKeyIsAWarningWithoutItsValue(String key, String remedy) {
+        assertThat(logOf(Map.of(key, "s3cret")))
+                .containsExactly("WARN " + key + " is set, but nothing uses it: " + remedy + ", or remove the key");
     }
 
     @Test
-    void settingsOfTheAdminClientWithoutAProviderAreRefusedWithoutTheirValues() {
-        Map<String, String> admin = Map.of("client.telemetry.admin.sasl.jaas.config", "s3cret");
-        assertThatThrownBy(() -> new ClientTelemetryConfig(admin))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("client.telemetry.admin.sasl.jaas.config is set")
-                .hasMessageContaining("client.telemetry.subscriptions.provider")
-                .hasMessageNotContaining("s3cret");
-        Map<String, String> withProvider = new HashMap<>(admin);
-        withProvider.put("config.providers", "file");
-        withProvider.put("client.telemetry.subscriptions.provider", "file");
-        withProvider.put("client.telemetry.subscriptions.path", "subscriptions.yaml");
-        new ClientTelemetryConfig(withProvider);
+    void theTopicIsCompressedWithZstdByDefault() {
+        assertThat(new ClientTelemetryConfig(Map.of(Keys.EXPORTERS, "topic"))
+                        .topic()
+                        .producer())
+                .containsEntry("compression.type", "zstd");
+    }
+
+    @Test
+    void aPathAloneEnablesSubscriptionsAndTheKeysOfTheAdminClient() {
+        Map<String, String> host = Map.of(
+                Keys.SUBSCRIPTIONS_PATH, "client-metrics.yaml", "client.telemetry.admin.my.engine.factory.realm", "r");
+
+        assertThat(new ClientTelemetryConfig(Map.of()).subscriptions()).isNull();
+        assertThat(new ClientTelemetryConfig(host).subscriptions().path()).isEqualTo("client-metrics.yaml");
+        assertThat(logOf(host)).isEmpty();
     }
 
     @Test
     void otherKeysAreIgnored() {
-        new ClientTelemetryConfig(Map.of(
-                "client.telemetryx", "1",
-                "log.retention.ms", "-1",
-                "client.quota.callback.class", "y"));
+        assertThat(logOf(
+                        Map.of("client.telemetryx", "1", "log.retention.ms", "-1", "client.quota.callback.class", "y")))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -304,7 +336,7 @@ class ClientTelemetryConfigTest {
     }
 
     @Test
-    void subscriptionsNeedAProviderAndAPath() {
+    void aProviderMustBeListedAndNeedsAPath() {
         Map<String, String> provider =
                 Map.of("config.providers", "file,git", "client.telemetry.subscriptions.provider", "git");
         Map<String, String> both = new HashMap<>(provider);
@@ -321,11 +353,6 @@ class ClientTelemetryConfigTest {
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("Invalid value gti for configuration client.telemetry.subscriptions.provider")
                 .hasMessageContaining("config.providers, which has file, git");
-        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of("client.telemetry.subscriptions.path", "x")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessage("client.telemetry.subscriptions.path is set, but nothing uses it: set"
-                        + " client.telemetry.subscriptions.provider to a name listed in config.providers, or remove"
-                        + " client.telemetry.subscriptions.path");
     }
 
     @Test

@@ -93,15 +93,14 @@ class ClientSettingsTest {
                 "security.inter.broker.protocol", "SASL_SSL",
                 "listeners", "SASL_SSL://a:1",
                 "ssl.truststore.location", "/t"));
-        assertThatThrownBy(() -> settings(broker))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("client.telemetry.admin.sasl.jaas.config");
+        assertLoginIsMissing(broker);
         broker.put("client.telemetry.admin.client.id", "mine");
-        assertThatThrownBy(() -> settings(broker)).isInstanceOf(ConfigException.class);
+        assertLoginIsMissing(broker);
 
         broker.put("client.telemetry.admin.sasl.mechanism", "PLAIN");
-        assertThatThrownBy(() -> settings(broker)).as("a mechanism is no login").isInstanceOf(ConfigException.class);
+        assertLoginIsMissing(broker);
         broker.put("client.telemetry.admin.sasl.jaas.config", "c");
+        ClientSettings.requireLogin(PluginClient.ADMIN, settings(broker));
         assertThat(settings(broker))
                 .containsEntry("security.protocol", "SASL_SSL")
                 .containsEntry("ssl.truststore.location", "/t")
@@ -114,20 +113,20 @@ class ClientSettingsTest {
         Map<String, String> broker = new HashMap<>(Map.of(
                 "client.telemetry.admin.bootstrap.servers", "a:2",
                 "client.telemetry.admin.security.protocol", "SASL_SSL"));
-        assertThatThrownBy(() -> settings(broker))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("client.telemetry.admin.security.protocol is SASL_SSL");
+        assertLoginIsMissing(broker);
         broker.put("client.telemetry.admin.sasl.jaas.config", "c");
         assertThat(settings(broker)).containsEntry("security.protocol", "SASL_SSL");
     }
 
+    private static void assertLoginIsMissing(Map<String, ?> broker) {
+        Map<String, Object> checkedAtTheStart = ClientSettings.check(PluginClient.ADMIN, broker, "id");
+
+        assertThatThrownBy(() -> ClientSettings.requireLogin(PluginClient.ADMIN, checkedAtTheStart))
+                .hasMessageContainingAll("SASL_SSL", "client.telemetry.admin.sasl.jaas.config");
+    }
+
     @Test
-    void aSlipInAKeyIsRefusedWithTheKeyThatWasMeantAndAKeyOfAnotherKindIsNot() {
-        assertThatThrownBy(() -> settings(Map.of("client.telemetry.admin.sasl.jaas.confg", "secret")))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("client.telemetry.admin.sasl.jaas.confg")
-                .hasMessageContaining("client.telemetry.admin.sasl.jaas.config")
-                .hasMessageNotContaining("secret");
+    void passesOnKeysThatKafkaDoesNotDefine() {
         assertThat(settings(Map.of("client.telemetry.admin.my.engine.factory.realm", "r")))
                 .containsEntry("my.engine.factory.realm", "r");
     }

@@ -10,25 +10,28 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaVersion;
-import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
-import io.opentelemetry.proto.metrics.v1.MetricsData;
-import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,7 +47,6 @@ class MatrixIT {
             List.of(System.getProperty("matrix").split(","));
 
     private static final String NEWEST = AppInfoParser.getVersion();
-    private static final byte GZIP = 1;
     private static final int RECORDS = 500;
     private static final String SENT = "org.apache.kafka.producer.record.send.total";
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
@@ -59,8 +61,10 @@ class MatrixIT {
     /** System property: the page {@code compatibility.md}, or empty. */
     private static final String PAGE = System.getProperty("matrix.page");
 
-    private static final String TABLE = "|---|---|---|---|---|---|";
+    private static final String TABLE = "|---|---|---|---|---|---|---|---|";
     private static final String NO_LIMIT = "decompresses client telemetry without a limit";
+    private static final String SNAPPY = "allocates any size that a client declares";
+    private static final String FIXED_SNAPPY = "1.1.10.12";
     private static final List<String> ROWS = new ArrayList<>();
 
     /** One broker. */
@@ -104,6 +108,8 @@ class MatrixIT {
     void thePackagedJarWorks(Row row) throws Exception {
         List<String> missing;
         boolean limited;
+        boolean snappyPush;
+        boolean snappyRecords;
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
                 .version(row.kafka())
                 .reporter(row.reporter())
@@ -132,36 +138,61 @@ class MatrixIT {
                         .contains("ClientMetricsPluginErrorCount", "ClientMetricsBackendReachable,exporter=");
             }
             assertThat(suspicious(broker.node().log())).isEmpty();
-            limited = limitsDecompression(broker, row);
+            DecompressionProbe probe = new DecompressionProbe(broker.node());
+            limited = limitsDecompression(probe, row);
             assertThat(broker.node().log().contains(NO_LIMIT))
                     .as("the warning at the start")
                     .isEqualTo(!limited);
+            snappyPush = probe.snappyPushExhaustsTheHeap();
+            snappyRecords = probe.snappyRecordsExhaustTheHeap("matrix-" + NEWEST);
+            assertThat(broker.node().log().contains(SNAPPY))
+                    .as("the warning about snappy")
+                    .isEqualTo(snappyPush);
             broker.node().stop();
             assertThat(suspicious(broker.node().log())).noneMatch(line -> line.contains("dev.clienttelemetry"));
             assertThat(broker.node().log()).contains("no push was pending");
             assertThat(broker.node().standardError()).doesNotContain("dev.clienttelemetry");
         }
         ROWS.add(String.format(
-                "| %s | `%s` | %d | %s | %s | %s |",
+                "| %s | `%s` | %d | %s | %s | %s | %s | %s |",
                 row.kafka(),
                 row.reporter().replaceAll(".*\\.", ""),
                 row.jdk(),
                 row.kafka().equals(NEWEST) ? NEWEST : row.kafka() + ", " + NEWEST,
                 missing.isEmpty() ? "none" : "`" + String.join("`, `", missing) + "`",
-                limited ? "yes" : "**no**"));
+                limited ? "yes" : "**no**",
+                snappyPush ? "**no**" : "yes",
+                snappyRecords ? "**no**" : "yes"));
     }
 
-    /** Pushes valid OTLP that is twice as large as telemetry.max.bytes after decompression. */
-    private static boolean limitsDecompression(BrokerWithPlugin broker, Row row) throws IOException {
-        byte[] large = MetricsData.newBuilder()
-                .addResourceMetrics(ResourceMetrics.newBuilder().setSchemaUrl("x".repeat(2 << 20)))
-                .build()
-                .toByteArray();
-        try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "large")) {
-            client.subscribe();
-            Errors error = client.push(RawClient.gzip(large), GZIP, false);
-            // Kafka 3.7 leaves decompression to the plugin, which drops such a push without an error: see OldBrokerIT.
-            return error != Errors.NONE || !KafkaVersion.of(row.kafka()).isAtLeast(3, 8);
+    /** Pushes, with each codec, OTLP that is twice as large as telemetry.max.bytes after decompression. */
+    private static boolean limitsDecompression(DecompressionProbe probe, Row row) throws IOException {
+        Set<Boolean> refused = new HashSet<>();
+        for (CompressionType codec : DecompressionProbe.CODECS) {
+            assertThat(probe.push(codec, 1000))
+                    .as("a small push with %s", codec)
+                    .isEqualTo(Errors.NONE);
+            refused.add(probe.push(codec, 2 << 20) != Errors.NONE);
+        }
+        assertThat(refused).as("all codecs have the same limit").hasSize(1);
+        // Kafka 3.7 leaves decompression to the plugin, which drops such a push without an error: see OldBrokerIT.
+        return refused.contains(true) || !KafkaVersion.of(row.kafka()).isAtLeast(3, 8);
+    }
+
+    @Test
+    @Tag("extended")
+    void theAdvisedSnappyJavaEndsTheRiskAndTheWarning() throws Exception {
+        Path fixed = MavenArtifacts.jar("org.xerial.snappy", "snappy-java", FIXED_SNAPPY);
+        try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
+                .cluster(cluster -> cluster.without("snappy-java-").jars(fixed))
+                .start()) {
+            exchange(broker, NEWEST);
+            DecompressionProbe probe = new DecompressionProbe(broker.node());
+
+            assertThat(probe.push(CompressionType.SNAPPY, 1000)).isEqualTo(Errors.NONE);
+            assertThat(probe.snappyPushExhaustsTheHeap()).isFalse();
+            assertThat(probe.snappyRecordsExhaustTheHeap("matrix-" + NEWEST)).isFalse();
+            assertThat(broker.node().log()).doesNotContain(SNAPPY);
         }
     }
 
@@ -244,7 +275,7 @@ class MatrixIT {
     private static List<String> suspicious(String log) {
         return log.lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
-                .filter(line -> !line.contains(NO_LIMIT))
+                .filter(line -> !line.contains(NO_LIMIT) && !line.contains(SNAPPY))
                 .filter(line -> line.contains("client-telemetry")
                         || line.contains("clienttelemetry")
                         || line.contains("client.telemetry")

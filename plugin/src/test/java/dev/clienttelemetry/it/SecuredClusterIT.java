@@ -123,11 +123,6 @@ class SecuredClusterIT {
                 .property("client.telemetry.topic.replication.factor", "1")
                 .property("client.telemetry.producer.sasl.mechanism", "SCRAM-SHA-512")
                 .property("client.telemetry.producer.sasl.jaas.config", jaas("broker"))
-                .property("config.providers", "telemetry")
-                .property(
-                        "config.providers.telemetry.class",
-                        "dev.clienttelemetry.subscription.ClientMetricsConfigProvider")
-                .property("client.telemetry.subscriptions.provider", "telemetry")
                 .property("client.telemetry.subscriptions.path", subscriptions.toString())
                 .property("client.telemetry.subscriptions.refresh.ms", "500")
                 .property("client.telemetry.admin.sasl.mechanism", "SCRAM-SHA-512")

@@ -43,7 +43,6 @@ class SettingsIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            client.telemetry.batch.linger | 5 | Unknown configuration client.telemetry.batch.linger: the nearest known key is client.telemetry.batch.linger.ms
             otel.exporter.otlp.endpoint | collector:4317 | otel.exporter.otlp.endpoint
             metric.reporters | dev.clienttelemetry.reporter.ClientTelemetryReporter,dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter | must name this plugin once
             """)
@@ -69,10 +68,6 @@ class SettingsIT {
             security.protocol | SASL | In client.telemetry.admin.*: Invalid value SASL for configuration security.protocol: String must be one of
             """)
     void aWrongSettingOfTheAdminClientDoesToo(String key, String value, String message) {
-        rightProperties.put("config.providers", "telemetry");
-        rightProperties.put(
-                "config.providers.telemetry.class", "dev.clienttelemetry.subscription.ClientMetricsConfigProvider");
-        rightProperties.put("client.telemetry.subscriptions.provider", "telemetry");
         rightProperties.put("client.telemetry.subscriptions.path", "client-metrics.yaml");
 
         aWrongSettingStopsTheBrokersStartAndIsNamed("client.telemetry.admin." + key, value, message);

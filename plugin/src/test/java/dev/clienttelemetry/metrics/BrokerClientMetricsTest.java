@@ -25,7 +25,7 @@ class BrokerClientMetricsTest {
     private static final String GROUP = "client-metrics";
 
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final BrokerClientMetrics brokers = new BrokerClientMetrics(metrics);
+    private final BrokerClientMetrics brokers = new BrokerClientMetrics(metrics, true);
     private final ShownValues shown = new ShownValues();
     private final Metrics broker = new Metrics();
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class BrokerNetworkMetricsTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics);
+    private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics, true);
     private final CollectingReader reader = new CollectingReader("cumulative");
     private final SdkMeterProvider provider =
             SdkMeterProvider.builder().registerMetricReader(reader).build();

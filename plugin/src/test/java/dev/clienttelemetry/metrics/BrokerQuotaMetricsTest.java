@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class BrokerQuotaMetricsTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics);
+    private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics, true);
 
     @Test
     void exportsOnlyQuotasThatAreExceeded() {

@@ -110,6 +110,27 @@ class HostTest {
         assertOnlyWarns(broker, "ZooKeeper mode");
     }
 
+    @Test
+    void aFailureThatIsNoInvalidSettingTurnsTheReporterOffAndLetsTheBrokerStart() {
+        Object needsAMissingModule = new Object() {
+            @Override
+            public String toString() {
+                throw new NoClassDefFoundError("java/util/logging/Handler");
+            }
+        };
+        try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
+            reporter.configure(Map.of("process.roles", "broker", "otel.resource.attributes", needsAMissingModule));
+            reporter.init(List.of());
+            reporter.clientTelemetryExporter().exportMetrics(null, Push.of(new Uuid(1, 2), new byte[] {1}));
+        }
+
+        assertThat(log.lines())
+                .singleElement()
+                .asString()
+                .startsWith("ERROR Client telemetry is off")
+                .contains("java/util/logging/Handler");
+    }
+
     private void assertOnlyWarns(Map<String, Object> configs, String warning) {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             reporter.configure(configs);

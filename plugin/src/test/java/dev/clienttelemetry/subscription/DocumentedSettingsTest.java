@@ -5,7 +5,6 @@
 package dev.clienttelemetry.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.core.subscription.SubscriptionFiles;
 import dev.clienttelemetry.reporter.ClientTelemetryReporter;
@@ -17,7 +16,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
-import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,21 +41,6 @@ class DocumentedSettingsTest {
 
     static Stream<SubscriptionsPage.Block> aBrokerTakesTheSettings() throws IOException {
         return SubscriptionsPage.blocks().stream().filter(block -> block.file().equals("server.properties"));
-    }
-
-    @Test
-    void aBrokerDoesNotTakeASaslListenerWithoutBeingToldHowToLogIn() throws IOException {
-        SubscriptionsPage.Block block = aBrokerTakesTheSettings()
-                .filter(b -> b.text().contains("client.telemetry.admin."))
-                .findFirst()
-                .orElseThrow();
-        Map<String, Object> configs = settings(block);
-        configs.keySet().removeIf(key -> key.startsWith("client.telemetry.admin."));
-        try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
-            assertThatThrownBy(() -> reporter.configure(configs))
-                    .isInstanceOf(ConfigException.class)
-                    .hasMessageContaining("client.telemetry.admin.sasl.jaas.config");
-        }
     }
 
     @ParameterizedTest

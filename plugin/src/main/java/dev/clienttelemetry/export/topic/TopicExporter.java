@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.export.topic;
 
+import dev.clienttelemetry.connection.ClientSettings;
+import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
@@ -119,10 +121,15 @@ public final class TopicExporter implements Exporter {
         return new TopicExporter(
                 settings,
                 refusal,
-                new TopicPreparation(settings, () -> Admin.create(settings.admin()), LOG),
+                new TopicPreparation(settings, () -> createAdmin(settings), LOG),
                 () -> new KafkaProducer<>(settings.producer(), new ByteArraySerializer(), new ByteArraySerializer()),
                 LOG,
                 MIN_PAUSE_MS);
+    }
+
+    private static Admin createAdmin(TopicSettings settings) {
+        ClientSettings.requireLogin(PluginClient.PRODUCER, settings.producer());
+        return Admin.create(settings.admin());
     }
 
     @Override

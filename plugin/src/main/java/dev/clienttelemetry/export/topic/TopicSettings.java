@@ -61,7 +61,6 @@ public record TopicSettings(
             }
         }
         Map<String, Object> settings = new HashMap<>(derived);
-        settings.putIfAbsent(ProducerConfig.COMPRESSION_TYPE_CONFIG, "zstd");
         settings.putIfAbsent(
                 ProducerConfig.BUFFER_MEMORY_CONFIG, String.valueOf(Math.min(BUFFER_MEMORY, bufferMaxBytes / 4)));
         settings.putIfAbsent(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_REQUEST_SIZE);

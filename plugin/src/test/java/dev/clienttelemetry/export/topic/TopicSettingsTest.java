@@ -33,7 +33,6 @@ class TopicSettingsTest {
 
         assertThat(producer.getString("acks")).isEqualTo("all");
         assertThat(producer.getLong("max.block.ms")).isZero();
-        assertThat(producer.getString("compression.type")).isEqualTo("zstd");
         assertThat(producer.getInt("retries")).isZero();
         assertThat(producer.getBoolean("enable.idempotence")).isFalse();
         assertThat(producer.getLong("buffer.memory")).isEqualTo(8 << 20);

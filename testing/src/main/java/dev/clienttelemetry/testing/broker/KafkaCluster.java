@@ -126,6 +126,7 @@ public final class KafkaCluster implements AutoCloseable {
         private final Map<String, String> environment = new LinkedHashMap<>();
         private final List<String> jvmOptions = new ArrayList<>();
         private final List<Path> jars = new ArrayList<>();
+        private final List<String> removedJars = new ArrayList<>();
         private Path parent;
         private String java = JavaProcess.javaCommand();
         private int combined = 1;
@@ -156,6 +157,12 @@ public final class KafkaCluster implements AutoCloseable {
         /** Adds jars to every node's {@code libs}. */
         public Builder jars(Path... files) {
             jars.addAll(List.of(files));
+            return this;
+        }
+
+        /** Removes the distribution's jars whose names begin with a prefix from every node's {@code libs}. */
+        public Builder without(String prefix) {
+            removedJars.add(prefix);
             return this;
         }
 
@@ -263,7 +270,7 @@ public final class KafkaCluster implements AutoCloseable {
                         List.copyOf(jvmOptions),
                         Map.copyOf(environment),
                         all);
-                node.layOut(jars);
+                node.layOut(jars, removedJars);
                 nodes.add(node);
                 if (isBroker(id)) {
                     brokers.add(node);

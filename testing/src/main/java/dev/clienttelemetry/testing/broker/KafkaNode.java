@@ -69,10 +69,15 @@ public final class KafkaNode {
         this.properties = new TreeMap<>(properties);
     }
 
-    void layOut(List<Path> jars) throws IOException {
+    void layOut(List<Path> jars, List<String> removedPrefixes) throws IOException {
         Files.createDirectories(libs());
         Files.createDirectories(directory.resolve("tmp"));
         Directories.link(distribution.libs(), libs());
+        for (Path jar : distribution.jars()) {
+            if (removedPrefixes.stream().anyMatch(jar.getFileName().toString()::startsWith)) {
+                Files.delete(libs().resolve(jar.getFileName()));
+            }
+        }
         for (Path jar : jars) {
             Files.copy(jar, libs().resolve(jar.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
@@ -288,6 +293,7 @@ public final class KafkaNode {
         }
         command.addAll(jvmOptions);
         String classPath = Stream.concat(distribution.jars().stream(), added.stream())
+                .filter(jar -> Files.exists(libs().resolve(jar.getFileName())))
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         command.addAll(List.of("-cp", classPath, "kafka.Kafka", file.toString()));

@@ -68,6 +68,28 @@ public final class MavenArtifacts {
         return directory;
     }
 
+    /** Returns the jar of a released artifact. */
+    public static Path jar(String group, String artifact, String version) throws IOException {
+        String pom = """
+                <project>
+                    <modelVersion>4.0.0</modelVersion>
+                    <groupId>dev.clienttelemetry</groupId>
+                    <artifactId>one-jar</artifactId>
+                    <version>0</version>
+                    <packaging>pom</packaging>
+                    <dependencies>
+                        <dependency>
+                            <groupId>%s</groupId>
+                            <artifactId>%s</artifactId>
+                            <version>%s</version>
+                        </dependency>
+                    </dependencies>
+                </project>
+                """.formatted(group, artifact, version);
+        String name = artifact + "-" + version;
+        return layOut(name, pom, name, List.of(), downloaded -> {}).resolve("libs/" + name + ".jar");
+    }
+
     private static Path kept() {
         String configured = System.getProperty(KafkaDistribution.DIRECTORY_PROPERTY);
         if (configured != null) {
