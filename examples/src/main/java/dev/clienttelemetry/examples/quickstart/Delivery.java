@@ -5,6 +5,7 @@
 package dev.clienttelemetry.examples.quickstart;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
  * Counts what has reached the OTLP endpoint.
@@ -16,6 +17,11 @@ record Delivery(long points, long instances) {
     /** Reads the current counts. */
     interface Source {
         Delivery read() throws IOException, InterruptedException;
+
+        /** Returns lines that show a few of the metrics; none if they are not known, or not yet. */
+        default List<String> samples() {
+            return List.of();
+        }
     }
 
     boolean hasAllInstances() {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -56,10 +57,12 @@ final class ShopRun {
         Delivery delivery = new Delivery(0, 0);
         try (shop) {
             boolean finished = false;
+            boolean samplesShown = false;
             while (!finished) {
                 Interruptible.pause(Duration.ofSeconds(1));
                 boolean complete = check.isComplete();
                 delivery = source.read();
+                samplesShown = samplesShown || (delivery.hasAllInstances() && show(source.samples()));
                 screen.progress(summary(delivery));
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
                 if (!keep && (duration == null || elapsed.compareTo(duration) >= 0)) {
@@ -75,6 +78,18 @@ final class ShopRun {
         } finally {
             screen.say(summary(delivery));
         }
+    }
+
+    /** Returns false if there is nothing to show. */
+    private boolean show(List<String> samples) {
+        if (samples.isEmpty()) {
+            return false;
+        }
+        screen.say("\nSome of the metrics that arrived over OTLP:");
+        samples.forEach(line -> screen.say("  " + line));
+        screen.say("To send them to your own OpenTelemetry backend, run this script with");
+        screen.say("  --endpoint http://localhost:4317    (for OTLP over HTTP, add --protocol http/protobuf)\n");
+        return true;
     }
 
     private String summary(Delivery delivery) {
