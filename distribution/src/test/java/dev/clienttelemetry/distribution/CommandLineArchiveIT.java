@@ -8,7 +8,6 @@ import static dev.clienttelemetry.distribution.Operator.TARGET;
 import static dev.clienttelemetry.distribution.Operator.VERSION;
 import static dev.clienttelemetry.distribution.Operator.block;
 import static dev.clienttelemetry.distribution.Operator.run;
-import static dev.clienttelemetry.distribution.Operator.subscribe;
 import static dev.clienttelemetry.distribution.Operator.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -74,7 +73,8 @@ class CommandLineArchiveIT {
                 login.replace(PlainLoginModule.class.getName(), VendorLoginModule.class.getName()));
         connection = broker.cluster().bootstrapServers("SECURE") + " --command-config client.properties";
 
-        subscribe(archive.resolve("README.md"), archive, connection);
+        Operator.setInterval(archive, "1s");
+        run(archive, readme("apply"));
         DistributionIT.awaitSubscription(broker.node());
         producer = broker.producer("checkout");
         producer.send(new ProducerRecord<>("orders.v1", "value")).get();

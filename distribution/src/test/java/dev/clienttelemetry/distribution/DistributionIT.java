@@ -9,8 +9,6 @@ import static dev.clienttelemetry.distribution.Operator.TARGET;
 import static dev.clienttelemetry.distribution.Operator.VERSION;
 import static dev.clienttelemetry.distribution.Operator.block;
 import static dev.clienttelemetry.distribution.Operator.run;
-import static dev.clienttelemetry.distribution.Operator.settings;
-import static dev.clienttelemetry.distribution.Operator.subscribe;
 import static dev.clienttelemetry.distribution.Operator.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -18,6 +16,7 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.broker.KafkaVersion;
 import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import dev.clienttelemetry.testing.broker.ProducerCounts;
 import dev.clienttelemetry.testing.client.RawClient;
@@ -68,20 +67,21 @@ class DistributionIT {
                 KafkaProducer<String, String> producer = producer("running", cluster.bootstrapServers())) {
             producer.send(RECORD).get();
             for (KafkaNode broker : cluster.brokers()) {
-                run(broker.directory(), block(README, "cp kafka-client-telemetry"));
-                broker.properties().putAll(settings(block(README, "metric.reporters="), kafka.version(), receiver));
+                Operator.install(broker, "1s");
+                Operator.configure(broker, block(README, "client.telemetry.exporters="));
+                adapt(broker, kafka.version(), receiver);
                 broker.stop();
                 producer.send(RECORD).get();
                 broker.start();
                 awaitThreeReplicasInSync(admin, RECORD.topic());
             }
-            subscribe(README, cluster.directory(), cluster.bootstrapServers());
             cluster.brokers().forEach(DistributionIT::awaitSubscription);
 
             awaitClient("installed", cluster.node(1));
             awaitThreeReplicasInSync(admin, "client-telemetry");
-            String top = "client-metrics-*/bin/client-metrics top --once --format json --bootstrap-server "
-                    + cluster.bootstrapServers();
+            String top = block(README, "client-metrics console")
+                    .replace(" console ", " top --once --format json ")
+                    .replace("localhost:9092", cluster.bootstrapServers());
             try (KafkaProducer<String, String> live = producer("live-producer", cluster.bootstrapServers())) {
                 live.send(RECORD).get();
                 await().untilAsserted(
@@ -108,23 +108,38 @@ class DistributionIT {
             KafkaNode broker = cluster.node(1);
             unpack("kafka-client-telemetry", archive);
             Path readme = archive.resolve("README.md");
+            Files.createDirectory(broker.directory().resolve("config"));
             run(
                     archive,
                     block(readme, "cp libs")
-                            .replace("$KAFKA_HOME", broker.directory().toString()));
-            run(archive, "sed -i.orig s/60s/1s/ config/client-metrics.yaml");
-            broker.properties().putAll(settings(block(readme, "metric.reporters="), kafka.version(), receiver));
+                            .replace(Operator.KAFKA, broker.directory().toString()));
+            Operator.setInterval(broker.directory(), "1s");
+            Operator.configure(broker, block(readme, "metric.reporters="));
+            adapt(broker, kafka.version(), receiver);
             broker.start();
-            subscribe(README, cluster.directory(), cluster.bootstrapServers());
 
             awaitClient("installed", broker);
             assertNoUnexpectedWarning(broker);
             goBack(broker);
 
-            broker.properties().putAll(settings(example(archive.resolve("config")), kafka.version(), receiver));
+            Operator.configure(broker, example(archive.resolve("config")));
+            adapt(broker, kafka.version(), receiver);
             broker.start();
             awaitClient("by the example", broker);
             assertNoUnexpectedWarning(broker);
+        }
+    }
+
+    /** Sets the receiver as the collector, and the class that README's table has for a version. */
+    private static void adapt(KafkaNode broker, KafkaVersion kafka, OtlpReceiver receiver) {
+        broker.properties()
+                .put("otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString());
+        if (!kafka.isAtLeast(4, 2)) {
+            broker.properties()
+                    .computeIfPresent(
+                            "metric.reporters",
+                            (key, value) ->
+                                    value.replace("ClientTelemetryReporter", "ClientTelemetryReceiverReporter"));
         }
     }
 
@@ -153,9 +168,7 @@ class DistributionIT {
 
     /** Returns the archive's example with every setting that it has, also those that are commented out. */
     private static String example(Path config) throws IOException {
-        return Files.readString(config.resolve("client-telemetry.properties"))
-                .replaceAll("(?m)^#(?=\\S)", "")
-                .replace("/etc/kafka", config.toString());
+        return Files.readString(config.resolve("client-telemetry.properties")).replaceAll("(?m)^#(?=\\S)", "");
     }
 
     /** A client that connects before its broker knows the subscription pushes nothing for minutes. */
@@ -189,14 +202,22 @@ class DistributionIT {
     }
 
     private static void assertNoUnexpectedWarning(KafkaNode broker) {
-        // The plugin rightly warns that this cluster has no authorizer, and that its Kafka decompresses without a
-        // limit.
+        // The plugin rightly warns that this cluster has no authorizer, and of the faults of Kafka's decompression.
         assertThat(broker.log()
                         .lines()
                         .filter(line -> line.matches(".* (WARN|ERROR) .*elemetry.*"))
                         .filter(line ->
-                                !line.contains("the cluster has no authorizer") && !line.contains("decompress")))
+                                !line.contains("the cluster has no authorizer") && !line.contains("see SECURITY.md")))
                 .isEmpty();
+    }
+
+    @Test
+    void bothReadmesHaveTheSameInstructions() throws IOException {
+        String readme = Files.readString(README);
+
+        assertThat(Files.readString(Path.of("src/readme/plugin.md")))
+                .contains(readme.substring(readme.indexOf("> **Read"), readme.indexOf("`mvn -B package")))
+                .contains(readme.substring(readme.indexOf("2. Add three"), readme.indexOf("The plugin logs if")));
     }
 
     @Test

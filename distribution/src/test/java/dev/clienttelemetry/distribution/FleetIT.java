@@ -20,7 +20,6 @@ import dev.clienttelemetry.testing.fleet.RealFleet.Program;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import dev.clienttelemetry.testing.proxy.KroxyliciousProxy;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,11 +28,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.utils.Utils;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,22 +103,26 @@ class FleetIT {
         VictoriaMetrics victoria = startVictoriaMetrics("broker-backend");
         otlp = Backend.of(victoria);
         int scrapePort = FreePorts.next();
-        Properties readme = new Properties();
-        readme.load(new StringReader(Operator.block(Operator.README, "metric.reporters=")));
         cluster = own(KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                 .jvmOptions("-Xmx1g")
-                .properties(Utils.propsToStringMap(readme))
-                .property("telemetry.max.bytes", TELEMETRY_MAX_BYTES)
-                .property("client.telemetry.exporters", "otlp,topic,prometheus")
-                .property("client.telemetry.prometheus.port", Integer.toString(scrapePort))
-                .property("client.telemetry.applications.interval.ms", INTERVAL_MS)
-                .property("otel.metric.export.interval", INTERVAL_MS)
-                .property("otel.exporter.otlp.protocol", "http/protobuf")
-                .property("otel.exporter.otlp.endpoint", victoria.otlpEndpoint())
                 .build());
-        Operator.run(cluster.node(1).directory(), Operator.block(Operator.README, "libs/*.jar"));
+        Operator.install(cluster.node(1), INTERVAL_MS + "ms");
+        Map<String, String> settings = cluster.node(1).properties();
+        settings.put("telemetry.max.bytes", TELEMETRY_MAX_BYTES);
+        settings.put("client.telemetry.exporters", "otlp,topic,prometheus");
+        settings.put("client.telemetry.prometheus.port", Integer.toString(scrapePort));
+        settings.put("client.telemetry.applications.interval.ms", INTERVAL_MS);
+        settings.put("otel.metric.export.interval", INTERVAL_MS);
+        settings.put("otel.exporter.otlp.protocol", "http/protobuf");
+        settings.put("otel.exporter.otlp.endpoint", victoria.otlpEndpoint());
         cluster.start();
-        Operator.subscribe(Operator.README, directory, cluster.bootstrapServers(), INTERVAL_MS + "ms");
+        DistributionIT.awaitSubscription(cluster.node(1));
+        Operator.run(
+                directory,
+                Operator.block(Operator.README, "client-metrics console")
+                        .lines()
+                        .findFirst()
+                        .orElseThrow());
 
         Admin admin = own(Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers())));
         fleet = own(new RealFleet(directory, Path.of(System.getenv("CONFLUENT_KAFKA_PYTHON")), admin));

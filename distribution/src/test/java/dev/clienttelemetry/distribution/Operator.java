@@ -6,14 +6,11 @@ package dev.clienttelemetry.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.testing.broker.KafkaVersion;
-import dev.clienttelemetry.testing.receiver.OtlpReceiver;
+import dev.clienttelemetry.testing.broker.KafkaNode;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
@@ -22,6 +19,9 @@ final class Operator {
     static final Path TARGET = Path.of("target").toAbsolutePath();
     static final String VERSION = System.getProperty("project.version");
     static final Path README = Path.of("../README.md");
+
+    /** Kafka's directory in the pages. */
+    static final String KAFKA = "/opt/kafka";
 
     private Operator() {}
 
@@ -36,38 +36,30 @@ final class Operator {
         throw new AssertionError(page + " has no block with " + text);
     }
 
-    /** Runs a page's command that applies the recommended subscriptions, with a push interval of one second. */
-    static void subscribe(Path page, Path directory, String connection) throws Exception {
-        subscribe(page, directory, connection, "1s");
+    /** Follows README's first two steps on a broker, with another push interval. */
+    static void install(KafkaNode broker, String interval) throws Exception {
+        Files.createDirectories(broker.directory().resolve("config"));
+        run(broker.directory(), block(README, "cp kafka-client-telemetry"));
+        setInterval(broker.directory(), interval);
+        configure(broker, block(README, "metric.reporters="));
     }
 
-    static void subscribe(Path page, Path directory, String connection, String interval) throws Exception {
-        String apply = "bin/client-metrics apply";
-        run(
-                directory,
-                block(page, apply)
-                        .replace("localhost:9092", connection)
-                        .replace(apply, "sed -i.orig s/60s/" + interval + "/ config/client-metrics.yaml; " + apply));
+    /** Changes the push interval in a directory's {@code config/client-metrics.yaml}. */
+    static void setInterval(Path directory, String interval) throws Exception {
+        run(directory, "sed -i.orig s/60s/" + interval + "/ config/client-metrics.yaml");
+    }
+
+    /** Adds lines to a broker's {@code server.properties}. Its directory takes the place of those in the pages. */
+    static void configure(KafkaNode broker, String text) throws IOException {
+        Properties lines = new Properties();
+        lines.load(new StringReader(text.replace("/etc/kafka", KAFKA + "/config")
+                .replace(KAFKA, broker.directory().toString())));
+        lines.forEach((key, value) -> broker.properties().put(key.toString(), value.toString()));
     }
 
     /** Unpacks an archive, without its top directory. */
     static void unpack(String name, Path directory) throws Exception {
         run(directory, "tar -xzf '" + TARGET.resolve(name + "-" + VERSION + ".tar.gz") + "' --strip-components=1");
-    }
-
-    /** Returns properties, with the receiver as the collector and the class that README's table has for a version. */
-    static Map<String, String> settings(String text, KafkaVersion kafka, OtlpReceiver receiver) throws IOException {
-        Properties lines = new Properties();
-        lines.load(new StringReader(text));
-        Map<String, String> settings = new HashMap<>();
-        lines.forEach((key, value) -> settings.put(key.toString(), value.toString()));
-        settings.put("otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString());
-        if (!kafka.isAtLeast(4, 2)) {
-            settings.computeIfPresent(
-                    "metric.reporters",
-                    (key, value) -> value.replace("ClientTelemetryReporter", "ClientTelemetryReceiverReporter"));
-        }
-        return settings;
     }
 
     /** Runs commands that must succeed, and returns their output. */
