@@ -8,12 +8,12 @@ import dev.clienttelemetry.export.otlp.OtelProperties.Setting;
 import io.opentelemetry.exporter.otlp.internal.OtlpConfigUtil;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import okhttp3.Credentials;
 import okhttp3.Headers;
@@ -116,10 +116,9 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
                 OtelProperties.GENERAL + "protocol",
                 protocol.configured());
         HttpUrl.Builder builder = given.newBuilder();
-        parseWithLibrary(
+        completeEndpoint(
                 DefaultConfigProperties.createFromMap(values),
-                complete -> builder.encodedPath(HttpUrl.get(complete).encodedPath()),
-                (name, value) -> {});
+                complete -> builder.encodedPath(HttpUrl.get(complete).encodedPath()));
         HttpUrl url = builder.build();
         if (http && (url.encodedPath().equals("/") || url.encodedPath().endsWith(HTTP_PATH + HTTP_PATH))) {
             LOG.warn(
@@ -134,25 +133,25 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
 
     private static Headers.Builder parseHeaders(Setting setting) {
         Headers.Builder headers = new Headers.Builder();
-        parseWithLibrary(setting.asProperties(), endpoint -> {}, (name, value) -> {
+        setting.asProperties().getMap(setting.key()).forEach((name, value) -> {
             setting.require(name.matches("[\\w!#$%&'*+.^`|~-]+"));
             if (OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 LOG.warn("{}: {} is not sent, because the protocol sets it", setting.key(), name);
             } else {
-                headers.add(name, value);
+                // The library would decode a plus as a blank, which breaks Base64 tokens.
+                headers.add(name, URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
             }
         });
         return headers;
     }
 
-    private static void parseWithLibrary(
-            ConfigProperties values, Consumer<String> endpoint, BiConsumer<String, String> header) {
+    private static void completeEndpoint(ConfigProperties values, Consumer<String> endpoint) {
         OtlpConfigUtil.configureOtlpExporterBuilder(
                 OtlpConfigUtil.DATA_TYPE_METRICS,
                 values,
                 loader -> {},
                 endpoint,
-                header,
+                (name, value) -> {},
                 compression -> {},
                 timeout -> {},
                 trusted -> {},

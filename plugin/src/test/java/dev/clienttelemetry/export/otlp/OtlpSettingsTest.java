@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import okhttp3.Credentials;
 import okhttp3.HttpUrl;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,6 +121,18 @@ class OtlpSettingsTest {
         assertThat(messageFor(Map.of("otel.exporter.otlp.headers", value)))
                 .contains("otel.exporter.otlp.headers", "name=value pairs")
                 .doesNotContain("s3cr3t");
+    }
+
+    @Test
+    void aPlusInTheEndpointIsNotDecoded() {
+        Map<String, String> server = Map.of(
+                "otel.exporter.otlp.protocol", "http/protobuf",
+                "otel.exporter.otlp.metrics.endpoint", "http://a+b:c+%20d@collector/e+f?g=h+i");
+
+        OtlpSettings settings = OtlpSettings.parse(OtelProperties.of(server, Map.of(), Map.of()));
+
+        assertThat(settings.url()).hasToString("http://collector/e+f?g=h+i");
+        assertThat(settings.headers().get("authorization")).isEqualTo(Credentials.basic("a+b", "c+ d"));
     }
 
     @Test
