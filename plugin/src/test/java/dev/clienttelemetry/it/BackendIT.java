@@ -37,6 +37,8 @@ class BackendIT {
                 .reporter(BrokerWithPlugin.RECEIVER_REPORTER)
                 .property("otel.exporter.otlp.timeout", "1000")
                 .cluster(cluster -> cluster.separate(1, 1))
+                // The JVM cannot load this trust store, and an endpoint without TLS must not need it.
+                .cluster(cluster -> cluster.jvmOptions("-Djavax.net.ssl.trustStoreType=BCFKS"))
                 .start();
     }
 

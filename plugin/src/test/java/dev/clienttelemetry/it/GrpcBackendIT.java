@@ -47,6 +47,8 @@ class GrpcBackendIT {
                 .property("client.telemetry.requests.in.flight.max", String.valueOf(IN_FLIGHT))
                 .property("client.telemetry.batch.max.bytes", String.valueOf(BATCH_BYTES))
                 .property("otel.exporter.otlp.timeout", "60000")
+                // The JVM cannot load this trust store, and an endpoint without TLS must not need it.
+                .cluster(cluster -> cluster.jvmOptions("-Djavax.net.ssl.trustStoreType=BCFKS"))
                 .start();
     }
 

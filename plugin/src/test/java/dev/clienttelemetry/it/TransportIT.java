@@ -40,7 +40,7 @@ class TransportIT {
                         "otel.exporter.otlp.client.certificate",
                         plugin.certificate().toString())
                 .property("otel.exporter.otlp.client.key", plugin.key().toString())
-                .property("otel.exporter.otlp.headers", "authorization=Bearer%20t0ken,x-tenant=kafka")
+                .property("otel.exporter.otlp.headers", "authorization=Bearer%20t0ken+1==,x-tenant=kafka")
                 .property("otel.exporter.otlp.compression", "gzip")
                 .property(
                         "client.telemetry.labels",
@@ -56,6 +56,8 @@ class TransportIT {
                                 "listener.name.clients.plain.sasl.jaas.config",
                                 "org.apache.kafka.common.security.plain.PlainLoginModule required"
                                         + " username=\"broker\" password=\"b\" user_broker=\"b\" user_alice=\"a\";"))
+                // The JVM cannot load this trust store, and the configured certificate replaces it.
+                .cluster(cluster -> cluster.jvmOptions("-Djavax.net.ssl.trustStoreType=BCFKS"))
                 .interval(null)
                 .start()) {
             Map<String, String> sasl = Map.of(
@@ -89,7 +91,7 @@ class TransportIT {
                 assertThat(broker.requests()).allSatisfy(request -> {
                     assertThat(request.transport()).isEqualTo(transport);
                     assertThat(request.headers())
-                            .containsEntry("authorization", "Bearer t0ken")
+                            .containsEntry("authorization", "Bearer t0ken+1==")
                             .containsEntry("x-tenant", "kafka")
                             .containsEntry(transport == Transport.GRPC ? "grpc-encoding" : "content-encoding", "gzip");
                 });

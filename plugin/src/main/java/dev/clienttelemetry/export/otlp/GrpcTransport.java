@@ -10,14 +10,11 @@ import dev.clienttelemetry.export.Reachability;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.List;
 import okhttp3.Headers;
 import okhttp3.MediaType;
-import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import okio.Buffer;
 import okio.BufferedSink;
 import okio.BufferedSource;
 
@@ -29,13 +26,8 @@ final class GrpcTransport extends OtlpTransport {
 
     private final Clock clock;
 
-    GrpcTransport(OtlpSettings settings, Reachability reachability, Clock clock) {
-        super(
-                settings.url().isHttps()
-                        ? List.of(Protocol.HTTP_2, Protocol.HTTP_1_1)
-                        : List.of(Protocol.H2_PRIOR_KNOWLEDGE),
-                settings,
-                reachability);
+    GrpcTransport(OtlpSettings settings, Reachability reachability, OtlpConnections connections, Clock clock) {
+        super(settings, reachability, connections);
         this.clock = clock;
     }
 
@@ -61,7 +53,7 @@ final class GrpcTransport extends OtlpTransport {
 
             @Override
             public long contentLength() {
-                return settings().gzip() ? -1 : FRAME_HEADER_BYTES + message.getContentLength();
+                return FRAME_HEADER_BYTES + message.getContentLength();
             }
 
             @Override
@@ -71,17 +63,8 @@ final class GrpcTransport extends OtlpTransport {
 
             @Override
             public void writeTo(BufferedSink sink) throws IOException {
-                if (!settings().gzip()) {
-                    sink.writeByte(0).writeInt(message.getContentLength());
-                    message.writeMessage(sink.outputStream());
-                } else {
-                    // The frame says the compressed length first.
-                    try (Buffer compressed = new Buffer()) {
-                        gzip(message, compressed.outputStream());
-                        sink.writeByte(1).writeInt((int) compressed.size());
-                        sink.writeAll(compressed);
-                    }
-                }
+                sink.writeByte(settings().gzip() ? 1 : 0).writeInt(message.getContentLength());
+                message.writeMessage(sink.outputStream());
             }
         };
     }

@@ -9,14 +9,11 @@ import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
-import java.util.List;
 import java.util.Locale;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
-import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
@@ -29,8 +26,8 @@ final class HttpTransport extends OtlpTransport {
 
     private final Clock clock;
 
-    HttpTransport(OtlpSettings settings, Reachability reachability, Clock clock) {
-        super(List.of(Protocol.HTTP_2, Protocol.HTTP_1_1), settings, reachability);
+    HttpTransport(OtlpSettings settings, Reachability reachability, OtlpConnections connections, Clock clock) {
+        super(settings, reachability, connections);
         this.clock = clock;
     }
 
@@ -51,7 +48,7 @@ final class HttpTransport extends OtlpTransport {
 
             @Override
             public long contentLength() {
-                return settings().gzip() ? -1 : message.getContentLength();
+                return message.getContentLength();
             }
 
             /** Keeps OkHttp from retrying by itself after a 408, or a 503 with Retry-After: 0. */
@@ -62,12 +59,7 @@ final class HttpTransport extends OtlpTransport {
 
             @Override
             public void writeTo(BufferedSink sink) throws IOException {
-                OutputStream out = sink.outputStream();
-                if (!settings().gzip()) {
-                    message.writeMessage(out);
-                } else {
-                    gzip(message, out);
-                }
+                message.writeMessage(sink.outputStream());
             }
         };
     }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
+import okhttp3.Dns;
 import okhttp3.HttpUrl;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
@@ -31,7 +32,7 @@ public final class OtlpExporter implements Exporter {
         this.settings = settings;
         this.reachability =
                 new Reachability("OTLP endpoint " + OtlpSettings.shown(settings.url()), LOG, System::nanoTime);
-        this.transport = OtlpTransport.create(settings, reachability);
+        this.transport = OtlpTransport.create(settings, reachability, Dns.SYSTEM, System::nanoTime);
     }
 
     /**

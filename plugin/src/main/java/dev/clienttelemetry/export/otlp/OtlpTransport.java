@@ -4,19 +4,15 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.core.message.Causes;
-import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.metrics.ErrorTypes;
 import dev.clienttelemetry.metrics.Instrument;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
-import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -27,17 +23,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.zip.GZIPOutputStream;
+import javax.net.ssl.SSLException;
 import okhttp3.Call;
 import okhttp3.Connection;
-import okhttp3.ConnectionPool;
+import okhttp3.Dns;
 import okhttp3.Headers;
 import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
-import org.slf4j.LoggerFactory;
+import okio.Buffer;
 
 /**
  * Sends requests with OkHttp, without retries and without following redirects. The caller bounds the requests in
@@ -47,32 +44,20 @@ abstract class OtlpTransport implements AutoCloseable {
     /** The maximum length of a response that is read. */
     static final int MAX_RESPONSE_BYTES = 256 * 1024;
 
-    private static final long MAX_CONNECT_MILLIS = 10_000;
-
-    private final RateLimitedLog limitedLog =
-            new RateLimitedLog(LoggerFactory.getLogger(OtlpTransport.class), System::nanoTime);
     private final OtlpSettings settings;
     private final Reachability reachability;
     private final Headers headers;
-    private final ConnectionPool connections = new ConnectionPool(8, 1, TimeUnit.MINUTES);
-    private final OtlpSocketFactory sockets;
+    private final OtlpConnections connections;
     private final ExecutorService threads;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Connection> timedOut = new AtomicReference<>();
     private volatile boolean closed;
 
-    @GuardedBy("this")
-    private OkHttpClient client;
-
-    @GuardedBy("this")
-    private String tlsVersion = "";
-
-    OtlpTransport(List<Protocol> protocols, OtlpSettings settings, Reachability reachability) {
+    OtlpTransport(OtlpSettings settings, Reachability reachability, OtlpConnections connections) {
         this.settings = settings;
         this.reachability = reachability;
         this.headers = withUserAgent(settings.headers());
-        this.sockets = new OtlpSocketFactory(settings.timeout());
-        this.client = client(protocols, settings, connections, sockets);
+        this.connections = connections;
         AtomicInteger number = new AtomicInteger();
         this.threads =
                 new ThreadPoolExecutor(0, Integer.MAX_VALUE, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), r -> {
@@ -82,33 +67,11 @@ abstract class OtlpTransport implements AutoCloseable {
                 });
     }
 
-    static OtlpTransport create(OtlpSettings settings, Reachability reachability) {
+    static OtlpTransport create(OtlpSettings settings, Reachability reachability, Dns dns, LongSupplier nanoClock) {
+        OtlpConnections connections = new OtlpConnections(settings, reachability, dns, nanoClock);
         return settings.protocol() == OtlpProtocol.GRPC
-                ? new GrpcTransport(settings, reachability, Clock.systemUTC())
-                : new HttpTransport(settings, reachability, Clock.systemUTC());
-    }
-
-    private static OkHttpClient client(
-            List<Protocol> protocols, OtlpSettings settings, ConnectionPool connections, OtlpSocketFactory sockets) {
-        Duration timeout = settings.timeout();
-        // Read and write time out shortly before the call does. Only a read or write timeout makes OkHttp check with a
-        // ping whether an HTTP/2 connection is alive; after a call timeout a dead one would stay in the pool, and the
-        // next request would hang. Only then does it read a response that came before the whole body was written.
-        long slack = Math.min(1_000, timeout.toMillis() / 10);
-        Duration stall = timeout.minusMillis(slack);
-        return new OkHttpClient.Builder()
-                .protocols(protocols)
-                .callTimeout(timeout)
-                .connectTimeout(Math.min(stall.toMillis(), MAX_CONNECT_MILLIS), TimeUnit.MILLISECONDS)
-                .readTimeout(stall)
-                .writeTimeout(stall)
-                .retryOnConnectionFailure(false)
-                .followRedirects(false)
-                .followSslRedirects(false)
-                .connectionPool(connections)
-                .socketFactory(sockets)
-                .eventListenerFactory(call -> call.request().tag(CallTrace.class))
-                .build();
+                ? new GrpcTransport(settings, reachability, connections, Clock.systemUTC())
+                : new HttpTransport(settings, reachability, connections, Clock.systemUTC());
     }
 
     private static Headers withUserAgent(Headers configured) {
@@ -119,37 +82,25 @@ abstract class OtlpTransport implements AutoCloseable {
                 : configured.newBuilder().set("User-Agent", name).build();
     }
 
-    /** Returns a client with the latest valid TLS files. */
-    private synchronized OkHttpClient currentClient() throws IOException, GeneralSecurityException {
-        try {
-            String version = settings.tls().version();
-            if (!version.equals(tlsVersion)) {
-                client = settings.tls().applyTo(client);
-                tlsVersion = version;
-            }
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            if (tlsVersion.isEmpty()) {
-                // The JVM's default trust must not replace the configured one.
-                throw e;
-            }
-            limitedLog.warn(
-                    "tls",
-                    "Cannot load the changed TLS files " + settings.tls().paths()
-                            + ", so the previous ones stay in use: " + Causes.text(e));
+    /** Compresses before sending, because both protocols state the length first. */
+    private static MessageWriter gzip(MessageWriter message) throws IOException {
+        Buffer compressed = new Buffer();
+        try (OutputStream out = new GZIPOutputStream(compressed.outputStream())) {
+            message.writeMessage(out);
         }
-        return client;
+        return new Compressed(compressed, (int) compressed.size());
     }
 
-    /** Writes the compressed message. Leaves the stream open, because OkHttp closes it. */
-    static void gzip(MessageWriter message, OutputStream out) throws IOException {
-        try (GZIPOutputStream compressed = new GZIPOutputStream(out) {
-            @Override
-            public void close() {
-                def.end();
-            }
-        }) {
-            message.writeMessage(compressed);
-            compressed.finish();
+    /** Can be written once, which frees its memory before the response is awaited. */
+    private record Compressed(Buffer bytes, int length) implements MessageWriter {
+        @Override
+        public int getContentLength() {
+            return length;
+        }
+
+        @Override
+        public void writeMessage(OutputStream out) throws IOException {
+            bytes.writeTo(out);
         }
     }
 
@@ -203,12 +154,15 @@ abstract class OtlpTransport implements AutoCloseable {
                     .url(settings.url())
                     .headers(headers)
                     .tag(CallTrace.class, trace)
-                    .post(body(message));
+                    .post(body(settings.gzip() ? gzip(message) : message));
             prepare(request);
-            result = exchange(currentClient().newCall(request.build()), trace);
+            result = exchange(request.build(), trace);
             if (result.outcome() != ExportResult.Outcome.ACCEPTED) {
                 result = trace.throughProxy(result);
             }
+        } catch (SSLException e) {
+            // TLS could not be set up. The message has the cause and the remedy.
+            result = ExportResult.of(ExportResult.Outcome.RETRY, ErrorTypes.of(e), String.valueOf(e.getMessage()));
         } catch (Throwable t) {
             // The endpoint's state must include it.
             result = ExportResult.unexpected(t);
@@ -225,7 +179,9 @@ abstract class OtlpTransport implements AutoCloseable {
         return result;
     }
 
-    private ExportResult exchange(Call call, CallTrace trace) {
+    private ExportResult exchange(Request request, CallTrace trace) throws IOException, GeneralSecurityException {
+        OkHttpClient client = connections.acquire();
+        Call call = client.newCall(request);
         calls.add(call);
         if (closed) {
             call.cancel();
@@ -236,13 +192,14 @@ abstract class OtlpTransport implements AutoCloseable {
             return trace.failed(e, settings);
         } finally {
             calls.remove(call);
+            connections.release(client);
         }
     }
 
     /** Adds what the protocol requires. */
     abstract void prepare(Request.Builder request);
 
-    /** Returns the body of the request. */
+    /** Returns the body of the request for a message that is already compressed, if the settings say so. */
     abstract RequestBody body(MessageWriter message);
 
     /** Interprets the response. */
@@ -256,6 +213,8 @@ abstract class OtlpTransport implements AutoCloseable {
         closed = true;
         threads.shutdown();
         calls.forEach(Call::cancel);
+        // Cancelling does not end a write that hangs.
+        connections.closeAll();
         try {
             if (!threads.awaitTermination(500, TimeUnit.MILLISECONDS)) {
                 threads.shutdownNow();
@@ -264,7 +223,5 @@ abstract class OtlpTransport implements AutoCloseable {
             threads.shutdownNow();
             Thread.currentThread().interrupt();
         }
-        connections.evictAll();
-        sockets.closeAll();
     }
 }

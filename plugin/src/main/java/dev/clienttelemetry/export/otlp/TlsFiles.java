@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.Causes;
 import io.opentelemetry.exporter.internal.TlsUtil;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,9 +18,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509KeyManager;
 import javax.net.ssl.X509TrustManager;
+import okhttp3.ConnectionSpec;
 import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 
@@ -75,13 +78,25 @@ record TlsFiles(
 
     /** Returns a client with the current content of the files. It does not reuse the connections of the given client. */
     OkHttpClient applyTo(OkHttpClient client) throws IOException, GeneralSecurityException {
-        X509TrustManager trust = trusted == null ? TlsUtil.defaultTrustManager() : trustManager(trusted);
+        X509TrustManager trust = trusted == null ? defaultTrustManager() : trustManager(trusted);
         KeyManager[] keys = key == null || chain == null ? null : new KeyManager[] {keyManager(key, chain)};
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, new TrustManager[] {trust}, null);
         return client.newBuilder()
+                .connectionSpecs(List.of(ConnectionSpec.MODERN_TLS))
                 .sslSocketFactory(context.getSocketFactory(), trust)
                 .build();
+    }
+
+    private static X509TrustManager defaultTrustManager() throws SSLException {
+        try {
+            return TlsUtil.defaultTrustManager();
+        } catch (SSLException e) {
+            throw new SSLException(
+                    "the JVM cannot load its default trust store (" + Causes.text(e) + "); correct the system"
+                            + " properties javax.net.ssl.trustStore*, or set otel.exporter.otlp.certificate",
+                    e);
+        }
     }
 
     private static Path certificates(OtelProperties.Setting setting) {

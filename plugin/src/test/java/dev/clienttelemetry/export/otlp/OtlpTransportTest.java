@@ -60,6 +60,23 @@ class OtlpTransportTest extends OtlpTransportFixture {
                 .containsEntry(protocol == OtlpProtocol.GRPC ? "grpc-encoding" : "content-encoding", "gzip");
     }
 
+    @Test
+    void aCompressedHttpRequestHasAContentLength() {
+        sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of("otel.exporter.otlp.compression", "gzip"));
+
+        assertThat(received.get(0).headers()).containsKey("content-length").doesNotContainKey("transfer-encoding");
+    }
+
+    @ParameterizedTest
+    @EnumSource(OtlpProtocol.class)
+    void onlyPercentSignsAreDecodedInHeaders(OtlpProtocol protocol) {
+        sendOnce(protocol, Map.of("otel.exporter.otlp.headers", "authorization=Bearer%20ab+cd==,x-key=%2B%252B%2C"));
+
+        assertThat(received.get(0).headers())
+                .containsEntry("authorization", "Bearer ab+cd==")
+                .containsEntry("x-key", "+%2B,");
+    }
+
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     void largeRequestsArrive(OtlpProtocol protocol) {

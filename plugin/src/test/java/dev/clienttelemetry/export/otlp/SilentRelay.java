@@ -10,10 +10,12 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A TCP relay that can drop everything without closing anything, as a network does whose other end has gone. */
 final class SilentRelay implements AutoCloseable {
     private final RawServer server;
+    private final AtomicInteger closed = new AtomicInteger();
     private volatile int silentUpTo;
 
     SilentRelay(int port) throws IOException {
@@ -26,6 +28,7 @@ final class SilentRelay implements AutoCloseable {
                 back.start();
                 pump(client, target, number, over);
                 over.await();
+                closed.incrementAndGet();
             }
         });
     }
@@ -54,6 +57,14 @@ final class SilentRelay implements AutoCloseable {
 
     int connections() {
         return server.connections();
+    }
+
+    int closedConnections() {
+        return closed.get();
+    }
+
+    int port() {
+        return server.endpoint().getPort();
     }
 
     String endpoint() {

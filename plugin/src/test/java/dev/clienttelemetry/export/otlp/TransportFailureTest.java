@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import okhttp3.Dns;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
@@ -54,7 +55,11 @@ class TransportFailureTest {
                 "otel.exporter.otlp.protocol", protocol.configured(),
                 "otel.exporter.otlp.endpoint", String.valueOf(grpc ? receiver.grpcEndpoint() : receiver.httpEndpoint()),
                 "otel.exporter.otlp.timeout", "2m");
-        return OtlpTransport.create(OtlpSettings.parse(OtelProperties.of(settings, Map.of(), Map.of())), reachability);
+        return OtlpTransport.create(
+                OtlpSettings.parse(OtelProperties.of(settings, Map.of(), Map.of())),
+                reachability,
+                Dns.SYSTEM,
+                System::nanoTime);
     }
 
     private static ExportResult send(OtlpTransport transport, MessageWriter payload) {

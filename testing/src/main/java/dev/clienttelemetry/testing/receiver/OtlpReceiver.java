@@ -53,14 +53,15 @@ public final class OtlpReceiver implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        grpc = NettyServerBuilder.forAddress(loopback(builder.grpcPort), credentials(builder.tls))
+        grpc = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(builder.address, builder.grpcPort), credentials(builder.tls))
                 .executor(threads)
                 .maxInboundMessageSize(MAX_GRPC_MESSAGE_BYTES)
                 .addService(ServerInterceptors.intercept(new GrpcMetricsService(this), new GrpcHeaders()))
                 .build()
                 .start();
         try {
-            http = HttpMetricsHandler.serverAt(loopback(builder.httpPort), builder.tls);
+            http = HttpMetricsHandler.serverAt(new InetSocketAddress(builder.address, builder.httpPort), builder.tls);
             http.createContext("/", new HttpMetricsHandler(this));
             http.setExecutor(threads);
             http.start();
@@ -130,10 +131,6 @@ public final class OtlpReceiver implements AutoCloseable {
         closed.await();
     }
 
-    private static InetSocketAddress loopback(int port) {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    }
-
     private static ServerCredentials credentials(ReceiverTls tls) {
         if (tls == null) {
             return InsecureServerCredentials.create();
@@ -150,6 +147,7 @@ public final class OtlpReceiver implements AutoCloseable {
     public static final class Builder {
         private Consumer<ReceivedRequest> listener = request -> {};
         private ReceiverTls tls;
+        private InetAddress address = InetAddress.getLoopbackAddress();
         private int grpcPort;
         private int httpPort;
 
@@ -164,6 +162,12 @@ public final class OtlpReceiver implements AutoCloseable {
         /** Speaks TLS on both ports; by default neither does. */
         public Builder tls(ReceiverTls tls) {
             this.tls = tls;
+            return this;
+        }
+
+        /** Listens on another loopback address. The endpoints still name 127.0.0.1. */
+        public Builder address(InetAddress address) {
+            this.address = address;
             return this;
         }
 

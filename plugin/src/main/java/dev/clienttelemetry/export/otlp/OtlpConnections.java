@@ -1,0 +1,140 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.otlp;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.export.Reachability;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import okhttp3.ConnectionPool;
+import okhttp3.ConnectionSpec;
+import okhttp3.Dns;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Provides the client for each request, and renews its connections. A busy connection never ends by itself, so it would
+ * never follow a change in DNS or behind a load balancer. OkHttp has no maximum age, so the whole pool is replaced, and
+ * requests in flight finish in the old one. Thread-safe.
+ */
+final class OtlpConnections {
+    private static final long MAX_CONNECT_MILLIS = 10_000;
+    private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    /** Not zero, so that an overloaded endpoint does not get a TLS handshake with each request. */
+    private static final long FAILING_MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final OtlpSettings settings;
+    private final Reachability reachability;
+    private final LongSupplier nanoClock;
+    private final RateLimitedLog limitedLog;
+    private final OtlpSocketFactory sockets;
+
+    /** Replaced only under this object's lock. */
+    private volatile OkHttpClient client;
+
+    @GuardedBy("this")
+    private long poolCreatedNanos;
+
+    @GuardedBy("this")
+    private @Nullable String tlsVersion;
+
+    OtlpConnections(OtlpSettings settings, Reachability reachability, Dns dns, LongSupplier nanoClock) {
+        this.settings = settings;
+        this.reachability = reachability;
+        this.nanoClock = nanoClock;
+        this.limitedLog = new RateLimitedLog(LoggerFactory.getLogger(OtlpConnections.class), nanoClock);
+        this.sockets = new OtlpSocketFactory(settings.timeout());
+        this.client = clientWithoutTls(settings).dns(dns).socketFactory(sockets).build();
+        this.poolCreatedNanos = nanoClock.getAsLong();
+    }
+
+    /** With TLS, OkHttp would load the JVM's default trust store now, and a failure would stop the host's start. */
+    private static OkHttpClient.Builder clientWithoutTls(OtlpSettings settings) {
+        boolean cleartextGrpc =
+                settings.protocol() == OtlpProtocol.GRPC && !settings.url().isHttps();
+        Duration timeout = settings.timeout();
+        // Read and write time out shortly before the call does. Only a read or write timeout makes OkHttp check with a
+        // ping whether an HTTP/2 connection is alive; after a call timeout a dead one would stay in the pool, and the
+        // next request would hang. Only then does it read a response that came before the whole body was written.
+        long slack = Math.min(1_000, timeout.toMillis() / 10);
+        Duration stall = timeout.minusMillis(slack);
+        return new OkHttpClient.Builder()
+                .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
+                .protocols(
+                        cleartextGrpc
+                                ? List.of(Protocol.H2_PRIOR_KNOWLEDGE)
+                                : List.of(Protocol.HTTP_2, Protocol.HTTP_1_1))
+                .callTimeout(timeout)
+                .connectTimeout(Math.min(stall.toMillis(), MAX_CONNECT_MILLIS), TimeUnit.MILLISECONDS)
+                .readTimeout(stall)
+                .writeTimeout(stall)
+                .retryOnConnectionFailure(false)
+                .followRedirects(false)
+                .followSslRedirects(false)
+                .connectionPool(newPool())
+                .eventListenerFactory(call -> call.request().tag(CallTrace.class));
+    }
+
+    private static ConnectionPool newPool() {
+        return new ConnectionPool(8, 1, TimeUnit.MINUTES);
+    }
+
+    /** Returns the client for one request, with the latest valid TLS files. To be followed by {@link #release}. */
+    synchronized OkHttpClient acquire() throws IOException, GeneralSecurityException {
+        if (settings.url().isHttps()) {
+            loadTls();
+        }
+        long now = nanoClock.getAsLong();
+        boolean failing = reachability.state() == Reachability.State.UNREACHABLE;
+        if (now - poolCreatedNanos >= (failing ? FAILING_MAX_AGE_NANOS : MAX_AGE_NANOS)) {
+            OkHttpClient old = client;
+            client = old.newBuilder().connectionPool(newPool()).build();
+            poolCreatedNanos = now;
+            release(old);
+        }
+        return client;
+    }
+
+    @GuardedBy("this")
+    private void loadTls() throws IOException, GeneralSecurityException {
+        try {
+            String version = settings.tls().version();
+            if (!version.equals(tlsVersion)) {
+                client = settings.tls().applyTo(client);
+                tlsVersion = version;
+            }
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            if (tlsVersion == null) {
+                throw e;
+            }
+            limitedLog.warn(
+                    "tls",
+                    "Cannot load the changed TLS files " + settings.tls().paths()
+                            + ", so the previous ones stay in use: " + Causes.text(e));
+        }
+    }
+
+    /** Closes a client's idle connections if its pool was replaced. */
+    void release(OkHttpClient used) {
+        if (used.connectionPool() != client.connectionPool()) {
+            used.connectionPool().evictAll();
+        }
+    }
+
+    /** Closes all connections, also those in use. */
+    void closeAll() {
+        sockets.closeAll();
+        client.connectionPool().evictAll();
+    }
+}
