@@ -31,6 +31,9 @@ public final class Reachability {
     /** Longer than any pause between two attempts: a push that failed that long ago is not retried any more. */
     private static final long PUSH_GIVEN_UP_NANOS = TimeUnit.MINUTES.toNanos(6);
 
+    /** Shorter failures are normal, for example while the leader of a partition moves. */
+    private static final long DOWN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final String endpoint;
     private final Logger log;
     private final LongSupplier nanoClock;
@@ -51,6 +54,12 @@ public final class Reachability {
     @GuardedBy("this")
     private long pushFailedNanos;
 
+    @GuardedBy("this")
+    private long unreachableSinceNanos;
+
+    @GuardedBy("this")
+    private boolean timedOut;
+
     /**
      * Creates the state of an endpoint before the first request.
      *
@@ -68,6 +77,12 @@ public final class Reachability {
     /** Returns the state now. */
     public State state() {
         return state;
+    }
+
+    /** Returns whether the backend is known to be down: it is unreachable for five seconds, or because of a timeout. */
+    public synchronized boolean isDown() {
+        return state == State.UNREACHABLE
+                && (timedOut || nanoClock.getAsLong() - unreachableSinceNanos >= DOWN_AFTER_NANOS);
     }
 
     /** Returns how many requests the backend has accepted, or refused because of their content. */
@@ -125,7 +140,12 @@ public final class Reachability {
         }
     }
 
+    @GuardedBy("this")
     private void unreachable(ExportResult result) {
+        if (state != State.UNREACHABLE) {
+            unreachableSinceNanos = nanoClock.getAsLong();
+        }
+        timedOut = result.errorType().equals("timeout");
         state = State.UNREACHABLE;
         String consequence = result.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES
                 ? "Pushes sent to it are dropped until this is corrected"

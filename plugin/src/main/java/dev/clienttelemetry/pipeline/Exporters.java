@@ -156,6 +156,15 @@ final class Exporters {
         dropLogs.forEach(DropLog::tick);
     }
 
+    /** Drops the pending and all later items of each exporter whose backend is down, so that closing does not wait for it. */
+    void abandonIfDown() {
+        for (Route route : routes) {
+            if (route.exporter().reachability().isDown()) {
+                DeliveryLoop.close(List.of(route.clients(), route.ownMetrics()), Duration.ZERO);
+            }
+        }
+    }
+
     void flushClientData(Duration timeout) {
         DeliveryLoop.close(routes.stream().map(Route::clients).toList(), timeout);
     }

@@ -169,8 +169,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Converts and sends the pending data, then stops every thread, within five seconds in total. Undelivered pushes are
-     * counted as dropped. Works in every state; idempotent.
+     * Converts and sends the pending data, then stops every thread, within five seconds in total. Sends nothing to a
+     * backend that is known to be down. Undelivered pushes are counted as dropped. Works in every state; idempotent.
      */
     @Override
     public synchronized void close() {
@@ -179,6 +179,8 @@ public final class Pipeline implements AutoCloseable {
         }
         closed = true;
         long start = System.nanoTime();
+        // First, because the timer may be waiting for the backlog of such a backend.
+        closeStep(exporters::abandonIfDown);
         if (warmUp != null) {
             warmUp.stop();
         }

@@ -239,7 +239,7 @@ public final class DeliveryLoop {
 
     /** Grows with the requests in flight: if the CPU or the backend is slow, fewer and larger requests cost less. */
     private long lingerNanos() {
-        return closing ? 0 : TimeUnit.MILLISECONDS.toNanos(settings.batchLingerMs()) * (1 + inFlight.size());
+        return flushRequested ? 0 : TimeUnit.MILLISECONDS.toNanos(settings.batchLingerMs()) * (1 + inFlight.size());
     }
 
     private void send(Delivery delivery, long now) {

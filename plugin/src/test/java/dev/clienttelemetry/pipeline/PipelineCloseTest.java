@@ -1,0 +1,112 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.config.ClientTelemetryConfig;
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.ExportResult.Outcome;
+import dev.clienttelemetry.export.Exporter;
+import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.queue.Batch;
+import dev.clienttelemetry.export.queue.ExportItem;
+import dev.clienttelemetry.metrics.PushDropReason;
+import dev.clienttelemetry.testing.otlp.Payloads;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/** Closing waits only for requests, so it must send none to a backend that is known to be down. */
+class PipelineCloseTest {
+    private final SetClock clock = new SetClock();
+    private final Backend failing = new Backend("otlp");
+    private final Backend healthy = new Backend("topic");
+
+    @ParameterizedTest
+    @CsvSource({"TIMEOUT, timeout, 0", "RETRY, timeout, 0", "RETRY, 503, 5000", "ENDPOINT_REFUSES, 401, 5000"})
+    void nothingIsSentToABackendThatIsDown(Outcome outcome, String errorType, long failingMs) {
+        failing.answered(outcome, errorType);
+        clock.advanceMillis(failingMs);
+        failing.answered(outcome, errorType);
+
+        Pipeline closed = closeWithAPendingPush();
+
+        assertThat(failing.sent).isEmpty();
+        assertThat(closed.metrics().exporter("otlp").pushesDropped().total(PushDropReason.SHUTDOWN))
+                .isEqualTo(1);
+        assertThat(healthy.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
+    }
+
+    /** Writes to the topic fail for a moment when a broker that stops gives up its partitions. */
+    @Test
+    void aBackendThatHasJustBegunToFailGetsThePendingData() {
+        failing.answered(Outcome.TIMEOUT, "timeout");
+        clock.advanceMillis(60_000);
+        failing.answered(Outcome.ACCEPTED, "");
+        failing.answered(Outcome.RETRY, "NOT_LEADER_OR_FOLLOWER");
+        clock.advanceMillis(4_999);
+        failing.answered(Outcome.RETRY, "NOT_LEADER_OR_FOLLOWER");
+
+        closeWithAPendingPush();
+
+        assertThat(failing.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
+    }
+
+    private Pipeline closeWithAPendingPush() {
+        ClientTelemetryConfig config = new ClientTelemetryConfig(Map.of("client.telemetry.batch.linger.ms", "60000"));
+        try (Pipeline pipeline = Pipeline.create(config, false, (ignored, otel) -> List.of(failing, healthy))) {
+            pipeline.start("7", "cluster");
+            pipeline.accept(TestPush.of(new Uuid(1, 1), "orders", false, Payloads.read("librdkafka-2.15-producer-1")));
+            return pipeline;
+        }
+    }
+
+    /** Accepts every request, whatever its earlier answers were. */
+    private final class Backend implements Exporter {
+        private final String name;
+        private final Reachability reachability = new Reachability("backend", LoggerFactory.getLogger("test"), clock);
+        private final List<ExportItem.Kind> sent = new CopyOnWriteArrayList<>();
+
+        Backend(String name) {
+            this.name = name;
+        }
+
+        void answered(Outcome outcome, String errorType) {
+            reachability.answered(ExportResult.of(outcome, errorType, ""), reachability.processed(), false);
+        }
+
+        @Override
+        public Descriptor descriptor() {
+            return new Descriptor(name, name, null, true, 0);
+        }
+
+        @Override
+        public boolean accepts(ExportItem.Kind kind) {
+            return kind == ExportItem.Kind.PUSH || kind == ExportItem.Kind.OWN_METRICS;
+        }
+
+        @Override
+        public void export(Batch batch, Consumer<ExportResult> onResult) {
+            sent.add(batch.first().kind());
+            onResult.accept(ExportResult.accepted(0, ""));
+        }
+
+        @Override
+        public Reachability reachability() {
+            return reachability;
+        }
+
+        @Override
+        public void close() {}
+    }
+}
