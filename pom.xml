@@ -60,6 +60,7 @@
         <!-- Kafka's versions for MatrixIT, directories of more JDKs for them, and the page that it writes. -->
         <matrix>3.7.2,4.4.0</matrix>
         <matrix.jdks/>
+        <matrix.clients>3.9.1,4.4.0</matrix.clients>
         <matrix.page/>
         <!-- The longest integration tests shall not come last. -->
         <test.order>alphabetical</test.order>
@@ -642,8 +643,9 @@
             <properties>
                 <matrix.page>${maven.multiModuleProjectDirectory}/src/site/markdown/compatibility.md</matrix.page>
                 <matrix>3.7.2,3.8.1,3.9.2,4.0.2,4.1.2,4.2.2,4.3.1,4.3.2,4.4.0</matrix>
+                <matrix.clients>3.7.2,3.8.0,3.8.1,3.9.1,3.9.2,4.0.0,4.0.1,4.4.0</matrix.clients>
                 <unit.tests.skip>true</unit.tests.skip>
-                <it.test>MatrixIT</it.test>
+                <it.test>MatrixIT,ClientVersionsIT</it.test>
             </properties>
         </profile>
         <profile>

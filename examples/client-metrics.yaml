@@ -6,6 +6,8 @@
 # If one Java consumer reads more than 200 partitions, first raise telemetry.max.bytes: see "Large pushes" in subscriptions.md.
 subscriptions:
   # Includes Spring, Kafka Connect, MirrorMaker 2 and Kafka Streams. Omits the many metrics of state stores and processor nodes.
+  # Omits 3.8.0 to 3.9.1, 4.0.0, Confluent's 7.8 to 8.0 and unknown versions: if they are subscribed and cannot load zstd,
+  # poll() and send() fail.
   - name: java
     metrics:
       - org.apache.kafka.app.info.start.
@@ -20,6 +22,25 @@ subscriptions:
     interval: 60s
     match:
       client_software_name: apache-kafka-java
+      client_software_version: (?!(3\.8|3\.9\.[01]|4\.0\.0)(?!\d)|(7\.[89]|8\.0)\..*-c(cs|e))\d.*
+
+  # The omitted Java versions. This is safe behind the gateway, or if each of these applications has zstd-jni on its class path and
+  # a java.io.tmpdir that is writable and not mounted with noexec.
+  #- name: java-with-zstd
+  #  metrics:
+  #    - org.apache.kafka.app.info.start.
+  #    - org.apache.kafka.producer.
+  #    - org.apache.kafka.consumer.
+  #    - org.apache.kafka.stream.alive.
+  #    - org.apache.kafka.stream.client.
+  #    - org.apache.kafka.stream.failed.
+  #    - org.apache.kafka.stream.thread.
+  #    - org.apache.kafka.stream.task.dropped.
+  #    - org.apache.kafka.stream.task.restore.
+  #  interval: 60s
+  #  match:
+  #    client_software_name: apache-kafka-java
+  #    client_software_version: (3\.8|3\.9\.[01]|4\.0\.0|7\.[89]|8\.0|unknown)(?!\d).*
 
   # librdkafka 2.10.1 and later: C, C++, Rust, Go and .NET. Older versions can misread a subscription, and then abort or disconnect.
   - name: librdkafka

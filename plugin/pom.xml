@@ -329,6 +329,7 @@
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <systemPropertyVariables>
                         <matrix>${matrix}</matrix>
+                        <matrix.clients>${matrix.clients}</matrix.clients>
                         <matrix.jdks>${matrix.jdks}</matrix.jdks>
                         <matrix.page>${matrix.page}</matrix.page>
                     </systemPropertyVariables>

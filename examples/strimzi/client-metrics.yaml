@@ -20,6 +20,7 @@ data:
         interval: 60s
         match:
           client_software_name: apache-kafka-java
+          client_software_version: (?!(3\.8|3\.9\.[01]|4\.0\.0)(?!\d)|(7\.[89]|8\.0)\..*-c(cs|e))\d.*
       - name: librdkafka
         metrics:
           - org.apache.kafka.

@@ -20,7 +20,7 @@ final class Rules {
             groups:
             """;
 
-    // The versions of the command line's harmful-versions.txt.
+    // The harmful versions of harmful-versions.txt.
     static final String JAVA_VERSIONS = "2[.]8[.].*|3[.][0-8][.].*|3[.]9[.][01]|4[.][01][.][01]";
     static final String STREAMS_VERSIONS = "4[.][01][.].*|4[.][23][.]0";
     static final String LIBRDKAFKA_VERSIONS = "2[.][5-9][.].*|2[.]10[.]0";

@@ -160,23 +160,18 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void theAlertKnowsTheHarmfulVersionsOfTheCommandLine() throws IOException {
-        Map<String, String> byKind = Map.of(
-                "*", Rules.LIBRDKAFKA_VERSIONS, "producer", Rules.JAVA_VERSIONS, "streams", Rules.STREAMS_VERSIONS);
-        try (Stream<Path> files = Files.walk(Path.of("../cli/src/main/resources"))) {
-            Path table = files.filter(file -> file.endsWith("harmful-versions.txt"))
-                    .findAny()
-                    .orElseThrow();
+    void theAlertKnowsTheHarmfulVersions() throws IOException {
+        Path table = Path.of("../core/src/main/resources/dev/clienttelemetry/core/client/harmful-versions.txt");
 
-            assertThat(Files.readAllLines(table))
-                    .filteredOn(line -> !line.startsWith("#"))
-                    .isNotEmpty()
-                    .allSatisfy(line -> {
-                        String[] cells = line.split(" [|] ");
-                        assertThat(List.of(cells[1], cells[2]))
-                                .allMatch(version -> version.matches(byKind.get(cells[3])));
-                    });
-        }
+        assertThat(Files.readAllLines(table))
+                .filteredOn(line -> !line.startsWith("#") && !line.contains("| disconnect |"))
+                .isNotEmpty()
+                .allSatisfy(line -> {
+                    String[] cells = line.split(" [|] ");
+                    String java = cells[3].equals("streams") ? Rules.STREAMS_VERSIONS : Rules.JAVA_VERSIONS;
+                    String known = cells[0].equals("librdkafka") ? Rules.LIBRDKAFKA_VERSIONS : java;
+                    assertThat(List.of(cells[1], cells[2])).allMatch(version -> version.matches(known));
+                });
     }
 
     private static Stream<String> matches(String pattern, String text) {

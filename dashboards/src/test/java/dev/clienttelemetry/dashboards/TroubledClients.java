@@ -104,8 +104,8 @@ final class TroubledClients implements AutoCloseable {
     }
 
     private void startSimulated() throws IOException {
-        pushes("old-writer-1", "apache-kafka-java", "3.9.1", new RecordedPush("java-4.4.0-producer-1"));
-        pushes("old-writer-2", "apache-kafka-java", "3.9.1", new RecordedPush("java-4.4.0-producer-1"));
+        pushes("old-writer-1", "apache-kafka-java", "4.0.1", new RecordedPush("java-4.4.0-producer-1"));
+        pushes("old-writer-2", "apache-kafka-java", "4.0.1", new RecordedPush("java-4.4.0-producer-1"));
         RawClient silent = new RawClient(broker.cluster().bootstrapServers(), "rdkafka", "librdkafka", "2.6.1");
         clients.push(silent::close);
     }

@@ -159,8 +159,10 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
             }
         }
         // Unlike a broker's, the gateway's answer to a push that is too large does not end its client's pushes.
+        // And it does not offer zstd to the clients that can fail with it.
         List<SubscriptionWarning> found = SubscriptionReview.of(read, 1).stream()
-                .filter(warning -> warning.kind() != SubscriptionWarning.Kind.BROAD)
+                .filter(warning -> warning.kind() != SubscriptionWarning.Kind.BROAD
+                        && warning.kind() != SubscriptionWarning.Kind.ZSTD)
                 .toList();
         for (SubscriptionWarning warning : found) {
             if (!warnings.contains(warning)) {

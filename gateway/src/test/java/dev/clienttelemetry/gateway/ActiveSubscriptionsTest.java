@@ -136,6 +136,7 @@ class ActiveSubscriptionsTest {
         write("subscriptions:\n- name: lag\n  " + lag + "\n");
         try (CapturedWarnings captured = new CapturedWarnings();
                 ActiveSubscriptions present = read()) {
+            assertThat(captured.lines()).noneMatch(line -> line.contains("zstd"));
             assertThat(captured.lines())
                     .filteredOn(line -> line.startsWith("Subscription lag: it asks librdkafka"))
                     .hasSize(1);

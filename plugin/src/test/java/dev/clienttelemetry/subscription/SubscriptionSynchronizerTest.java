@@ -270,7 +270,7 @@ class SubscriptionSynchronizerTest {
 
     @Test
     void logsABadFileOnceAtEachChangeOfItsState() throws Exception {
-        write("{name: a, metrics: [org.apache.kafka.consumer.], match: {client_software_name: apache-kafka-java}}");
+        write("{name: a, metrics: [org.apache.kafka.consumer.], match: {client_software_name: kgo}}");
         try (CapturedLog log = new CapturedLog()) {
             synchronizer.start("1", metrics, () -> 0);
             await().until(() -> cluster.subscriptions.containsKey("a"));
@@ -291,7 +291,7 @@ class SubscriptionSynchronizerTest {
     /** It is what the cluster is equal to that matters first; judging may take its time. */
     @Test
     void appliesBeforeItJudges() throws Exception {
-        write("{name: a, metrics: [org.apache.kafka.producer.batch.]}");
+        write("{name: a, metrics: [org.apache.kafka.producer.batch.], match: {client_software_name: librdkafka}}");
         try (CapturedLog log = new CapturedLog()) {
             round();
             assertThat(log.lines("Subscription a"))
@@ -303,7 +303,8 @@ class SubscriptionSynchronizerTest {
 
     @Test
     void logsAWarningOnceUntilItHasBeenGone() throws Exception {
-        String hurts = "{name: a, metrics: [org.apache.kafka.producer.batch.]}";
+        String hurts =
+                "{name: a, metrics: [org.apache.kafka.producer.batch.], match: {client_software_name: librdkafka}}";
         String other =
                 "{name: b, metrics: [org.apache.kafka.consumer.], match: {client_software_name: apache-kafka-java}}";
         try (CapturedLog log = new CapturedLog()) {

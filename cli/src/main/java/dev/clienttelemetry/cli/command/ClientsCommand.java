@@ -5,13 +5,17 @@
 package dev.clienttelemetry.cli.command;
 
 import dev.clienttelemetry.cli.fleet.FleetSettings;
-import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
+import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.terminal.NumberText;
 import dev.clienttelemetry.cli.terminal.Tables;
 import dev.clienttelemetry.cli.terminal.TerminalText;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.SoftwareRow;
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
+import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import java.time.Duration;
@@ -102,6 +106,8 @@ final class ClientsCommand implements Callable<Integer> {
                         "- ",
                         software + " does not push. Likely reason: " + row.notPushingReason() + ".",
                         tables.width()));
+            } else {
+                lines.addAll(silentInstances(view, new Software(row.softwareName(), row.softwareVersion()), tables));
             }
         }
         List<ApplicationId> silent = view.applications().stream()
@@ -122,6 +128,27 @@ final class ClientsCommand implements Callable<Integer> {
                     tables.width()));
         }
         return lines;
+    }
+
+    /** Names the defect that may have silenced some instances of a version whose other instances push. */
+    private static List<String> silentInstances(FleetView view, Software software, Tables tables) {
+        List<Harm> defects = HarmfulVersions.causedBy(Trigger.DISCONNECT, software);
+        List<ApplicationId> silent = view.snapshot().instances().values().stream()
+                .filter(instance -> instance.state() == Instance.State.SILENT
+                        && instance.software().equals(software))
+                .map(Instance::application)
+                .distinct()
+                .sorted()
+                .toList();
+        if (defects.isEmpty() || silent.isEmpty()) {
+            return List.of();
+        }
+        return Paragraph.lines(
+                "- ",
+                software.name() + " " + software.version() + " has silent instances in "
+                        + Tables.names(silent, MAX_NAMES) + ". This version "
+                        + defects.get(0).text() + ". See " + defects.get(0).reference(),
+                tables.width());
     }
 
     static List<String> csv(List<SoftwareRow> rows) {

@@ -6,12 +6,12 @@ package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.fleet.Broker;
 import dev.clienttelemetry.cli.fleet.ClientKind;
-import dev.clienttelemetry.cli.fleet.HarmfulVersions;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.fleet.Software;
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.Software;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +41,10 @@ final class ClientRules {
                 version(
                         examination,
                         instance,
-                        harms.computeIfAbsent(List.of(software, instance.kind()), key -> HarmfulVersions.bundled()
-                                .of(software.name(), software.version(), instance.kind())));
+                        harms.computeIfAbsent(
+                                List.of(software, instance.kind()),
+                                key -> HarmfulVersions.of(
+                                        software, instance.kind().toString())));
                 configuration(examination, instance);
             }
         }

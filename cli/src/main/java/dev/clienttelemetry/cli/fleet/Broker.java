@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
+import dev.clienttelemetry.core.client.Software;
 import java.util.Map;
 
 /**

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.fleet.Broker.Counter;
 import dev.clienttelemetry.cli.fleet.Broker.Quota;
+import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushReader;
@@ -81,7 +82,7 @@ final class Brokers {
     private Entry read(TelemetryRecord record, @Nullable Entry previous) throws MalformedPushException {
         Map<Counter, Double> pushed = new EnumMap<>(Counter.class);
         Set<Counter> deltas = EnumSet.noneOf(Counter.class);
-        Map<Software, Integer> connections = new TreeMap<>();
+        Map<Software, Integer> connections = new TreeMap<>(VersionOrder.SOFTWARE);
         Map<Quota, Series> throttles =
                 new HashMap<>(previous == null ? Map.of() : previous.broker().throttles());
         throttles.values().removeIf(delays -> delays.since(record.receivedMs() - QUOTA_MEMORY_MS)

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
+import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.label.Label;
 import java.util.LinkedHashMap;

@@ -4,14 +4,22 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
+import dev.clienttelemetry.core.client.Software;
+import java.util.Comparator;
+
 /**
  * Compares texts as versions: numbers in them by their value, so that 3.10 comes after 3.9, and a version with a suffix
  * after a hyphen before the version itself, so that 4.0.0-rc1 comes before 4.0.0.
  */
 public final class VersionOrder {
+    /** Sorts by name, and then by version. */
+    public static final Comparator<Software> SOFTWARE = Comparator.comparing(Software::name)
+            .thenComparing(Software::version, VersionOrder::compare)
+            .thenComparing(Software::version);
+
     private VersionOrder() {}
 
-    /** Returns a negative number, zero or a positive one, as {@link java.util.Comparator} does. */
+    /** Returns a negative number, zero or a positive one, as {@link Comparator} does. */
     public static int compare(String a, String b) {
         int i = 0;
         int j = 0;

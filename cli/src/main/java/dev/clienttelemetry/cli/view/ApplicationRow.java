@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.view;
 
 import dev.clienttelemetry.cli.doctor.Severity;
 import dev.clienttelemetry.cli.fleet.Load;
-import dev.clienttelemetry.cli.fleet.Software;
+import dev.clienttelemetry.core.client.Software;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

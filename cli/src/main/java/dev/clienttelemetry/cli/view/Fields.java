@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.view;
 
 import dev.clienttelemetry.cli.doctor.Severity;
-import dev.clienttelemetry.cli.fleet.Software;
+import dev.clienttelemetry.core.client.Software;
 import java.util.List;
 import java.util.stream.Stream;
 

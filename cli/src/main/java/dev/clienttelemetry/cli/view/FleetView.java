@@ -14,6 +14,7 @@ import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.fleet.VersionOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -167,7 +168,11 @@ public final class FleetView {
                         .distinct()
                         .sorted()
                         .toList(),
-                described.stream().map(Instance::software).distinct().sorted().toList(),
+                described.stream()
+                        .map(Instance::software)
+                        .distinct()
+                        .sorted(VersionOrder.SOFTWARE)
+                        .toList(),
                 load.produced(),
                 load.consumed(),
                 load.bytes(),

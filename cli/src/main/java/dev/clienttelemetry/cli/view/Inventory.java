@@ -5,11 +5,13 @@
 package dev.clienttelemetry.cli.view;
 
 import dev.clienttelemetry.cli.fleet.ClientKind;
-import dev.clienttelemetry.cli.fleet.HarmfulVersions;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.fleet.Software;
 import dev.clienttelemetry.cli.fleet.VersionOrder;
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
+import dev.clienttelemetry.core.client.Release;
+import dev.clienttelemetry.core.client.Software;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +22,6 @@ import java.util.stream.Stream;
 
 /** Lists the software that pushes, and the software that the brokers see connected although it does not push. */
 final class Inventory {
-    private static final String JAVA = "apache-kafka-java";
     private static final Set<String> OTHERS_WITH_SUPPORT = Set.of("kgo", "dekaf");
     /** The plugin's name for the connections beyond its limit of names. */
     private static final String OVERFLOW = "_OTHER";
@@ -36,7 +37,7 @@ final class Inventory {
         double noConnections = connections.isEmpty() ? Double.NaN : 0;
         return Stream.concat(instances.keySet().stream(), connections.keySet().stream())
                 .distinct()
-                .sorted()
+                .sorted(VersionOrder.SOFTWARE)
                 .map(software -> row(
                         software,
                         instances.getOrDefault(software, List.of()),
@@ -51,7 +52,8 @@ final class Inventory {
                 : instances.stream().map(Instance::kind).distinct();
         String reason = instances.isEmpty()
                 ? reason(software)
-                : "stopped pushing: the clients ended, a push was refused, or no subscription matches";
+                : "stopped pushing: the clients ended, a push was refused, or no subscription matches"
+                        + orDisconnected(software);
         return new SoftwareRow(
                 software.name(),
                 software.version(),
@@ -74,20 +76,32 @@ final class Inventory {
                         .map(Instant::ofEpochMilli)
                         .orElse(null),
                 active == 0 && connections > 0 ? reason : null,
-                kinds.flatMap(kind -> HarmfulVersions.bundled().of(software.name(), software.version(), kind).stream())
+                kinds.flatMap(kind -> HarmfulVersions.of(software, kind.toString()).stream())
                         .distinct()
                         .toList());
     }
 
     private static String reason(Software software) {
         Software library = software.library();
-        if (library.name().equals(JAVA)) {
+        String omitted = HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).stream()
+                .findFirst()
+                .map(harm ->
+                        "the recommended subscriptions omit this version, because it " + harm.text() + ". To opt in, ")
+                .orElse(null);
+        if (library.name().equals(Software.JAVA)) {
+            if (omitted != null) {
+                return omitted + "enable java" + HarmfulVersions.OPT_IN_SUFFIX + " in client-metrics.yaml";
+            }
             return isBefore(library, "3.7.0")
                     ? "too old: Java clients push from 3.7"
-                    : "no subscription matches, or enable.metrics.push is false, as it is for brokers and admin tools";
+                    : "no subscription matches, or enable.metrics.push is false, as it is for brokers and admin tools"
+                            + orDisconnected(software);
         }
         if (library.name().equals(Software.LIBRDKAFKA)) {
-            return isBefore(library, "2.10.1")
+            if (omitted != null) {
+                return omitted + "subscribe it only to the prefix 'org.apache.kafka.'";
+            }
+            return isBefore(library, "2.5.0")
                     ? "too old: librdkafka pushes from 2.5, and safely from 2.10.1"
                     : "no subscription matches, or enable.metrics.push is false";
         }
@@ -102,7 +116,14 @@ final class Inventory {
                 : "no support for KIP-714 is known";
     }
 
+    private static String orDisconnected(Software software) {
+        return HarmfulVersions.causedBy(Trigger.DISCONNECT, software).stream()
+                .findFirst()
+                .map(harm -> ". This version also " + harm.text())
+                .orElse("");
+    }
+
     private static boolean isBefore(Software software, String version) {
-        return VersionOrder.compare(software.version(), version) < 0;
+        return Release.of(software.version()).isBefore(Release.of(version));
     }
 }

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.view;
 
-import dev.clienttelemetry.cli.fleet.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.List;

@@ -41,10 +41,10 @@ class ClientMetricsTest {
               - name: billing
                 metrics: [org.apache.kafka.producer.]
                 interval: 30s
-                match: {client_software_name: apache-kafka-java, client_id: 'billing-.*'}
+                match: {client_software_name: apache-kafka-java, client_software_version: 4.4.0, client_id: 'billing-.*'}
               - name: consumers
                 metrics: [org.apache.kafka.consumer.fetch., org.apache.kafka.consumer.]
-                match: {client_software_name: apache-kafka-java}
+                match: {client_software_name: apache-kafka-java, client_software_version: 4.4.0}
             """;
 
     @TempDir
@@ -113,6 +113,8 @@ class ClientMetricsTest {
                 "orders-1",
                 "--software-name",
                 "apache-kafka-java",
+                "--software-version",
+                "4.4.0",
                 "--instance-id",
                 "6Vob0uS6RPqrN0FtDYlUiQ");
         assertThat(run.exitCode).isZero();

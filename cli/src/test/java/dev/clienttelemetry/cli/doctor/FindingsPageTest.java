@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.fleet.HarmfulVersions;
+import dev.clienttelemetry.core.client.HarmfulVersions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +36,9 @@ class FindingsPageTest {
                     .contains(
                             "| `" + threshold.rule() + "` | `" + threshold + "` | " + threshold.defaultValue() + " |");
         }
-        HarmfulVersions.bundled().all().forEach(harm -> assertThat(page)
-                .contains("| " + harm.text() + " | " + harm.reference() + " |"));
+        HarmfulVersions.all().stream()
+                .filter(harm -> harm.trigger() != HarmfulVersions.Trigger.DISCONNECT)
+                .forEach(harm -> assertThat(page).contains("| " + harm.text() + " | " + harm.reference() + " |"));
     }
 
     @Test

@@ -93,9 +93,15 @@ class FleetViewTest {
     @ParameterizedTest
     @CsvSource({
         "apache-kafka-java,3.6.2,too old,true",
+        "apache-kafka-java,7.6.0-ccs,too old,true",
         "apache-kafka-java,4.3.2,no subscription,false",
-        "confluent-kafka-python,2.5.0-rdkafka-2.5.0,too old,true",
-        "confluent-kafka-go,2.6.0,too old,true",
+        "apache-kafka-java,3.9.1,cannot load zstd,true",
+        "apache-kafka-java,8.0.0-ce,enable java-with-zstd,true",
+        "apache-kafka-java,unknown,enable java-with-zstd,false",
+        "apache-kafka-java,3.9.2,disabling telemetry,false",
+        "librdkafka,2.4.0,too old,false",
+        "confluent-kafka-python,2.5.0-rdkafka-2.5.0,because it aborts,true",
+        "confluent-kafka-go,2.6.0,To opt in,true",
         "confluent-kafka-javascript,1.11.1-librdkafka-2.14.1,no subscription,false",
         "unknown,unknown,no support,false"
     })
@@ -124,7 +130,7 @@ class FleetViewTest {
                 .filteredOn(row -> row.notPushingReason() != null)
                 .singleElement()
                 .satisfies(row -> {
-                    assertThat(row.notPushingReason()).startsWith(reason);
+                    assertThat(row.notPushingReason()).contains(reason);
                     assertThat(row.harms().isEmpty()).isNotEqualTo(harmful);
                 });
     }

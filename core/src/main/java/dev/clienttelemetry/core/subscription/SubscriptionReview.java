@@ -4,6 +4,10 @@
  */
 package dev.clienttelemetry.core.subscription;
 
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
+import dev.clienttelemetry.core.client.Release;
+import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.ClientMetricNames.ClientType;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning.Kind;
@@ -15,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +38,7 @@ public final class SubscriptionReview {
     private static final int MAX_STEPS = 10_000;
 
     private static final String STREAMS_PREFIX = "org.apache.kafka.stream.";
-    private static final List<String> JAVA_NAME = List.of("apache-kafka-java");
+    private static final List<String> JAVA_NAME = List.of(Software.JAVA);
     private static final List<String> JAVA_VERSIONS = List.of("3.7.0", "3.9.2", "4.0.0", "4.2.2", "4.4.0");
     /** Clients that take {@code *} for a prefix. */
     private static final List<String> NAMES_WITHOUT_STAR = List.of("kgo", "dekaf");
@@ -45,12 +50,15 @@ public final class SubscriptionReview {
             "confluent-kafka-dotnet",
             "confluent-kafka-javascript");
     /** Clients asked for metrics that they do not have, or for several prefixes, fail in these versions. */
-    private static final List<String> LIBRDKAFKA_VERSIONS = Stream.of(
-                    "2.5.0", "2.5.1", "2.5.2", "2.5.3", "2.6.0", "2.6.1", "2.7.0", "2.8.0", "2.9.0", "2.10.0")
-            .flatMap(version -> Stream.of(version, "1.0.0-librdkafka-" + version))
+    private static final List<String> LIBRDKAFKA_VERSIONS = harmedReleases(Software.LIBRDKAFKA)
+            .flatMap(release -> Stream.of(release.toString(), "1.0.0-librdkafka-" + release))
+            .toList();
+    /** Clients that cannot load zstd fail in these versions, which include builds of vendors. */
+    private static final List<String> ZSTD_VERSIONS = harmedReleases(Software.JAVA)
+            .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
             .toList();
 
-    private static final String JAVA_ONLY = "Add the selector 'client_software_name: apache-kafka-java'";
+    private static final String RECOMMENDED = "Add the selectors of the recommended client-metrics.yaml";
 
     private final long clients;
     private final ClientMetricNames names = ClientMetricNames.load();
@@ -90,6 +98,7 @@ public final class SubscriptionReview {
         metrics(subscription);
         allMetrics(subscription);
         librdkafka(subscription);
+        zstd(subscription);
         streams(subscription);
         load(subscription);
     }
@@ -179,7 +188,7 @@ public final class SubscriptionReview {
                     "it asks librdkafka's " + String.join(" and ", without)
                             + " only for metrics that they do not have, which aborts the process of librdkafka 2.5.0 to 2.5.2"
                             + " and makes librdkafka 2.5.3 to 2.10.0 lose its connection at every push",
-                    JAVA_ONLY + ", or ask for the one prefix 'org.apache.kafka.'.");
+                    RECOMMENDED + ", or ask for the one prefix 'org.apache.kafka.'.");
         }
         // Subscriptions with other selectors may match other clients, those without any match the same.
         Set<String> prefixes = new HashSet<>(librdkafkaPrefixes.get(otherSelectors(subscription)));
@@ -191,8 +200,37 @@ public final class SubscriptionReview {
                     Kind.SEVERAL_PREFIXES,
                     "librdkafka 2.5.0 to 2.10.0 that it matches is asked for several prefixes in all, and sees only the"
                             + " last of them",
-                    JAVA_ONLY + ", or ask for one prefix that covers all, such as 'org.apache.kafka.'.");
+                    RECOMMENDED + ", or ask for one prefix that covers all, such as 'org.apache.kafka.'.");
         }
+    }
+
+    private void zstd(Subscription subscription) {
+        if (subscription.metrics().isEmpty()
+                || subscription.name().endsWith(HarmfulVersions.OPT_IN_SUFFIX)
+                || !matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_NAME, JAVA_NAME)) {
+            return;
+        }
+        ZSTD_VERSIONS.stream()
+                .filter(version -> matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, List.of(version)))
+                .findFirst()
+                .ifPresent(version -> warn(
+                        subscription,
+                        Kind.ZSTD,
+                        "it matches Java clients such as " + version + ", which "
+                                + HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, new Software(Software.JAVA, version))
+                                        .get(0)
+                                        .text(),
+                        RECOMMENDED + ". If all these clients can load zstd, opt in: end its name with '"
+                                + HarmfulVersions.OPT_IN_SUFFIX + "'."));
+    }
+
+    /** Returns the releases that a subscription can harm, with the first four patches of each minor version. */
+    private static Stream<Release> harmedReleases(String software) {
+        return HarmfulVersions.all().stream()
+                .filter(harm -> harm.software().equals(software) && harm.trigger() == Trigger.SUBSCRIPTION)
+                .flatMap(harm -> IntStream.range(0, 4 * (Release.of(harm.last()).minor() + 1))
+                        .mapToObj(i -> new Release(Release.of(harm.last()).major(), i / 4, i % 4))
+                        .filter(harm::affects));
     }
 
     private static Set<MatchSelector> otherSelectors(Subscription subscription) {

@@ -22,6 +22,8 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         LIBRDKAFKA,
         /** librdkafka clients of some versions see only one of several prefixes. */
         SEVERAL_PREFIXES,
+        /** Java clients of some versions fail if they cannot load zstd. */
+        ZSTD,
         /** Some clients take {@code *} for a prefix and push nothing. */
         ALL_METRICS,
         /** Pushes of Kafka Streams may exceed {@code telemetry.max.bytes}. */

@@ -7,14 +7,27 @@ package dev.clienttelemetry.core.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
+import dev.clienttelemetry.core.client.Software;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecommendedSubscriptionsTest {
+    private static final Path FILE = Path.of("../examples/client-metrics.yaml");
+    private static final String JAVA = "apache-kafka-java";
+
+    @TempDir
+    private Path directory;
+
     @Test
     void theReviewHasNoWarningForTenThousandClients() throws Exception {
         assertThat(SubscriptionReview.of(recommended(), 10_000)).isEmpty();
@@ -49,12 +62,95 @@ class RecommendedSubscriptionsTest {
         assertThat(requested(software, version)).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "3.8.0",
+                "3.9.1",
+                "3.9.1-SNAPSHOT",
+                "3.9.1.redhat-00001",
+                "4.0.0",
+                "7.8.2-ce",
+                "7.9.0-ccs",
+                "8.0.3-ccs",
+                "unknown"
+            })
+    void javaVersionsThatFailWithoutZstdAreAskedOnlyAfterOptingIn(String version) throws Exception {
+        assertThat(requested(JAVA, version)).isEmpty();
+        assertThat(requested(optedIn(), JAVA, version)).isNotEmpty().isEqualTo(requested(JAVA, "4.4.0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "3.7.2",
+                "3.9.2",
+                "3.9.10",
+                "3.80.0",
+                "4.0.1",
+                "4.0.10",
+                "7.7.1-ccs",
+                "8.1.0-ce",
+                "7.9.0",
+                "10.0.0"
+            })
+    void otherJavaVersionsAreAsked(String version) throws Exception {
+        assertThat(requested(JAVA, version)).contains("org.apache.kafka.producer.");
+    }
+
+    @Test
+    void theReviewHasNoWarningAfterOptingIn() throws Exception {
+        assertThat(SubscriptionReview.of(optedIn(), 10_000)).isEmpty();
+    }
+
+    @Test
+    void omitsExactlyTheVersionsThatTheTableSaysASubscriptionHarms() throws Exception {
+        SubscriptionSet recommended = recommended();
+        for (int line = 25; line < 100; line++) {
+            for (String patch : List.of("0", "1", "2", "10")) {
+                for (String suffix : List.of("", "-rc1", ".vendor-1", "-ccs", "-ce")) {
+                    String version = line / 10 + "." + line % 10 + "." + patch + suffix;
+                    assertOmittedIfHarmed(recommended, new Software(JAVA, version));
+                }
+            }
+        }
+        for (int minor = 5; minor < 30; minor++) {
+            for (int patch = 0; patch < 4; patch++) {
+                String version = "2." + minor + "." + patch;
+                assertOmittedIfHarmed(recommended, new Software("librdkafka", version));
+                assertOmittedIfHarmed(recommended, new Software("confluent-kafka-go", version));
+                assertOmittedIfHarmed(recommended, new Software("confluent-kafka-python", "2.0.0-rdkafka-" + version));
+            }
+        }
+        for (Harm harm : HarmfulVersions.all()) {
+            assertOmittedIfHarmed(recommended, new Software(harm.software(), harm.first()));
+            assertOmittedIfHarmed(recommended, new Software(harm.software(), harm.last()));
+        }
+    }
+
+    private static void assertOmittedIfHarmed(SubscriptionSet set, Software software) {
+        assertThat(requested(set, software.name(), software.version()).isEmpty())
+                .as("%s is omitted", software)
+                .isNotEqualTo(
+                        HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).isEmpty());
+    }
+
+    /** Returns the recommended file with its commented subscription. */
+    private SubscriptionSet optedIn() throws Exception {
+        String text = Files.readString(FILE).replaceAll("(?m)^  #(- |  )", "  $1");
+        return SubscriptionFiles.read(Files.writeString(directory.resolve("all.yaml"), text), unterminated -> {});
+    }
+
     private static List<String> requested(String software, String version) throws Exception {
+        return requested(recommended(), software, version);
+    }
+
+    private static List<String> requested(SubscriptionSet set, String software, String version) {
         Client client = new Client("id", software, version, "127.0.0.1", "1", "User:a", "PLAINTEXT", "PLAINTEXT");
-        return recommended().compile(Uuid.randomUuid(), client).metrics();
+        return set.compile(Uuid.randomUuid(), client).metrics();
     }
 
     private static SubscriptionSet recommended() throws Exception {
-        return SubscriptionFiles.read(Path.of("../examples/client-metrics.yaml"), unterminated -> {});
+        return SubscriptionFiles.read(FILE, unterminated -> {});
     }
 }

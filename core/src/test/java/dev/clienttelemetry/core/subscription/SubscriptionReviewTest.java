@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SubscriptionReviewTest {
-    private static final String JAVA = "client_software_name=apache-kafka-java";
+    private static final String JAVA = "client_software_name=apache-kafka-java,client_software_version=4[.][1-9].*";
+    private static final String NOT_JAVA = "client_software_name=(?!apache).*";
 
     @Test
     void findsNothingInASoundSet() {
@@ -27,19 +28,19 @@ class SubscriptionReviewTest {
 
     @Test
     void warnsOfMetricsThatLibrdkafkaDoesNotHave() {
-        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.batch.")))
+        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.batch.", "match", NOT_JAVA)))
                 .singleElement()
                 .satisfies(w -> {
                     assertThat(w.kind()).isEqualTo(Kind.LIBRDKAFKA);
                     assertThat(w.toString())
                             .contains("Subscription s0: ", "consumers and producers", "aborts", "2.5.0 to 2.5.2")
-                            .contains("2.5.3 to 2.10.0", "client_software_name: apache-kafka-java");
+                            .contains("2.5.3 to 2.10.0", "the recommended client-metrics.yaml");
                 });
     }
 
     @Test
     void warnsWhereOnlyOneKindOfLibrdkafkaClientHasNone() {
-        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.")))
+        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "match", NOT_JAVA)))
                 .singleElement()
                 .satisfies(w -> assertThat(w.reason()).contains("librdkafka's consumers only"));
     }
@@ -67,7 +68,8 @@ class SubscriptionReviewTest {
 
     @Test
     void warnsOfSeveralPrefixesThatAnOldLibrdkafkaIsAskedFor() {
-        Map<String, String> both = Map.of("metrics", "org.apache.kafka.producer.,org.apache.kafka.consumer.");
+        Map<String, String> both =
+                Map.of("metrics", "org.apache.kafka.producer.,org.apache.kafka.consumer.", "match", NOT_JAVA);
         assertThat(review(both)).singleElement().satisfies(w -> {
             assertThat(w.kind()).isEqualTo(Kind.SEVERAL_PREFIXES);
             assertThat(w.toString()).contains("librdkafka 2.5.0 to 2.10.0", "'org.apache.kafka.'");
@@ -98,6 +100,23 @@ class SubscriptionReviewTest {
         assertThat(several(everyone, wide, star))
                 .as("a broker asks for '*' alone")
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "client_id=billing;3.8.0",
+                "client_software_name=apache-kafka-java;3.8.0",
+                "client_software_version=3[.]9[.].*;3.9.0",
+                "client_software_version=4[.].*;4.0.0",
+                "client_software_version=(?!3[.]8[.]|3[.]9[.][01]$|4[.]0[.]0$).*;7.8.0-ccs",
+                "client_software_version=3[.]9[.](?![01]$).*;3.9.0-1"
+            })
+    void warnsOfJavaVersionsThatFailWithoutZstd(String match, String version) {
+        assertThat(review(Map.of("metrics", "org.apache.kafka.consumer.", "match", match)))
+                .map(SubscriptionWarning::toString)
+                .anySatisfy(text -> assertThat(text).contains(version + ",", "cannot load zstd", "'-with-zstd'"));
     }
 
     @SafeVarargs

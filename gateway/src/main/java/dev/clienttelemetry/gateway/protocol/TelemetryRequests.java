@@ -6,11 +6,15 @@ package dev.clienttelemetry.gateway.protocol;
 
 import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
+import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.subscription.CompiledSubscription;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -30,6 +34,8 @@ import org.apache.kafka.common.protocol.Errors;
 public final class TelemetryRequests {
     /** zstd, lz4, gzip and snappy, in Apache Kafka's order. Type 0, no compression, is always accepted. */
     private static final List<Byte> OFFERED_COMPRESSION_TYPES = List.of((byte) 4, (byte) 3, (byte) 1, (byte) 2);
+    /** The only codec that needs no native library in Java. */
+    private static final List<Byte> ONLY_GZIP = List.of((byte) 1);
 
     private final InstanceStates instances;
     private final Consumer<PushedMetrics> exporter;
@@ -95,10 +101,16 @@ public final class TelemetryRequests {
                 .setClientInstanceId(Uuid.ZERO_UUID.equals(headerId) ? id : Uuid.ZERO_UUID)
                 .setSubscriptionId(subscription.subscriptionId(id))
                 .setRequestedMetrics(RequestedMetrics.of(subscription.metrics(), client))
-                .setAcceptedCompressionTypes(OFFERED_COMPRESSION_TYPES)
+                .setAcceptedCompressionTypes(failsWithoutZstd(client) ? ONLY_GZIP : OFFERED_COMPRESSION_TYPES)
                 .setPushIntervalMs(subscription.intervalMs())
                 .setTelemetryMaxBytes(maxBytes)
                 .setDeltaTemporality(true);
+    }
+
+    private static boolean failsWithoutZstd(Client client) {
+        Software java = new Software(Software.JAVA, Objects.requireNonNullElse(client.softwareVersion(), ""));
+        return Software.JAVA.equals(client.softwareName())
+                && !HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, java).isEmpty();
     }
 
     /**

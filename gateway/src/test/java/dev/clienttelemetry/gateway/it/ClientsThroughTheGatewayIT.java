@@ -23,6 +23,8 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -75,6 +77,23 @@ class ClientsThroughTheGatewayIT {
                                     "broker_id"));
             assertKip714Metrics(gateway);
             assertThat(clientsInTheTopic(upstream)).contains("app-producer", "app-consumer");
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void aVersionThatFailsWithoutZstdPushesWithoutATemporaryDirectory(@TempDir Path directory) throws Exception {
+        try (KafkaCluster upstream =
+                        KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
+                RunningGateway gateway = RunningGateway.startWithTopic(directory, upstream, "")) {
+            gateway.clientsTemporaryDirectory = directory.resolve("missing");
+
+            TrafficResult result =
+                    gateway.traffic("3.9.1", "topic", "app", Duration.ZERO, 5000, () -> awaitMetrics(gateway));
+
+            assertThat(result.produceErrors()).as(result.output()).isZero();
+            assertThat(result.consumeErrors()).as(result.output()).isZero();
+            assertThat(result.consumed()).isPositive().isEqualTo(result.produced());
         }
     }
 

@@ -40,6 +40,7 @@ final class RunningGateway implements AutoCloseable {
     final KroxyliciousProxy proxy;
     final int port;
     final int managementPort;
+    Path clientsTemporaryDirectory;
     private final ConcurrentLinkedQueue<ReceivedPoint> points = new ConcurrentLinkedQueue<>();
 
     private RunningGateway(
@@ -52,6 +53,7 @@ final class RunningGateway implements AutoCloseable {
             List<String> jvm)
             throws IOException {
         this.directory = directory;
+        this.clientsTemporaryDirectory = directory;
         this.upstream = upstream;
         this.subscriptions = directory.resolve("subscriptions.yaml");
         subscribe("all", "'*'", 500);
@@ -214,6 +216,7 @@ final class RunningGateway implements AutoCloseable {
                         JavaProcess.javaCommand(),
                         "-Xmx256m",
                         "-XX:+UseSerialGC",
+                        "-Djava.io.tmpdir=" + clientsTemporaryDirectory,
                         "-cp",
                         classPath,
                         Traffic.class.getName(),

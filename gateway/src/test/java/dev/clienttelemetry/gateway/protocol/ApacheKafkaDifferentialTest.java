@@ -72,7 +72,7 @@ class ApacheKafkaDifferentialTest {
     };
     private static final int[] PASSES = {0, 1, 50, 99, 100, 101, 250, 999, 1_000, 1_999, 2_000};
     private static final Client[] CLIENTS = {
-        Client.of("client-1", "apache-kafka-java", "4.0.0"),
+        Client.of("client-1", "apache-kafka-java", "4.0.1"),
         Client.of("client-2", "librdkafka", "2.15.0"),
         Client.of("client-3", "apache-kafka-java", "3.7.2"),
         Client.of("", "unknown", "unknown")

@@ -21,6 +21,8 @@ import org.apache.kafka.common.message.PushTelemetryRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.CompressionType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TelemetryRequestsTest {
     private static final Uuid NO_HEADER_ID = Uuid.ZERO_UUID;
@@ -83,6 +85,27 @@ class TelemetryRequestsTest {
                         CompressionType.SNAPPY.id);
         assertThat(response.telemetryMaxBytes()).isEqualTo(TestBroker.MAX_BYTES);
         assertThat(response.deltaTemporality()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "apache-kafka-java, 3.8.0, true",
+        "apache-kafka-java, 3.9.1.redhat-00001, true",
+        "apache-kafka-java, 4.0.0, true",
+        "apache-kafka-java, 7.9.0-ccs, true",
+        "apache-kafka-java, unknown, true",
+        "apache-kafka-java, 3.9.2, false",
+        "apache-kafka-java, 4.0.1, false",
+        "librdkafka, 2.8.0, false",
+        "kgo, 3.8.0, false",
+        ", , false"
+    })
+    void versionsThatFailWithoutZstdAreOfferedOnlyGzip(String software, String version, boolean onlyGzip) {
+        List<Byte> offered = broker.requests
+                .subscribe(new GetTelemetrySubscriptionsRequestData(), NO_HEADER_ID, Client.of("c", software, version))
+                .acceptedCompressionTypes();
+
+        assertThat(offered).contains(CompressionType.GZIP.id).hasSize(onlyGzip ? 1 : 4);
     }
 
     @Test

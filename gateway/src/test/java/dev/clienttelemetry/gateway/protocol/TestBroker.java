@@ -17,7 +17,7 @@ import org.apache.kafka.common.Uuid;
 
 /** The gateway's broker side with subscriptions, a clock and an exporter that tests hold. */
 final class TestBroker {
-    static final Client CLIENT = Client.of("client-1", "apache-kafka-java", "4.0.0");
+    static final Client CLIENT = Client.of("client-1", "apache-kafka-java", "4.4.0");
     static final int MAX_BYTES = 1000;
 
     final TelemetryRequestMetrics metrics = new TelemetryRequestMetrics();

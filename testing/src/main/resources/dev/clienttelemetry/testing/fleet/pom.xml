@@ -28,7 +28,7 @@
                 <dependency>
                     <groupId>org.apache.kafka</groupId>
                     <artifactId>kafka-clients</artifactId>
-                    <version>3.9.1</version>
+                    <version>3.9.2</version>
                     <exclusions>
                         <exclusion>
                             <groupId>org.slf4j</groupId>

@@ -2,14 +2,17 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.fleet;
+package dev.clienttelemetry.core.client;
 
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The name and version of client software, as the client reports them. */
-public record Software(String name, String version) implements Comparable<Software> {
+public record Software(String name, String version) {
+    /** The name of the Java client.*/
+    public static final String JAVA = "apache-kafka-java";
+    /** The name of librdkafka without a binding. */
     public static final String LIBRDKAFKA = "librdkafka";
 
     private static final Pattern BINDING_VERSION = Pattern.compile("rdkafka-v?(\\d.*)");
@@ -23,12 +26,5 @@ public record Software(String name, String version) implements Comparable<Softwa
             return new Software(LIBRDKAFKA, binding.group(1));
         }
         return BINDINGS.contains(name) ? new Software(LIBRDKAFKA, version) : this;
-    }
-
-    @Override
-    public int compareTo(Software other) {
-        int order = name.compareTo(other.name);
-        order = order != 0 ? order : VersionOrder.compare(version, other.version);
-        return order != 0 ? order : version.compareTo(other.version);
     }
 }

@@ -1,0 +1,99 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.core.client;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+
+/** Looks up the known defects of client software in the table {@code harmful-versions.txt}. Thread-safe. */
+public final class HarmfulVersions {
+    /** The end of the name of a subscription whose owner knows that its Java clients can load zstd. */
+    public static final String OPT_IN_SUFFIX = "-with-zstd";
+
+    private static final List<Harm> ALL = load();
+
+    /** The event that causes a harm. */
+    public enum Trigger {
+        /** The application's own work. */
+        WORK,
+        /** A subscription that matches the client. */
+        SUBSCRIPTION,
+        /** A lost connection. It harms only the telemetry, so the version does not count as harmful. */
+        DISCONNECT;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * The harm that a range of versions does.
+     *
+     * @param kind the kind of client, such as {@code producer}; {@code *} for all
+     * @param text the harm, as a verb phrase
+     * @param reference the address of the public report
+     */
+    public record Harm(
+            String software, String first, String last, String kind, Trigger trigger, String text, String reference) {
+        /** Returns whether a release is in the range. */
+        public boolean affects(Release release) {
+            return !release.isBefore(Release.of(first)) && !Release.of(last).isBefore(release);
+        }
+    }
+
+    private HarmfulVersions() {}
+
+    private static List<Harm> load() {
+        try (InputStream in = HarmfulVersions.class.getResourceAsStream("harmful-versions.txt")) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(" \\| ", -1))
+                    .map(cells -> new Harm(
+                            cells[0],
+                            cells[1],
+                            cells[2],
+                            cells[3],
+                            Trigger.valueOf(cells[4].toUpperCase(Locale.ROOT)),
+                            cells[5],
+                            cells[6]))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the whole table. */
+    public static List<Harm> all() {
+        return ALL;
+    }
+
+    /** Returns the harms that software is known to do to the application of a kind of client. */
+    public static List<Harm> of(Software software, String kind) {
+        Software library = software.library();
+        return ALL.stream()
+                .filter(harm -> harm.software().equals(library.name())
+                        && harm.trigger() != Trigger.DISCONNECT
+                        && (harm.kind().equals("*") || harm.kind().equals(kind))
+                        && harm.affects(Release.of(library.version())))
+                .toList();
+    }
+
+    /** Returns the harms that an event can cause. An unknown version, as in some shaded jars, can be any version. */
+    public static List<Harm> causedBy(Trigger trigger, Software software) {
+        Software library = software.library();
+        Release release = Release.of(library.version());
+        return ALL.stream()
+                .filter(harm -> harm.software().equals(library.name())
+                        && harm.trigger() == trigger
+                        && (release.equals(Release.UNKNOWN) || harm.affects(release)))
+                .toList();
+    }
+}

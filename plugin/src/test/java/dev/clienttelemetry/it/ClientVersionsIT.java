@@ -1,0 +1,193 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.clienttelemetry.testing.broker.ClientMetricsSubscription;
+import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.receiver.ReceivedPoint;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs released Java clients that cannot load zstd, under the recommended subscriptions and under a subscription to everything. The
+ * system property {@code matrix.clients} has their versions; {@code -Pmatrix} sets those on both sides of each boundary.
+ */
+@Tag("extended")
+class ClientVersionsIT {
+    private static final Set<String> AFFECTED = Set.of("3.8.0", "3.8.1", "3.9.0", "3.9.1", "4.0.0");
+    /** Its producer needs zstd to start, with or without a subscription. So its application has only a consumer. */
+    private static final String WITHOUT_PRODUCER = "3.8.0";
+    /** The prefix of the client ids that are also subscribed to everything. */
+    private static final String EVERYTHING = "everything";
+
+    @TempDir
+    private static Path directory;
+
+    private static BrokerWithPlugin broker;
+
+    private final List<JavaProcess> applications = new ArrayList<>();
+
+    enum Condition {
+        NO_TEMPORARY_DIRECTORY,
+        NO_ZSTD_JAR
+    }
+
+    @BeforeAll
+    static void startBroker() throws Exception {
+        Path recommended = Files.writeString(
+                directory.resolve("client-metrics.yaml"),
+                Files.readString(Path.of("../examples/client-metrics.yaml"))
+                        .replace("interval: 60s", "interval: " + PlainApplication.PUSH_INTERVAL.toMillis() + "ms"));
+        broker = BrokerWithPlugin.builder()
+                .interval(null)
+                .property("config.providers", "telemetry")
+                .property(
+                        "config.providers.telemetry.class",
+                        "dev.clienttelemetry.subscription.ClientMetricsConfigProvider")
+                .property("client.telemetry.subscriptions.provider", "telemetry")
+                .property("client.telemetry.subscriptions.path", recommended.toString())
+                .start();
+        try (Admin admin = broker.admin()) {
+            new ClientMetricsSubscription(
+                            EVERYTHING,
+                            List.of("*"),
+                            PlainApplication.PUSH_INTERVAL,
+                            List.of("client_id=" + EVERYTHING + ".*"))
+                    .apply(admin);
+        }
+        awaitRequested("probe", "org.apache.kafka.consumer.");
+        awaitRequested(EVERYTHING, "*");
+    }
+
+    private static void awaitRequested(String clientId, String prefix) {
+        await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> {
+            try (RawClient client =
+                    new RawClient(broker.cluster().bootstrapServers(), clientId, "apache-kafka-java", "4.4.0")) {
+                return client.subscribe().requestedMetrics().contains(prefix);
+            }
+        });
+    }
+
+    @AfterEach
+    void killApplications() {
+        applications.forEach(JavaProcess::kill);
+    }
+
+    @AfterAll
+    static void stopBroker() {
+        if (broker != null) {
+            broker.close();
+        }
+    }
+
+    static Stream<Arguments> clients() {
+        return Stream.of(System.getProperty("matrix.clients").split(","))
+                .flatMap(version -> Stream.of(Condition.values()).map(condition -> Arguments.of(version, condition)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void theRecommendedFileHarmsNoApplicationAndSafeVersionsPush(String version, Condition condition) throws Exception {
+        String name = "recommended-" + version + "-" + condition;
+        if (version.equals(WITHOUT_PRODUCER)) {
+            assertThat(run(name + "-start", version, condition, true).err()).contains("ProducerConfig.<clinit>");
+        }
+
+        JavaProcess application = run(name, version, condition, !version.equals(WITHOUT_PRODUCER));
+
+        assertThat(application.out()).as(application.err()).contains(PlainApplication.HEALTHY);
+        if (AFFECTED.contains(version)) {
+            assertThat(broker.points(pushedBy(name))).isEmpty();
+        } else {
+            awaitPushes(name);
+        }
+        assertThat(application.isAlive()).as(application.err()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("clients")
+    void aSubscriptionToEverythingEndsOnlyTheAffectedVersions(String version, Condition condition) throws Exception {
+        String name = EVERYTHING + "-" + version + "-" + condition;
+
+        JavaProcess application = run(name, version, condition, !version.equals(WITHOUT_PRODUCER));
+
+        if (AFFECTED.contains(version)) {
+            assertThat(application.out()).doesNotContain(PlainApplication.HEALTHY);
+            assertThat(application.err())
+                    .contains("Exception in thread \"main\"", "ClientTelemetryUtils.compress", "KafkaConsumer.poll");
+        } else {
+            assertThat(application.out()).as(application.err()).contains(PlainApplication.HEALTHY);
+            awaitPushes(name);
+        }
+    }
+
+    /** Starts an application, and returns when it is healthy or has ended. */
+    private JavaProcess run(String name, String version, Condition condition, boolean produces) throws Exception {
+        try (Admin admin = broker.admin()) {
+            admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        }
+        List<String> classPath = new ArrayList<>();
+        classPath.add(Path.of("target/test-classes").toAbsolutePath().toString());
+        try (Stream<Path> jars = Files.list(KafkaDistribution.of(version).libs())) {
+            jars.filter(jar -> condition != Condition.NO_ZSTD_JAR
+                            || !jar.getFileName().toString().startsWith("zstd-jni"))
+                    .forEach(jar -> classPath.add(jar.toString()));
+        }
+        JavaProcess application = JavaProcess.start(
+                directory,
+                name,
+                List.of(
+                        JavaProcess.javaCommand(),
+                        "-Xmx128m",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir="
+                                + (condition == Condition.NO_TEMPORARY_DIRECTORY
+                                        ? directory.resolve("missing")
+                                        : directory),
+                        "-cp",
+                        String.join(File.pathSeparator, classPath),
+                        PlainApplication.class.getName(),
+                        broker.cluster().bootstrapServers(),
+                        name,
+                        Boolean.toString(produces)),
+                Map.of());
+        applications.add(application);
+        application.awaitOutput(PlainApplication.HEALTHY, BrokerWithPlugin.ARRIVAL);
+        return application;
+    }
+
+    private static void awaitPushes(String name) {
+        broker.awaitPoint(pushedBy(name + "-producer"));
+        broker.awaitPoint(pushedBy(name + "-consumer"));
+    }
+
+    private static Predicate<ReceivedPoint> pushedBy(String clientIdPrefix) {
+        return point -> String.valueOf(point.resource().get("client_id")).startsWith(clientIdPrefix);
+    }
+}
