@@ -9,11 +9,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.ClientMetricsSubscription;
 import dev.clienttelemetry.testing.broker.JavaProcess;
-import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -153,7 +154,7 @@ class ClientVersionsIT {
         }
         List<String> classPath = new ArrayList<>();
         classPath.add(Path.of("target/test-classes").toAbsolutePath().toString());
-        try (Stream<Path> jars = Files.list(KafkaDistribution.of(version).libs())) {
+        try (Stream<Path> jars = Files.list(libraries(version))) {
             jars.filter(jar -> condition != Condition.NO_ZSTD_JAR
                             || !jar.getFileName().toString().startsWith("zstd-jni"))
                     .forEach(jar -> classPath.add(jar.toString()));
@@ -180,6 +181,24 @@ class ClientVersionsIT {
         applications.add(application);
         application.awaitOutput(PlainApplication.HEALTHY, BrokerWithPlugin.ARRIVAL);
         return application;
+    }
+
+    /** Returns the directory with a released kafka-clients and its dependencies. */
+    private static Path libraries(String version) throws IOException {
+        String pom = """
+                <project>
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>dev.clienttelemetry</groupId><artifactId>clients</artifactId><version>0</version>
+                  <dependencies><dependency>
+                    <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>%s</version>
+                  </dependency></dependencies>
+                  <build><plugins><plugin>
+                    <artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version>
+                  </plugin></plugins></build>
+                </project>
+                """.formatted(version);
+        return MavenArtifacts.layOut("clients-" + version, pom, "kafka-clients " + version, List.of(), jar -> {})
+                .resolve("libs");
     }
 
     private static void awaitPushes(String name) {
