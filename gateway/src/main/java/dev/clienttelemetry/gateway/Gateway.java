@@ -5,6 +5,7 @@
 package dev.clienttelemetry.gateway;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
+import dev.clienttelemetry.convert.ZstdLibrary;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequestMetrics;
 import dev.clienttelemetry.gateway.protocol.TelemetryRequests;
@@ -48,11 +49,16 @@ public final class Gateway implements AutoCloseable {
         this.deadlines = deadlines;
         this.subscriptions = subscriptions;
         this.pipeline = pipeline;
+        String zstdFailure = ZstdLibrary.failure();
+        if (zstdFailure != null) {
+            LOG.warn("The gateway offers clients only gzip, because {}", zstdFailure);
+        }
         this.requests = new TelemetryRequests(
                 subscriptions,
                 pipeline::accept,
                 settings.telemetryMaxBytes(),
                 settings.instancesMax(),
+                zstdFailure == null,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 metrics);
         this.tooLarge = ByteBuffer.allocate(Math.min(settings.telemetryMaxBytes(), Integer.MAX_VALUE - 16) + 1)

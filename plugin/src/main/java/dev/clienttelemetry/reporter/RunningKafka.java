@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
+import dev.clienttelemetry.core.client.Release;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -23,7 +24,8 @@ import org.xerial.snappy.SnappyInputStream;
 record RunningKafka(String version, String snappyVersion) {
     // The class that returns it changed in 4.4; the resource is the same in all versions.
     private static final String RESOURCE = "/kafka/kafka-version.properties";
-    private static final Pattern NUMBERS = Pattern.compile("\\d{1,4}(\\.\\d{1,4}){2,3}");
+    private static final Pattern SNAPPY_NUMBERS = Pattern.compile("\\d{1,4}(\\.\\d{1,4}){2,3}");
+    private static final int[] FIRST_SAFE_SNAPPY = {1, 1, 10, 10};
 
     static RunningKafka detect() {
         return new RunningKafka(readVersion(), readSnappyVersion());
@@ -57,24 +59,17 @@ record RunningKafka(String version, String snappyVersion) {
 
     /** Returns whether snappy-java allocates the size that a block or a chunk declares, before Kafka applies its limit. */
     boolean snappyTrustsDeclaredSizes() {
-        int[] numbers = numbers(snappyVersion);
-        return numbers.length > 0 && Arrays.compare(numbers, new int[] {1, 1, 10, 10}) < 0;
+        Matcher matcher = SNAPPY_NUMBERS.matcher(snappyVersion);
+        if (!matcher.lookingAt()) {
+            return false;
+        }
+        int[] numbers = Arrays.stream(matcher.group().split("\\."))
+                .mapToInt(Integer::parseInt)
+                .toArray();
+        return Arrays.compare(numbers, FIRST_SAFE_SNAPPY) < 0;
     }
 
     boolean isAtLeast(int major, int minor, int patch) {
-        int[] numbers = numbers(version);
-        if (numbers.length > 0 && version.matches(".*-(ccs|ce)")) {
-            numbers = new int[] {numbers[0] - 4, numbers[1], 0};
-        }
-        return Arrays.compare(numbers, new int[] {major, minor, patch}) >= 0;
-    }
-
-    private static int[] numbers(String version) {
-        Matcher matcher = NUMBERS.matcher(version);
-        return matcher.lookingAt()
-                ? Arrays.stream(matcher.group().split("\\."))
-                        .mapToInt(Integer::parseInt)
-                        .toArray()
-                : new int[0];
+        return !Release.of(version).isBefore(new Release(major, minor, patch));
     }
 }

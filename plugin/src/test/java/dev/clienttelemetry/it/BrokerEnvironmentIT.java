@@ -29,13 +29,15 @@ class BrokerEnvironmentIT {
     private static final byte GZIP = 1;
     private static final byte ZSTD = 4;
     private static final byte[] PUSH = new RecordedPush("java-4.4.0-producer-1").push(0);
+    /** Below a file, so that nothing can create it. */
+    private static final String MISSING = "server.properties/tmp";
 
     private static BrokerWithPlugin broker;
 
     @BeforeAll
     static void start() throws Exception {
         broker = BrokerWithPlugin.builder()
-                .cluster(cluster -> cluster.jvmOptions("-Djava.io.tmpdir=/nonexistent"))
+                .cluster(cluster -> cluster.jvmOptions("-Djava.io.tmpdir=" + MISSING))
                 // What Kafka's images make of the variables for a Service named kafka-client-telemetry.
                 .property("client.telemetry.port", "tcp://10.0.0.7:9464")
                 .property("client.telemetry.port.9464.tcp.addr", "10.0.0.7")
@@ -72,7 +74,7 @@ class BrokerEnvironmentIT {
         }
         broker.awaitPoint(point -> point.name().equals("client_telemetry.broker.push.errors") && point.value() == 1);
 
-        assertThat(warnings("zstd")).singleElement().asString().contains("java.io.tmpdir", "/nonexistent");
+        assertThat(warnings("zstd")).singleElement().asString().contains("java.io.tmpdir", MISSING);
         assertThat(warnings("telemetry.max.bytes")).isEmpty();
     }
 

@@ -66,11 +66,6 @@ class ClientVersionsIT {
                         .replace("interval: 60s", "interval: " + PlainApplication.PUSH_INTERVAL.toMillis() + "ms"));
         broker = BrokerWithPlugin.builder()
                 .interval(null)
-                .property("config.providers", "telemetry")
-                .property(
-                        "config.providers.telemetry.class",
-                        "dev.clienttelemetry.subscription.ClientMetricsConfigProvider")
-                .property("client.telemetry.subscriptions.provider", "telemetry")
                 .property("client.telemetry.subscriptions.path", recommended.toString())
                 .start();
         try (Admin admin = broker.admin()) {
@@ -185,20 +180,7 @@ class ClientVersionsIT {
 
     /** Returns the directory with a released kafka-clients and its dependencies. */
     private static Path libraries(String version) throws IOException {
-        String pom = """
-                <project>
-                  <modelVersion>4.0.0</modelVersion>
-                  <groupId>dev.clienttelemetry</groupId><artifactId>clients</artifactId><version>0</version>
-                  <dependencies><dependency>
-                    <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>%s</version>
-                  </dependency></dependencies>
-                  <build><plugins><plugin>
-                    <artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version>
-                  </plugin></plugins></build>
-                </project>
-                """.formatted(version);
-        return MavenArtifacts.layOut("clients-" + version, pom, "kafka-clients " + version, List.of(), jar -> {})
-                .resolve("libs");
+        return MavenArtifacts.jar("org.apache.kafka", "kafka-clients", version).getParent();
     }
 
     private static void awaitPushes(String name) {

@@ -40,6 +40,7 @@ public final class TelemetryRequests {
     private final InstanceStates instances;
     private final Consumer<PushedMetrics> exporter;
     private final int maxBytes;
+    private final boolean zstdWorks;
     private final LongSupplier clockMs;
     private final TelemetryRequestMetrics metrics;
 
@@ -50,6 +51,7 @@ public final class TelemetryRequests {
      * @param exporter gets the valid pushes, in order for each instance. If it throws, the client gets INVALID_RECORD
      * @param maxBytes {@code telemetry.max.bytes}: the maximum size of a push, both compressed and decompressed
      * @param maxInstances the maximum number of client instances remembered
+     * @param zstdWorks whether this process can load zstd; otherwise it offers only gzip
      * @param clockMs a monotonic clock in milliseconds
      * @param metrics counts the requests
      */
@@ -58,11 +60,13 @@ public final class TelemetryRequests {
             Consumer<PushedMetrics> exporter,
             int maxBytes,
             int maxInstances,
+            boolean zstdWorks,
             LongSupplier clockMs,
             TelemetryRequestMetrics metrics) {
         this.instances = new InstanceStates(maxInstances, subscriptions);
         this.exporter = exporter;
         this.maxBytes = maxBytes;
+        this.zstdWorks = zstdWorks;
         this.clockMs = clockMs;
         this.metrics = metrics;
     }
@@ -101,7 +105,8 @@ public final class TelemetryRequests {
                 .setClientInstanceId(Uuid.ZERO_UUID.equals(headerId) ? id : Uuid.ZERO_UUID)
                 .setSubscriptionId(subscription.subscriptionId(id))
                 .setRequestedMetrics(RequestedMetrics.of(subscription.metrics(), client))
-                .setAcceptedCompressionTypes(failsWithoutZstd(client) ? ONLY_GZIP : OFFERED_COMPRESSION_TYPES)
+                .setAcceptedCompressionTypes(
+                        !zstdWorks || failsWithoutZstd(client) ? ONLY_GZIP : OFFERED_COMPRESSION_TYPES)
                 .setPushIntervalMs(subscription.intervalMs())
                 .setTelemetryMaxBytes(maxBytes)
                 .setDeltaTemporality(true);

@@ -12,6 +12,7 @@ import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -94,6 +95,25 @@ class ClientsThroughTheGatewayIT {
             assertThat(result.produceErrors()).as(result.output()).isZero();
             assertThat(result.consumeErrors()).as(result.output()).isZero();
             assertThat(result.consumed()).isPositive().isEqualTo(result.produced());
+        }
+    }
+
+    @Test
+    @Tag("extended")
+    void clientsPushToAProxyThatCannotLoadZstd(@TempDir Path directory) throws Exception {
+        // Below a file, because Netty creates a missing directory.
+        Path impossible = Files.createFile(directory.resolve("file")).resolve("tmp");
+        try (KafkaCluster upstream =
+                        KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
+                RunningGateway gateway =
+                        RunningGateway.startWithTopic(directory, upstream, "", "-Djava.io.tmpdir=" + impossible)) {
+
+            gateway.traffic("4.4.0", "topic", "app", Duration.ZERO, 5000, () -> {
+                assertThat(gateway.proxy.log()).containsOnlyOnce("zstd cannot be loaded");
+                awaitMetrics(gateway);
+            });
+
+            assertThat(clientsInTheTopic(upstream)).contains("app-producer", "app-consumer");
         }
     }
 

@@ -122,14 +122,15 @@ final class RunningGateway implements AutoCloseable {
     }
 
     /** Starts a gateway that also writes to the topic of the upstream. */
-    static RunningGateway startWithTopic(Path directory, KafkaCluster upstream, String settings) throws IOException {
+    static RunningGateway startWithTopic(Path directory, KafkaCluster upstream, String settings, String... jvm)
+            throws IOException {
         String exporterConfig = """
                 client.telemetry.exporters: otlp,topic
                 client.telemetry.applications.interval.ms: 1000
                 client.telemetry.producer.bootstrap.servers: %s
                 client.telemetry.producer.security.protocol: PLAINTEXT
                 """.formatted(upstream.bootstrapServers());
-        return new RunningGateway(directory, upstream, target(upstream), true, exporterConfig, settings, List.of());
+        return new RunningGateway(directory, upstream, target(upstream), true, exporterConfig, settings, List.of(jvm));
     }
 
     /** Starts a gateway before a listener of the upstream; {@code target} is the proxy's {@code targetCluster}. */

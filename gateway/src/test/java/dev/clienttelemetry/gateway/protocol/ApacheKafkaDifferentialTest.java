@@ -140,7 +140,7 @@ class ApacheKafkaDifferentialTest {
             this.random = new Random(seed);
             this.seen = seen;
             this.ours = new TelemetryRequests(
-                    () -> set, push -> refuse(), MAX_BYTES, 1_000, nowMs::get, new TelemetryRequestMetrics());
+                    () -> set, push -> refuse(), MAX_BYTES, 1_000, true, nowMs::get, new TelemetryRequestMetrics());
             ClientMetricsReceiverPlugin plugin = new ClientMetricsReceiverPlugin();
             plugin.add((context, payload) -> {
                 payload.data();

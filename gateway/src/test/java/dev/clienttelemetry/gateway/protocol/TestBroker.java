@@ -34,7 +34,7 @@ final class TestBroker {
 
     TestBroker(int maxInstances) {
         requests = new TelemetryRequests(
-                () -> set, push -> exporter.accept(push), MAX_BYTES, maxInstances, nowMs::get, metrics);
+                () -> set, push -> exporter.accept(push), MAX_BYTES, maxInstances, true, nowMs::get, metrics);
     }
 
     static Subscription subscription(String name, String metrics, int intervalMs) {

@@ -68,7 +68,7 @@ public final class MavenArtifacts {
         return directory;
     }
 
-    /** Returns the jar of a released artifact. */
+    /** Returns the jar of a released artifact. Its directory also has the dependencies. */
     public static Path jar(String group, String artifact, String version) throws IOException {
         String pom = """
                 <project>
@@ -84,6 +84,14 @@ public final class MavenArtifacts {
                             <version>%s</version>
                         </dependency>
                     </dependencies>
+                    <build>
+                        <plugins>
+                            <plugin>
+                                <artifactId>maven-dependency-plugin</artifactId>
+                                <version>3.9.0</version>
+                            </plugin>
+                        </plugins>
+                    </build>
                 </project>
                 """.formatted(group, artifact, version);
         String name = artifact + "-" + version;
