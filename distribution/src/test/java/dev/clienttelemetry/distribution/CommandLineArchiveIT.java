@@ -96,7 +96,7 @@ class CommandLineArchiveIT {
         "list-metrics, org.apache.kafka.producer.record.send.total",
         "diff config/client-metrics.yaml CLUSTER, The cluster has these subscriptions",
         "export CLUSTER, librdkafka",
-        "match --software-name apache-kafka-java CLUSTER, org.apache.kafka.producer.",
+        "match --software-name apache-kafka-java --software-version 4.4.0 CLUSTER, org.apache.kafka.producer.",
         "show checkout CLUSTER, producer"
     })
     void aCommandWorks(String arguments, String expected) throws Exception {
