@@ -62,6 +62,8 @@
         <matrix.jdks/>
         <matrix.clients>3.9.1,4.4.0</matrix.clients>
         <matrix.page/>
+        <!-- Whether the tests with the tag "extended" run. -->
+        <extended>false</extended>
         <!-- The longest integration tests shall not come last. -->
         <test.order>alphabetical</test.order>
 
@@ -646,6 +648,7 @@
                 <matrix.clients>3.7.2,3.8.0,3.8.1,3.9.1,3.9.2,4.0.0,4.0.1,4.4.0</matrix.clients>
                 <unit.tests.skip>true</unit.tests.skip>
                 <it.test>MatrixIT,ClientVersionsIT</it.test>
+                <extended>true</extended>
             </properties>
         </profile>
         <profile>

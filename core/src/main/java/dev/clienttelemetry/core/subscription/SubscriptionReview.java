@@ -216,7 +216,7 @@ public final class SubscriptionReview {
                 .ifPresent(version -> warn(
                         subscription,
                         Kind.ZSTD,
-                        "it matches Java clients such as " + version + ", which "
+                        "among others, it matches the Java client " + version + ", which "
                                 + HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, new Software(Software.JAVA, version))
                                         .get(0)
                                         .text(),
