@@ -62,8 +62,7 @@
         <matrix.jdks/>
         <matrix.clients>3.9.1,4.4.0</matrix.clients>
         <matrix.page/>
-        <!-- Whether the tests with the tag "extended" run. -->
-        <extended>false</extended>
+        <matrix.full>false</matrix.full>
         <!-- The longest integration tests shall not come last. -->
         <test.order>alphabetical</test.order>
 
@@ -648,7 +647,7 @@
                 <matrix.clients>3.7.2,3.8.0,3.8.1,3.9.1,3.9.2,4.0.0,4.0.1,4.4.0</matrix.clients>
                 <unit.tests.skip>true</unit.tests.skip>
                 <it.test>MatrixIT,ClientVersionsIT</it.test>
-                <extended>true</extended>
+                <matrix.full>true</matrix.full>
             </properties>
         </profile>
         <profile>

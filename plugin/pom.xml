@@ -328,9 +328,9 @@
                     <!-- The tests' own class path stays unrelocated; the brokers that they start get the packaged jar. -->
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
                     <systemPropertyVariables>
-                        <extended>${extended}</extended>
                         <matrix>${matrix}</matrix>
                         <matrix.clients>${matrix.clients}</matrix.clients>
+                        <matrix.full>${matrix.full}</matrix.full>
                         <matrix.jdks>${matrix.jdks}</matrix.jdks>
                         <matrix.page>${matrix.page}</matrix.page>
                     </systemPropertyVariables>

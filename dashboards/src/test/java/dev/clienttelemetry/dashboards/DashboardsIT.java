@@ -88,7 +88,7 @@ class DashboardsIT {
                 assertEveryQueryFindsData(backend);
                 eventually(() -> assertAlerts(backend));
             }
-            assertThat(broker.node().log()).contains("Raise telemetry.max.bytes");
+            assertThat(broker.node().log()).contains("raise telemetry.max.bytes");
         }
     }
 

@@ -142,8 +142,9 @@ final class BrokerNetworkMetrics {
                     "refused",
                     "Kafka refused pushes as too large or malformed (" + refused
                             + " since its start), so their clients are"
-                            + " missing. The usual cause is a Java consumer of several hundred partitions. Raise telemetry.max.bytes"
-                            + " to 8 KiB for each partition of the largest consumer, then restart the brokers and that client");
+                            + " missing. If Kafka logged 'Error exporting client metrics' without TelemetryTooLargeException, a"
+                            + " push was malformed. Otherwise the usual cause is a Java consumer of several hundred partitions:"
+                            + " raise telemetry.max.bytes to 8 KiB for each, then restart the brokers and that client");
         }
     }
 

@@ -74,6 +74,10 @@ final class Expositions {
                         e.getMessage(),
                         PrometheusSettings.HOST_KEY,
                         PrometheusSettings.PORT_KEY);
+            } catch (NoClassDefFoundError e) {
+                LOG.warn(
+                        "Prometheus cannot scrape this broker, because the Java runtime lacks {}. Use one with the module jdk.httpserver",
+                        e.getMessage());
             }
         }
     }

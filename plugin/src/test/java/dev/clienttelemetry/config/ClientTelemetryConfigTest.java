@@ -273,6 +273,7 @@ class ClientTelemetryConfigTest {
     @ParameterizedTest
     @CsvSource({
         "client.telemetry.topic.name, add topic to client.telemetry.exporters",
+        "client.telemetry.prometheus.host, add prometheus to client.telemetry.exporters",
         "client.telemetry.instances.match, set client.telemetry.instances.export to selected",
         "client.telemetry.producer.sasl.jaas.config, add topic to client.telemetry.exporters",
         "client.telemetry.admin.sasl.jaas.config, set client.telemetry.subscriptions.path",

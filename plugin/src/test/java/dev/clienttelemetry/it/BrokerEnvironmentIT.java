@@ -37,12 +37,13 @@ class BrokerEnvironmentIT {
     @BeforeAll
     static void start() throws Exception {
         broker = BrokerWithPlugin.builder()
-                .cluster(cluster -> cluster.jvmOptions("-Djava.io.tmpdir=" + MISSING))
+                .cluster(cluster -> cluster.jvmOptions(
+                        "-Djava.io.tmpdir=" + MISSING, "--limit-modules=java.se,jdk.unsupported,jdk.management"))
                 // What Kafka's images make of the variables for a Service named kafka-client-telemetry.
                 .property("client.telemetry.port", "tcp://10.0.0.7:9464")
                 .property("client.telemetry.port.9464.tcp.addr", "10.0.0.7")
                 .property("client.telemetry.service.host", "10.0.0.7")
-                .property("client.telemetry.exporters", "otlp,topic")
+                .property("client.telemetry.exporters", "otlp,topic,prometheus")
                 .property("client.telemetry.topic.partitions", "1")
                 .property("client.telemetry.topic.replication.factor", "1")
                 .property("otel.metric.export.interval", "200")
@@ -60,6 +61,11 @@ class BrokerEnvironmentIT {
                 .singleElement()
                 .asString()
                 .contains("client.telemetry.prometheus.port");
+    }
+
+    @Test
+    void aRuntimeWithoutAnHttpServerCostsOnlyTheScrapes() {
+        assertThat(warnings("jdk.httpserver")).singleElement().asString().contains("Prometheus cannot scrape");
     }
 
     @Test

@@ -116,7 +116,10 @@ class BrokerNetworkMetricsTest {
             pushes.markErrorMeter(Errors.INVALID_RECORD, 1);
 
             assertThat(values("push.errors")).containsEntry("INVALID_RECORD", 2L);
-            assertThat(log.lines("telemetry.max.bytes")).hasSize(1);
+            assertThat(log.lines("telemetry.max.bytes"))
+                    .singleElement()
+                    .asString()
+                    .contains("Error exporting client metrics");
         }
     }
 

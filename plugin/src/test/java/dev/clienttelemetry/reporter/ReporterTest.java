@@ -401,7 +401,7 @@ class ReporterTest {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             start(reporter, Map.of("otel.exporter.otlp.headers", "authorization=s3cret"));
 
-            assertThat(log.lines()).singleElement().satisfies(line -> assertThat(line)
+            assertThat(linesExceptOnSnappy()).singleElement().satisfies(line -> assertThat(line)
                     .startsWith("INFO Kafka Client Telemetry ")
                     .contains(
                             receiver.grpcEndpoint().toString(),
@@ -419,11 +419,19 @@ class ReporterTest {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             start(reporter, Map.of("metric.reporters", "dev.clienttelemetry.reporter.ClientTelemetryReporter"));
 
-            assertThat(log.lines("WARN"))
+            assertThat(linesExceptOnSnappy())
+                    .filteredOn(line -> line.startsWith("WARN"))
                     .singleElement()
                     .asString()
                     .contains("does not name org.apache.kafka.common.metrics.JmxReporter");
         }
+    }
+
+    /** The class path has Kafka's own snappy-java, of which the reporter rightly warns. */
+    private List<String> linesExceptOnSnappy() {
+        return log.lines().stream()
+                .filter(line -> !line.contains("snappy-java"))
+                .toList();
     }
 
     @ParameterizedTest

@@ -234,8 +234,6 @@ class ScrapesTest {
             value = {
                 "client.telemetry.exporters=                       | must be one or more of otlp, topic, prometheus",
                 "client.telemetry.exporters=jaeger                 | must be one or more of otlp, topic, prometheus",
-                "client.telemetry.prometheus.port=9464             | add prometheus to client.telemetry.exporters",
-                "client.telemetry.prometheus.host=localhost        | add prometheus to client.telemetry.exporters",
             })
     void aWrongSettingIsRefused(String setting, String message) {
         String[] pair = setting.strip().split("=", -1);
