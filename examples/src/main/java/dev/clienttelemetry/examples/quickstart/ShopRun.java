@@ -66,9 +66,10 @@ final class ShopRun {
                 screen.progress(summary(delivery));
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
                 if (!keep && (duration == null || elapsed.compareTo(duration) >= 0)) {
-                    finished = delivery.hasAllInstances() && (complete || duration != null);
+                    boolean arrived = options.endpoint == null ? samplesShown : delivery.hasAllInstances();
+                    finished = arrived && (complete || duration != null);
                     if (!finished && elapsed.compareTo(TIMEOUT) > 0) {
-                        throw new TimeoutException((delivery.hasAllInstances()
+                        throw new TimeoutException((arrived
                                         ? "the console did not find both faults"
                                         : "the endpoint did not get the metrics of all clients")
                                 + ". From the log:\n" + log.get());

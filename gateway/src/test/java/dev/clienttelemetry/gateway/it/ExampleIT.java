@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.examples.quickstart.GatewayQuickstart;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExampleIT {
     @Test
     void theExampleSeesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {
+        Path examples = Path.of("..", "examples").toAbsolutePath();
         List<String> command =
                 new ArrayList<>(List.of(JavaProcess.javaCommand(), "-Xmx256m", "-XX:TieredStopAtLevel=1"));
         String distributions = System.getProperty(KafkaDistribution.DIRECTORY_PROPERTY);
@@ -31,16 +33,18 @@ class ExampleIT {
         }
         command.addAll(List.of(
                 "-Dquickstart.gateway.jar=" + Path.of(System.getProperty("gateway.jar")),
-                "-Dquickstart.examples=" + Path.of("..", "examples").toAbsolutePath(),
+                "-Dquickstart.examples=" + examples,
                 "-cp",
-                System.getProperty("java.class.path"),
+                // As in the script. This module's own kafka-clients is the proxy's, which the recommended file omits.
+                examples.resolve("target/classes") + File.pathSeparator + examples.resolve("target/libs/*"),
                 GatewayQuickstart.class.getName()));
         JavaProcess example = JavaProcess.start(directory, "example", command, Map.of());
         try {
             boolean finished = example.awaitOutput("received ", Duration.ofMinutes(10));
 
             assertThat(finished).as(example.out() + example.err()).isTrue();
-            assertThat(example.out()).contains("from 14 client instances");
+            assertThat(example.out())
+                    .contains("from 14 client instances", "Some of the metrics that arrived", "client_application=");
         } finally {
             example.stop(Duration.ofSeconds(30));
             example.kill();
