@@ -111,7 +111,7 @@ public final class ClientSettings {
                         && System.getProperty("java.security.auth.login.config") != null;
         if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
             throw new KafkaException(protocol + " needs a login. Set " + kind.prefix() + "sasl.mechanism and "
-                    + kind.prefix() + "sasl.jaas.config, and restart the broker");
+                    + kind.prefix() + "sasl.jaas.config, and restart");
         }
     }
 

@@ -92,20 +92,21 @@ class FleetViewTest {
 
     @ParameterizedTest
     @CsvSource({
-        "apache-kafka-java,3.6.2,too old,true",
-        "apache-kafka-java,7.6.0-ccs,too old,true",
-        "apache-kafka-java,4.3.2,no subscription,false",
-        "apache-kafka-java,3.9.1,cannot load zstd,true",
-        "apache-kafka-java,8.0.0-ce,enable java-with-zstd,true",
-        "apache-kafka-java,unknown,enable java-with-zstd,false",
-        "apache-kafka-java,3.9.2,disabling telemetry,false",
-        "librdkafka,2.4.0,too old,false",
-        "confluent-kafka-python,2.5.0-rdkafka-2.5.0,because it aborts,true",
-        "confluent-kafka-go,2.6.0,To opt in,true",
-        "confluent-kafka-javascript,1.11.1-librdkafka-2.14.1,no subscription,false",
-        "unknown,unknown,no support,false"
+        "apache-kafka-java,3.6.2,too old,from 3.7,true",
+        "apache-kafka-java,7.6.0-ccs,too old,from 3.7,true",
+        "apache-kafka-java,4.3.2,no subscription,enable.metrics.push,false",
+        "apache-kafka-java,3.9.1,the recommended subscriptions omit,cannot load zstd,true",
+        "apache-kafka-java,8.0.0-ce,the recommended subscriptions omit,enable java-with-zstd,true",
+        "apache-kafka-java,unknown,the recommended subscriptions omit,enable java-with-zstd,false",
+        "apache-kafka-java,3.9.2,no subscription,disabling telemetry,false",
+        "librdkafka,2.4.0,too old,from 2.5,false",
+        "confluent-kafka-python,2.5.0-rdkafka-2.5.0,the recommended subscriptions omit,because it aborts,true",
+        "confluent-kafka-go,2.6.0,the recommended subscriptions omit,To opt in,true",
+        "confluent-kafka-javascript,1.11.1-librdkafka-2.14.1,no subscription,enable.metrics.push,false",
+        "unknown,unknown,no support,KIP-714,false"
     })
-    void listsConnectedSoftwareThatDoesNotPush(String name, String version, String reason, boolean harmful) {
+    void listsConnectedSoftwareThatDoesNotPush(
+            String name, String version, String reason, String detail, boolean harmful) {
         fleet.add(Records.ofBroker(1)
                 .at(
                         T,
@@ -130,7 +131,7 @@ class FleetViewTest {
                 .filteredOn(row -> row.notPushingReason() != null)
                 .singleElement()
                 .satisfies(row -> {
-                    assertThat(row.notPushingReason()).contains(reason);
+                    assertThat(row.notPushingReason()).startsWith(reason).contains(detail);
                     assertThat(row.harms().isEmpty()).isNotEqualTo(harmful);
                 });
     }
