@@ -215,9 +215,12 @@ class PushEquationTest {
                 .pollInterval(Duration.ofMillis(2))
                 .until(() -> {
                     push(Kind.CONSUMERS, false);
-                    return dropped(PushDropReason.BUFFER_FULL) > 0;
+                    return dropped(PushDropReason.BUFFER_FULL) > 100;
                 });
         assertThat(value(Instrument.PUSHES_PENDING)).isPositive();
+        await("the topic's requests leave otlp its share")
+                .atMost(Duration.ofSeconds(60))
+                .until(() -> value(Instrument.PUSHES_PENDING) > 10);
         assertThat(value(Instrument.PUSHES_DELIVERED)).isZero();
 
         AtomicBoolean stopped = new AtomicBoolean();

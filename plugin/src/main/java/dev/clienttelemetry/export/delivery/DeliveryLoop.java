@@ -204,9 +204,7 @@ public final class DeliveryLoop {
             flushRequested = true;
             policy.retryAllNow(now);
         }
-        while (inFlight.size() < settings.requestsInFlightMax()
-                && policy.throttledUntilNanos() - now <= 0
-                && !isFinished()) {
+        while (!isSaturated() && policy.throttledUntilNanos() - now <= 0 && !isFinished()) {
             Delivery next = nextDelivery(now);
             if (next == null) {
                 break;
@@ -215,6 +213,13 @@ public final class DeliveryLoop {
         }
         // Last, because sending must not depend on whether a line can be logged.
         exporter.reachability().tick();
+    }
+
+    /** The limit of a batch is not enough to keep the exporter's share, because a single larger item is still sent. */
+    private boolean isSaturated() {
+        return inFlight.size() >= settings.requestsInFlightMax()
+                || (!inFlight.isEmpty()
+                        && queue.inFlightBytes() >= queue.buffer().inFlightMaxBytes());
     }
 
     private @Nullable Delivery nextDelivery(long now) {
@@ -266,7 +271,7 @@ public final class DeliveryLoop {
     Pause pause() {
         long now = nanoClock.getAsLong();
         long wait = closing ? Math.min(TICK_NANOS, Math.max(0, deadlineNanos - now)) : TICK_NANOS;
-        if (inFlight.size() >= settings.requestsInFlightMax()) {
+        if (isSaturated()) {
             return new Pause(SendQueue.NEVER, wait);
         }
         if (policy.throttledUntilNanos() - now > 0) {

@@ -98,7 +98,8 @@ public final class SendQueue {
         return heldBytes.get();
     }
 
-    long inFlightBytes() {
+    /** Returns the memory of the items that are in requests. */
+    public long inFlightBytes() {
         synchronized (lock) {
             return heldBytes.get() - pending.cost();
         }
