@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN"
         "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- What the formatter cannot see. Form itself is the formatter's business (spotless, in the parent POM). -->
+<!-- What the formatter cannot see. Form itself is the formatter's business (Spotless, in pom-lint.xml). -->
 <module name="Checker">
     <property name="severity" value="error"/>
     <module name="SuppressWarningsFilter"/>

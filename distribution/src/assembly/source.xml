@@ -21,7 +21,7 @@
                 <include>LICENSE</include>
                 <include>NOTICE</include>
                 <include>licenses/*</include>
-                <include>pom.xml</include>
+                <include>pom*.xml</include>
                 <include>src/**</include>
                 <include>*/pom.xml</include>
                 <include>*/README.md</include>

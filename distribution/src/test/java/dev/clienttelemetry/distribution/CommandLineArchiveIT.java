@@ -11,10 +11,10 @@ import static dev.clienttelemetry.distribution.Operator.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.testing.broker.ClassData;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
-import dev.clienttelemetry.testing.product.ClassData;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.InputStream;
 import java.net.URI;
@@ -152,7 +152,8 @@ class CommandLineArchiveIT {
 
     private static String run(String commands) throws Exception {
         ClassData classData = new ClassData(archive.resolve("client-metrics.jar"), true);
-        String output = Operator.run(archive, "export CLIENT_METRICS_OPTS='" + classData.options() + "'\n" + commands);
+        String output = Operator.run(
+                archive, "export CLIENT_METRICS_OPTS='" + String.join(" ", classData.options()) + "'\n" + commands);
         classData.publish();
         return output;
     }

@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -210,6 +211,9 @@ class PushConverterPropertyTest {
         private final StrictBackend backend = new StrictBackend(false);
         private final PushConverter converter;
         private final ReferenceConversion reference;
+        private final long[] certainDrops = new long[PointDropReason.values().length];
+        private final long[] possibleDrops = new long[PointDropReason.values().length];
+        private int countedDrops;
         private long nanos = RandomPushes.EPOCH;
         private long nextId = 1;
         private ConvertedPush previous;
@@ -277,16 +281,18 @@ class PushConverterPropertyTest {
         }
 
         private void assertCounted() {
+            // Only the new drops are counted, because a scene can have thousands of pushes.
+            for (Set<PointDropReason> reasons : reference.dropped.subList(countedDrops, reference.dropped.size())) {
+                for (PointDropReason reason : reasons) {
+                    certainDrops[reason.ordinal()] += reasons.size() == 1 ? 1 : 0;
+                    possibleDrops[reason.ordinal()]++;
+                }
+            }
+            countedDrops = reference.dropped.size();
             for (PointDropReason reason : PointDropReason.values()) {
-                long certain = reference.dropped.stream()
-                        .filter(reasons -> reasons.equals(EnumSet.of(reason)))
-                        .count();
-                long possible = reference.dropped.stream()
-                        .filter(reasons -> reasons.contains(reason))
-                        .count();
                 assertThat(metrics.pointsDropped().total(reason))
                         .as("dropped: %s", reason)
-                        .isBetween(certain, possible);
+                        .isBetween(certainDrops[reason.ordinal()], possibleDrops[reason.ordinal()]);
             }
             assertThat(metrics.pointsDropped().total()).as("dropped").isEqualTo(reference.dropped.size());
             for (SequenceRestart restart : SequenceRestart.values()) {

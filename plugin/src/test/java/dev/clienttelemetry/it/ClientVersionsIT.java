@@ -157,11 +157,8 @@ class ClientVersionsIT {
         JavaProcess application = JavaProcess.start(
                 directory,
                 name,
-                List.of(
-                        JavaProcess.javaCommand(),
+                JavaProcess.shortLived(
                         "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-Djava.io.tmpdir="
                                 + (condition == Condition.NO_TEMPORARY_DIRECTORY
                                         ? directory.resolve("missing")

@@ -200,11 +200,8 @@ class MatrixIT {
     private static void exchange(BrokerWithPlugin broker, String version) throws Exception {
         String topic = "matrix-" + version;
         Path output = Files.createTempFile("matrix-client", ".log");
-        Process client = new ProcessBuilder(
-                        JavaProcess.javaCommand(),
+        Process client = new ProcessBuilder(JavaProcess.shortLived(
                         "-Xmx128m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         testClasses()
                                 + java.io.File.pathSeparator
@@ -212,7 +209,7 @@ class MatrixIT {
                         MatrixClient.class.getName(),
                         broker.cluster().bootstrapServers(),
                         topic,
-                        Integer.toString(RECORDS))
+                        Integer.toString(RECORDS)))
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

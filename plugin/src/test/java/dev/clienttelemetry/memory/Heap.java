@@ -4,18 +4,24 @@
  */
 package dev.clienttelemetry.memory;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 
 /** Measures the heap of the test's JVM. */
 public final class Heap {
+    /** The other full collections leave some garbage in place. */
+    private static final int COLLECTIONS_PER_COMPACTION =
+            Integer.parseInt(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption("MarkSweepAlwaysCompactCount")
+                    .getValue());
+
     private Heap() {}
 
     /** Returns the bytes of reachable objects. */
     public static long retainedBytes() {
         long least = Long.MAX_VALUE;
-        // The serial collector leaves some garbage in place in three of four full collections.
-        for (int i = 0; i < 4; i++) {
+        for (int i = 0; i < COLLECTIONS_PER_COMPACTION; i++) {
             System.gc();
             long bytes = ManagementFactory.getMemoryPoolMXBeans().stream()
                     .filter(pool -> pool.getType() == MemoryType.HEAP)

@@ -17,9 +17,11 @@ import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.Observation;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +29,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Applies the doctor to recordings of the drill. */
 class DrillReplayTest {
     private static final int SAMPLING_SECONDS = 60;
+    /** The examinations of a whole recording, by push interval. Several tests read them. */
+    private static final Map<Integer, List<Diagnosis>> CONSOLES = new HashMap<>();
+
+    @AfterAll
+    static void release() {
+        CONSOLES.clear();
+    }
 
     /** Returns the examinations of one doctor that starts at a second and runs for some seconds. */
     private static List<Diagnosis> examine(Replay replay, int second, int seconds) {
@@ -39,7 +48,7 @@ class DrillReplayTest {
 
     private static List<Diagnosis> console(int interval) throws IOException {
         Replay replay = Replay.bundled(interval);
-        return examine(replay, 0, replay.seconds());
+        return CONSOLES.computeIfAbsent(interval, key -> examine(replay, 0, replay.seconds()));
     }
 
     private static List<Diagnosis> singleRun(int interval) throws IOException {

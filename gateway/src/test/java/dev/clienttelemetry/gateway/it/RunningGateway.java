@@ -221,11 +221,8 @@ final class RunningGateway implements AutoCloseable {
         JavaProcess process = JavaProcess.start(
                 directory,
                 prefix,
-                List.of(
-                        JavaProcess.javaCommand(),
+                JavaProcess.shortLived(
                         "-Xmx256m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-Djava.io.tmpdir=" + clientsTemporaryDirectory,
                         "-cp",
                         classPath,

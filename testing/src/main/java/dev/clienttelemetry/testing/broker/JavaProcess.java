@@ -7,12 +7,17 @@ package dev.clienttelemetry.testing.broker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A JVM of its own. Its two outputs go to files, each start anew. */
 public final class JavaProcess {
+    /** A larger metaspace avoids full collections while classes load. */
+    static final List<String> QUICK_START =
+            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=128m");
+
     private static final long POLL_MILLIS = 50;
 
     private final Process process;
@@ -28,6 +33,14 @@ public final class JavaProcess {
     /** Returns the command that runs Java as this JVM does. */
     public static String javaCommand() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /** Returns the start of a command for a JVM that lives for minutes, so that a fast start matters more than speed. */
+    public static List<String> shortLived(String... arguments) {
+        List<String> command = new ArrayList<>(List.of(javaCommand()));
+        command.addAll(QUICK_START);
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     /**

@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -92,12 +91,9 @@ public final class KafkaDistribution {
         }
     }
 
-    /**
-     * Returns the file of Kafka's loaded classes, from which brokers start faster. The first broker that stops properly writes it.
-     * It is valid for one JVM and one class path, which later ones may continue.
-     */
-    Path classData() {
-        return directory.resolve("classes-" + Runtime.version() + ".jsa");
+    /** Returns a file that changes only with the jars. */
+    Path marker() {
+        return directory.resolve(POM);
     }
 
     /** Returns the directory that keeps the formatted storage of a node with these roles. */
@@ -121,14 +117,8 @@ public final class KafkaDistribution {
     ToolRun run(Path libs, String mainClass, String... arguments) throws IOException {
         Path output = Files.createTempFile("kafka-tool", ".log");
         try {
-            List<String> command = new ArrayList<>(List.of(
-                    JavaProcess.javaCommand(),
-                    "-Xmx256m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-cp",
-                    libs.resolve("*").toString(),
-                    mainClass));
+            List<String> command =
+                    JavaProcess.shortLived("-Xmx256m", "-cp", libs.resolve("*").toString(), mainClass);
             command.addAll(List.of(arguments));
             Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)

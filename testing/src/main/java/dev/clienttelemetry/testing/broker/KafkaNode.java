@@ -44,6 +44,7 @@ public final class KafkaNode {
     private final Map<String, String> environment;
     private final Map<String, String> properties;
     private boolean formatted;
+    private ClassData classData;
     private volatile JavaProcess process;
 
     KafkaNode(
@@ -227,9 +228,7 @@ public final class KafkaNode {
                 throw new IOException(
                         "node " + id + " did not end within " + STOP_TIMEOUT.toSeconds() + " s:\n" + end(log()));
             }
-            if (Files.exists(ownClassData())) {
-                Files.move(ownClassData(), distribution.classData(), StandardCopyOption.ATOMIC_MOVE);
-            }
+            classData.publish();
         } catch (InterruptedException e) {
             process.kill();
             Thread.currentThread().interrupt();
@@ -268,15 +267,12 @@ public final class KafkaNode {
         List<String> command = new ArrayList<>(List.of(
                 java,
                 "-Xmx512m",
-                "-XX:+UseSerialGC",
-                // For processes that live for minutes, starting fast matters more than running fast.
-                "-XX:TieredStopAtLevel=1",
-                "-XX:MetaspaceSize=128m",
                 // Codecs unpack their native parts there, and a killed process leaves them.
                 "-Djava.io.tmpdir=" + directory.resolve("tmp"),
                 "-Dlog4j.configuration=" + directory.resolve("log4j.properties").toUri(),
                 "-Dlog4j2.configurationFile="
                         + directory.resolve("log4j2.properties").toUri()));
+        command.addAll(JavaProcess.QUICK_START);
         if (jmxPort != null) {
             command.addAll(List.of(
                     "-Djava.rmi.server.hostname=127.0.0.1",
@@ -287,11 +283,9 @@ public final class KafkaNode {
                     "-Dcom.sun.management.jmxremote.ssl=false"));
         }
         List<Path> added = addedJars();
-        if (Files.exists(distribution.classData())) {
-            command.add("-XX:SharedArchiveFile=" + distribution.classData());
-        } else if (added.isEmpty()) {
-            command.add("-XX:ArchiveClassesAtExit=" + ownClassData());
-        }
+        // An archive is valid only for a class path that starts with the recorded one.
+        classData = new ClassData(distribution.marker(), added.isEmpty());
+        command.addAll(classData.options());
         command.addAll(jvmOptions);
         String classPath = Stream.concat(distribution.jars().stream(), added.stream())
                 .filter(jar -> Files.exists(libs().resolve(jar.getFileName())))
@@ -309,10 +303,6 @@ public final class KafkaNode {
                     .sorted()
                     .toList();
         }
-    }
-
-    private Path ownClassData() {
-        return distribution.classData().resolveSibling(clusterId + "-" + id + ".jsa");
     }
 
     /** Extracts Kafka's message about an invalid setting, which would be lost in the stack traces behind it. */

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.testing.product;
 
+import dev.clienttelemetry.testing.broker.ClassData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,7 @@ public record ClientMetricsScript(Path script, Path directory) {
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        builder.environment().put("CLIENT_METRICS_OPTS", classData.options());
+        builder.environment().put("CLIENT_METRICS_OPTS", String.join(" ", classData.options()));
         builder.environment().putAll(environment);
         return builder;
     }

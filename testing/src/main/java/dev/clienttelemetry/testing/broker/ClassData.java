@@ -2,16 +2,19 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.testing.product;
+package dev.clienttelemetry.testing.broker;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.UUID;
 
-/** Keeps the classes that one run of a jar has loaded, so that later runs start faster. An object is for one run. */
+/** Keeps the classes that one JVM has loaded, so that later ones start faster. An object is for one run. */
 public final class ClassData {
+    private static final String QUIET = "-Xlog:cds*=off";
+
     private final Path archive;
     private final Path recording;
     private final boolean current;
@@ -19,22 +22,22 @@ public final class ClassData {
     /**
      * Prepares a run.
      *
-     * @param jar the start of its class path; the classes are kept beside it
+     * @param source a file that changes with the class path, such as its first jar; the classes are kept beside it
      * @param typical whether later runs need the same classes, so that this one may record them
      */
-    public ClassData(Path jar, boolean typical) throws IOException {
-        archive = jar.resolveSibling("classes-" + Runtime.version() + ".jsa");
+    public ClassData(Path source, boolean typical) throws IOException {
+        archive = source.resolveSibling("classes-" + Runtime.version() + ".jsa");
         current = Files.exists(archive)
-                && Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) > 0;
-        recording = typical && !current ? jar.resolveSibling(UUID.randomUUID() + ".jsa") : null;
+                && Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(source)) > 0;
+        recording = typical && !current ? source.resolveSibling(UUID.randomUUID() + ".jsa") : null;
     }
 
     /** Returns the options for the JVM. */
-    public String options() {
+    public List<String> options() {
         if (current) {
-            return "-Xlog:cds*=off -XX:SharedArchiveFile=" + archive;
+            return List.of(QUIET, "-XX:SharedArchiveFile=" + archive);
         }
-        return recording == null ? "" : "-Xlog:cds*=off -XX:ArchiveClassesAtExit=" + recording;
+        return recording == null ? List.of() : List.of(QUIET, "-XX:ArchiveClassesAtExit=" + recording);
     }
 
     /** Publishes the recorded classes. Call it only after the JVM has exited by itself. */
