@@ -59,8 +59,10 @@ public final class BrokerStart {
     }
 
     private static Start start(Path... plugin) throws IOException {
-        KafkaCluster.Builder builder =
-                KafkaCluster.builder(KafkaDistribution.of("4.4.0")).jmx().jars(plugin);
+        KafkaCluster.Builder builder = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                .fullSize()
+                .jmx()
+                .jars(plugin);
         // As a broker runs, not as tests start it.
         builder.jvmOptions(
                 "-XX:-UseSerialGC",

@@ -103,8 +103,7 @@ public final class ClientLoad implements Callable<Integer> {
                 KafkaCluster broker = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                         .jars(target.plugin.toAbsolutePath())
                         .jmx()
-                        // Kafka's default, so that the plugin has no more heap than in production.
-                        .property("log.cleaner.dedupe.buffer.size", "134217728")
+                        .fullSize()
                         .property(
                                 "metric.reporters",
                                 "org.apache.kafka.common.metrics.JmxReporter,"

@@ -100,6 +100,7 @@ public final class ConsoleScale {
 
     private static void replay() throws Exception {
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                        .fullSize()
                         .property("num.partitions", "6")
                         .start();
                 Console console = console()) {

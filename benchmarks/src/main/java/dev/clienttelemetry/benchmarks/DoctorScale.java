@@ -42,6 +42,7 @@ public final class DoctorScale {
     public static void main(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                .fullSize()
                 .properties(SyntheticFleet.BROKER_SETTINGS)
                 .jvmOptions("-Xmx1g")
                 .start()) {

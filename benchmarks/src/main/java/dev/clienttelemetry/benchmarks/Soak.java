@@ -95,6 +95,7 @@ public final class Soak {
                 BrokerWithPlugin broker = BrokerWithPlugin.builder()
                         .interval(Duration.ofSeconds(10))
                         .cluster(cluster -> cluster.jmx()
+                                .fullSize()
                                 .jvmOptions("-Xmx1g", "-XX:-UseSerialGC", "-XX:+UseG1GC", "-XX:TieredStopAtLevel=4")
                                 .listener(KafkaCluster.DEFAULT_LISTENER, "PLAINTEXT")
                                 .listener("USERS", "SASL_PLAINTEXT")

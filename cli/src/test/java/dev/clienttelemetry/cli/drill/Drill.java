@@ -59,6 +59,7 @@ final class Drill implements AutoCloseable {
     /** Prepares up to three brokers. The third answers its clients late. */
     Drill(int brokers) throws IOException {
         cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                .fullSize()
                 .separate(brokers, 1)
                 .listener(INTERNAL, "PLAINTEXT")
                 .listener(CLIENTS, "PLAINTEXT")

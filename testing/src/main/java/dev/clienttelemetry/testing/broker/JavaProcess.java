@@ -14,9 +14,16 @@ import java.util.concurrent.TimeUnit;
 
 /** A JVM of its own. Its two outputs go to files, each start anew. */
 public final class JavaProcess {
+    /** Makes a short-lived JVM verify classes. Our relocated jars need that, and so do incomplete class paths. */
+    public static final String VERIFY_CLASSES = "-XX:+BytecodeVerificationRemote";
+
     /** A larger metaspace avoids full collections while classes load. */
-    static final List<String> QUICK_START =
-            List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=128m");
+    static final List<String> QUICK_START = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:MetaspaceSize=128m",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote");
 
     private static final long POLL_MILLIS = 50;
 
@@ -35,7 +42,7 @@ public final class JavaProcess {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** Returns the start of a command for a JVM that lives for minutes, so that a fast start matters more than speed. */
+    /** Returns a command for a JVM that lives for minutes, so that a fast start matters more than speed. */
     public static List<String> shortLived(String... arguments) {
         List<String> command = new ArrayList<>(List.of(javaCommand()));
         command.addAll(QUICK_START);

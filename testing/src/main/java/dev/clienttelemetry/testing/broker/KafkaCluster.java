@@ -24,6 +24,14 @@ public final class KafkaCluster implements AutoCloseable {
 
     private static final String CONTROLLER_LISTENER = "CONTROLLER";
 
+    /** Saves the CPU time that a node with little load spends on its start, idle threads and empty metadata records. */
+    private static final Map<String, String> SMALL = Map.of(
+            "log.cleaner.dedupe.buffer.size", "4194304",
+            "metadata.max.idle.interval.ms", "0",
+            "num.network.threads", "1",
+            "num.io.threads", "2",
+            "group.coordinator.threads", "1");
+
     private final Path directory;
     private final List<KafkaNode> nodes;
     private final List<KafkaNode> brokers;
@@ -133,6 +141,7 @@ public final class KafkaCluster implements AutoCloseable {
         private int brokersOnly;
         private int controllersOnly;
         private boolean jmx;
+        private boolean fullSize;
 
         private Builder(KafkaDistribution distribution) {
             this.distribution = distribution;
@@ -220,6 +229,12 @@ public final class KafkaCluster implements AutoCloseable {
             return this;
         }
 
+        /** Gives every node Kafka's default threads and buffers, for measurements. */
+        public Builder fullSize() {
+            this.fullSize = true;
+            return this;
+        }
+
         /** Sets the directory in which the cluster's own directory is made; by default the system's temporary one. */
         public Builder parent(Path directory) {
             this.parent = directory;
@@ -256,7 +271,8 @@ public final class KafkaCluster implements AutoCloseable {
                         listenerPorts.put(listener, FreePorts.next());
                     }
                 }
-                Map<String, String> all = new LinkedHashMap<>(defaults);
+                Map<String, String> all = new LinkedHashMap<>(fullSize ? Map.of() : SMALL);
+                all.putAll(defaults);
                 all.putAll(serverProperties(id, nodeDirectory, listenerPorts, controllerPorts));
                 all.putAll(properties);
                 KafkaNode node = new KafkaNode(
@@ -342,8 +358,6 @@ public final class KafkaCluster implements AutoCloseable {
             // Made for minutes: the internal topics need no more, and each partition costs time at the start.
             server.put("offsets.topic.num.partitions", "3");
             server.put("transaction.state.log.num.partitions", "3");
-            // By default, each start fills 128 MiB with zeros.
-            server.put("log.cleaner.dedupe.buffer.size", "4194304");
             server.put("group.initial.rebalance.delay.ms", "0");
             return server;
         }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * A backend that misbehaves, behind a real broker; a controller in a process of its own; KIP-714's reporter on a Kafka that
  * has KIP-1217 too.
  */
-class BackendIT {
+class HttpBackendIT {
     private static BrokerWithPlugin broker;
 
     @BeforeAll
