@@ -103,7 +103,7 @@ class LayersTest {
     void thePayloadAndTheInstancesKnowNothingOfKafka() {
         noClasses()
                 .that()
-                .resideInAnyPackage(within("otlp"), within("instance"))
+                .resideInAnyPackage(within("core.otlp"), within("instance"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.apache.kafka..")

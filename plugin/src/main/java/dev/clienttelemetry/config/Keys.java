@@ -275,7 +275,7 @@ final class Keys {
                     3,
                     between(1, 100),
                     LOW,
-                    "The number of replicas, or the number of brokers if the cluster has fewer.")
+                    "The number of replicas. A cluster with fewer brokers gets one for each broker, after a wait of 10 s.")
             .define(
                     TOPIC_RETENTION_MS,
                     LONG,
