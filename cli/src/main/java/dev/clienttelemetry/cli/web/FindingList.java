@@ -112,7 +112,7 @@ final class FindingList {
                 Html.fact("offset", finding.offset()),
                 Html.fact("host", finding.host()),
                 time("since", finding.since()),
-                time("start", finding.start()),
+                time("fired", finding.start()),
                 time("end", finding.end()));
         return tag(
                 "article.finding." + tone,

@@ -194,7 +194,7 @@ class ConsoleTest {
         for (String page : List.of(link, "findings", "application?name=billing")) {
             assertThat(viewer.page(page).select("#resolved .finding").text())
                     .contains(
-                            "partition-stuck", "start " + resolved.path("start").asText())
+                            "partition-stuck", "fired " + resolved.path("start").asText())
                     .contains("end " + resolved.path("end").asText());
         }
     }
