@@ -113,7 +113,7 @@ final class FindingList {
                 Html.fact("host", finding.host()),
                 time("since", finding.since()),
                 time("fired", finding.start()),
-                time("end", finding.end()));
+                time("resolved", finding.end()));
         return tag(
                 "article.finding." + tone,
                 tag("div", title, tag("p", finding.evidence()), consequences(finding.consequences()), facts),

@@ -195,7 +195,7 @@ class ConsoleTest {
             assertThat(viewer.page(page).select("#resolved .finding").text())
                     .contains(
                             "partition-stuck", "fired " + resolved.path("start").asText())
-                    .contains("end " + resolved.path("end").asText());
+                    .contains("resolved " + resolved.path("end").asText());
         }
     }
 
