@@ -94,6 +94,13 @@ class SecuredClusterIT {
                 });
             }
             assertThat(broker.node().log()).doesNotContain("-secret").doesNotContain("changeit");
+            assertThat(broker.node().log().lines())
+                    .filteredOn(line -> line.contains("Cannot check who may write"))
+                    .singleElement()
+                    .asString()
+                    .as("asks for no ACL that is there already")
+                    .contains("is optional")
+                    .doesNotContain("WRITE");
         }
     }
 

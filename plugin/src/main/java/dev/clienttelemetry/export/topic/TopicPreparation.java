@@ -215,10 +215,10 @@ final class TopicPreparation implements TopicProducer.Preparation {
                     settings.name());
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
             log.info(
-                    "Cannot check who may write to the topic {} ({}). For this check, the plugin's principal needs"
-                            + " DESCRIBE on the cluster",
+                    "Cannot check who may write to the topic {} ({}). This check is optional, and needs DESCRIBE on"
+                            + " the cluster",
                     settings.name(),
-                    TopicFailures.of(e).detail());
+                    e.getClass().getSimpleName());
         }
     }
 
