@@ -129,10 +129,6 @@ class HttpBackendIT {
                 .hasSize(1);
     }
 
-    private static boolean isOf(ReceivedPoint point, Uuid id) {
-        return id.toString().equals(point.resource().get("service.instance.id"));
-    }
-
     private static boolean hasLies(ReceivedRequest request) {
         return request.points().stream().anyMatch(point -> point.name().equals(Lies.METRIC));
     }
