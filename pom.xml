@@ -61,6 +61,7 @@
         <!-- For JVMs that live for minutes, starting fast matters more than running fast. Brokers still verify the
              packaged classes. The key stores of tests need no slow encryption. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:MarkSweepAlwaysCompactCount=2
+            -XX:-UsePerfData -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
             -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
             -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1
             -Dkeystore.pkcs12.macIterationCount=1</argLine>
@@ -318,6 +319,15 @@
                             <arg>-Werror</arg>
                         </compilerArgs>
                     </configuration>
+                    <executions>
+                        <execution>
+                            <id>default-testCompile</id>
+                            <configuration>
+                                <!-- Log4j's annotation processor is on the class path, and no test needs it. -->
+                                <proc>none</proc>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>

@@ -17,11 +17,18 @@ public final class JavaProcess {
     /** Makes a short-lived JVM verify classes. Our relocated jars need that, and so do incomplete class paths. */
     public static final String VERIFY_CLASSES = "-XX:+BytecodeVerificationRemote";
 
-    /** A larger metaspace avoids full collections while classes load. */
+    /**
+     * A larger metaspace avoids full collections while classes load, and without performance counters they load faster.
+     * Huge pages save page faults. Only Linux has them, and other systems must start without an error or a warning.
+     */
     static final List<String> QUICK_START = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:MetaspaceSize=128m",
+            "-XX:-UsePerfData",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:+UseTransparentHugePages",
+            "-Xlog:pagesize=off",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote");
 
