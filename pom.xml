@@ -57,9 +57,9 @@
 
         <!-- Test classes that run at a time: many mostly wait, for brokers, clients and timeouts. 1 is for measuring. -->
         <test.forks>2</test.forks>
-        <it.forks>3</it.forks>
-        <!-- For JVMs that live for minutes, starting fast matters more than running fast. Brokers still verify the
-             packaged classes. The key stores of tests need no slow encryption. -->
+        <it.forks>4</it.forks>
+        <!-- For JVMs that live for minutes, starting fast matters more than running fast. JavaProcess explains the
+             options. Brokers still verify the packaged classes. The key stores of tests need no slow encryption. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:MarkSweepAlwaysCompactCount=2
             -XX:-UsePerfData -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
             -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
@@ -335,8 +335,8 @@
                     <configuration>
                         <forkCount>${test.forks}</forkCount>
                         <skipTests>${unit.tests.skip}</skipTests>
-                        <!-- Not as the file system has them: the long ones of export come early. -->
-                        <runOrder>alphabetical</runOrder>
+                        <!-- The classes that wait for timeouts come early, while others keep the cores busy. -->
+                        <runOrder>reversealphabetical</runOrder>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -590,6 +590,18 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <!-- These tests start large clusters. -->
+            <id>extended</id>
+            <activation>
+                <property>
+                    <name>extended</name>
+                </property>
+            </activation>
+            <properties>
+                <it.forks>3</it.forks>
+            </properties>
         </profile>
         <profile>
             <id>one-unit-test</id>

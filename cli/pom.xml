@@ -22,6 +22,8 @@
         <gpg.skip>true</gpg.skip>
         <!-- Jetty is built against SLF4J 2. The plugin uses the broker's SLF4J 1. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
+        <!-- It takes longer than the gateway, which is built at the same time. -->
+        <test.forks>3</test.forks>
     </properties>
 
     <dependencies>

@@ -16,7 +16,7 @@
 
     <properties>
         <!-- No other module is built at the same time, and many of its unit tests wait for timeouts. -->
-        <test.forks>4</test.forks>
+        <test.forks>5</test.forks>
         <test.order>reversealphabetical</test.order>
     </properties>
 

@@ -21,6 +21,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +38,7 @@ class ClientMetricsCliIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.7.2", "4.4.0"})
+    @Execution(ExecutionMode.CONCURRENT)
     void theExamplesOfTheDocumentationDoWhatItSays(String version) throws Exception {
         KafkaDistribution kafka = KafkaDistribution.of(version);
         try (KafkaCluster cluster = KafkaCluster.builder(kafka).start()) {
