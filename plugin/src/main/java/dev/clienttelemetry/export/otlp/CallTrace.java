@@ -20,7 +20,6 @@ import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import okhttp3.Call;
@@ -52,20 +51,16 @@ final class CallTrace extends EventListener {
         }
     }
 
-    private final AtomicReference<Connection> timedOut;
+    private final OtlpSocketFactory sockets;
     private volatile Stage stage = Stage.CONNECTING;
     private volatile boolean newConnection;
     private volatile Proxy proxy = Proxy.NO_PROXY;
     private volatile @Nullable Connection connection;
     private volatile int status;
 
-    /**
-     * Creates the trace of one request.
-     *
-     * @param timedOut the transport's last connection with a timeout. If OkHttp closes it, its other requests fail too
-     */
-    CallTrace(AtomicReference<Connection> timedOut) {
-        this.timedOut = timedOut;
+    /** Creates the trace of one request. If a socket is closed after a timeout, its other requests fail too. */
+    CallTrace(OtlpSocketFactory sockets) {
+        this.sockets = sockets;
     }
 
     @Override
@@ -104,14 +99,15 @@ final class CallTrace extends EventListener {
         }
         String within = " within " + settings.timeout().toMillis() + " ms";
         Connection used = connection;
+        int port = used == null ? 0 : used.socket().getLocalPort();
         if (causes(failure).anyMatch(InterruptedIOException.class::isInstance)) {
             if (used != null) {
-                timedOut.set(used);
+                sockets.timedOutPort = port;
             }
             return ExportResult.of(used == null ? Outcome.RETRY : Outcome.TIMEOUT, TIMEOUT, stage.timeout + within);
         }
         boolean stale = used != null && !newConnection && stage != Stage.READING;
-        if (stale && Objects.equals(used, timedOut.get())) {
+        if (stale && port == sockets.timedOutPort) {
             return ExportResult.of(
                     Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no answer" + within);
         }

@@ -125,6 +125,10 @@ final class OtlpConnections {
         }
     }
 
+    CallTrace newTrace() {
+        return new CallTrace(sockets);
+    }
+
     /** Closes a client's idle connections if its pool was replaced. */
     void release(OkHttpClient used) {
         if (used.connectionPool() != client.connectionPool()) {

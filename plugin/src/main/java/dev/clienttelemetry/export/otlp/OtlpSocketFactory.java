@@ -29,6 +29,9 @@ final class OtlpSocketFactory extends SocketFactory {
     private final long writeTimeoutNanos;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
+    /** The local port of the last socket with a timeout. A port, because OkHttp shows a TLS socket in place of ours. */
+    volatile int timedOutPort;
+
     OtlpSocketFactory(Duration writeTimeout) {
         this.writeTimeoutNanos = writeTimeout.toNanos();
     }
@@ -119,6 +122,8 @@ final class OtlpSocketFactory extends SocketFactory {
             AsyncTimeout timeout = new AsyncTimeout() {
                 @Override
                 protected void timedOut() {
+                    // First, because the other requests on this socket fail as soon as it is closed.
+                    timedOutPort = getLocalPort();
                     closeNow(BoundedSocket.this);
                 }
             };

@@ -21,13 +21,11 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLException;
 import okhttp3.Call;
-import okhttp3.Connection;
 import okhttp3.Dns;
 import okhttp3.Headers;
 import okhttp3.OkHttpClient;
@@ -50,7 +48,6 @@ abstract class OtlpTransport implements AutoCloseable {
     private final OtlpConnections connections;
     private final ExecutorService threads;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
-    private final AtomicReference<Connection> timedOut = new AtomicReference<>();
     private volatile boolean closed;
 
     OtlpTransport(OtlpSettings settings, Reachability reachability, OtlpConnections connections) {
@@ -146,7 +143,7 @@ abstract class OtlpTransport implements AutoCloseable {
     }
 
     private ExportResult exchange(MessageWriter message, boolean ownMetrics) {
-        CallTrace trace = new CallTrace(timedOut);
+        CallTrace trace = connections.newTrace();
         long processedBefore = reachability.processed();
         ExportResult result;
         try {

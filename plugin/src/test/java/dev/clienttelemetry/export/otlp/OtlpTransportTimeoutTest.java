@@ -5,14 +5,19 @@
 package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.testing.receiver.Answer.Stall;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -101,6 +106,23 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
                 assertThat(answers).extracting(ExportResult::errorType).containsOnly("timeout");
             }
             assertThat(deaf.connections()).isGreaterThanOrEqualTo(3);
+        }
+    }
+
+    /** Otherwise the requests that fail first would report a broken connection. */
+    @Test
+    void theTimeoutOfAWriteIsKnownWhenTheOtherUsersOfItsSocketFail() throws IOException {
+        OtlpSocketFactory sockets = new OtlpSocketFactory(Duration.ofMillis(100));
+        try (RawServer deaf = new RawServer(socket -> Thread.currentThread().join());
+                Socket socket = sockets.createSocket(
+                        deaf.endpoint().getHost(), deaf.endpoint().getPort())) {
+            InputStream in = socket.getInputStream();
+            OutputStream out = socket.getOutputStream();
+            new Thread(() -> catchThrowable(() -> out.write(new byte[20_000_000]))).start();
+
+            assertThatIOException().isThrownBy(in::read);
+
+            assertThat(sockets.timedOutPort).isPositive().isEqualTo(socket.getLocalPort());
         }
     }
 
