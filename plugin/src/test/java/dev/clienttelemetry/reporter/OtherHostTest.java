@@ -7,13 +7,18 @@ package dev.clienttelemetry.reporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.LogManager;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A host with Kafka's clients but without the broker's own libraries, as a gateway is. */
@@ -29,6 +34,18 @@ class OtherHostTest {
 
         boolean hasLoaded(String className) {
             return findLoadedClass(className) != null;
+        }
+
+        /** The JVM has one set of loggers, and a handler of a closed class loader would fail in later tests. */
+        @Override
+        public void close() throws IOException {
+            for (String name : Collections.list(LogManager.getLogManager().getLoggerNames())) {
+                Logger logger = Logger.getLogger(name);
+                Stream.of(logger.getHandlers())
+                        .filter(handler -> handler.getClass().getClassLoader() == this)
+                        .forEach(logger::removeHandler);
+            }
+            super.close();
         }
     }
 

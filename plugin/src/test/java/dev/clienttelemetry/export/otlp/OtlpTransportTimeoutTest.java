@@ -29,12 +29,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Requests to endpoints that hang, stall or go silent. The tests are concurrent, because they mostly wait. */
-@Execution(ExecutionMode.CONCURRENT)
+/**
+ * Requests to endpoints that hang, stall or go silent. The tests are concurrent, because they mostly wait. The class is
+ * not, because other classes check the log.
+ */
 @Timeout(180)
 class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
+    @Execution(ExecutionMode.CONCURRENT)
     void noAnswerEndsWithTheTimeout(OtlpProtocol protocol) {
         try (OtlpExporter connection = open(protocol, SHORT_TIMEOUT)) {
             connect(connection);
@@ -47,6 +50,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aBodyThatStallsEndsWithTheTimeoutToo() {
         try (OtlpExporter connection = open(OtlpProtocol.HTTP_PROTOBUF, SHORT_TIMEOUT)) {
             connect(connection);
@@ -59,6 +63,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aBodyThatDripsEndsWithTheTimeoutToo() throws IOException {
         CountDownLatch over = new CountDownLatch(1);
         try (RawServer dripping = new RawServer(socket -> {
@@ -78,6 +83,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
+    @Execution(ExecutionMode.CONCURRENT)
     void aServerThatReadsNothingEndsWithTheTimeout(OtlpProtocol protocol) throws IOException {
         try (RawServer deaf = new RawServer(socket -> Thread.currentThread().join())) {
             try (OtlpExporter connection = openAt(protocol, deaf.endpoint().toString(), SHORT_TIMEOUT)) {
@@ -90,6 +96,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     /** All requests on an HTTP/2 connection wait for a write that hangs. */
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void aServerThatStopsReadingAmidRequestsHoldsUpNoneBeyondItsTimeout() throws IOException {
         try (RawServer deaf = hungServer();
                 OtlpExporter connection =
@@ -111,6 +118,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     /** Otherwise the requests that fail first would report a broken connection. */
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void theTimeoutOfAWriteIsKnownWhenTheOtherUsersOfItsSocketFail() throws IOException {
         OtlpSocketFactory sockets = new OtlpSocketFactory(Duration.ofMillis(100));
         try (RawServer deaf = new RawServer(socket -> Thread.currentThread().join());
@@ -128,6 +136,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
+    @Execution(ExecutionMode.CONCURRENT)
     void aTlsHandshakeWithoutAnAnswerIsExplained(OtlpProtocol protocol) throws IOException {
         try (RawServer quiet = new RawServer(socket -> socket.getInputStream().readAllBytes())) {
             String endpoint = quiet.endpoint().toString().replace("http://", "https://");
@@ -143,6 +152,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     /** Without a ping, every later request would hang on the dead connection until TCP gives up, some 15 minutes. */
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void anHttp2ConnectionThatDiedSilentlyIsReplaced() throws IOException {
         try (SilentRelay relay = new SilentRelay(receiver.grpcPort())) {
             try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, relay.endpoint(), SHORT_TIMEOUT)) {
