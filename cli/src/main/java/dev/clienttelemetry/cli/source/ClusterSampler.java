@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Samples groups, offsets and transactions with batched, read-only requests of the Admin API. The first requests go to every
- * broker; a broker that does not answer them is not asked again in this sample. For one thread.
+ * broker; a broker that does not answer them is left out of the later ones. For one thread.
  */
 final class ClusterSampler implements AutoCloseable {
     private static final Set<TransactionState> OPEN = EnumSet.of(
@@ -63,8 +63,7 @@ final class ClusterSampler implements AutoCloseable {
     private final ClusterClock clock;
     private final TopicSampler topicSampler;
     // A broker that is silent or loading lists nothing, and Kafka omits what the principal may not describe. A known
-    // resource is
-    // therefore forgotten only if its description says that it does not exist.
+    // resource is therefore forgotten only if its description says that it does not exist.
     private final Map<String, GroupType> knownGroups = new HashMap<>();
     private final Set<String> knownTopics = new HashSet<>();
     private final Set<String> malformedGroups = new HashSet<>();
@@ -105,7 +104,7 @@ final class ClusterSampler implements AutoCloseable {
         }
     }
 
-    private ClusterSample sample(Admin admin, Request request) {
+    ClusterSample sample(Admin admin, Request request) {
         DescribeClusterResult cluster = admin.describeCluster();
         Collection<Node> brokers = Connection.get(cluster.nodes());
         clock.ask(admin);
@@ -127,6 +126,11 @@ final class ClusterSampler implements AutoCloseable {
                         "Broker " + broker.id() + " (" + Quoted.text(broker.host()) + ":" + broker.port()
                                 + ") did not answer within " + timeoutMs / 1000
                                 + " s. Its groups, partitions and transactions are not checked.")));
+        if (Connection.get(groupListing.valid()).isEmpty()
+                && !Connection.get(groupListing.errors()).isEmpty()) {
+            // Kafka's client first asks one broker for all brokers. It may choose a silent one if the others are busy.
+            groupListing = admin.listGroups(new ListGroupsOptions().timeoutMs(timeoutMs));
+        }
         Listing listing = listGroups(groupListing, !silent.isEmpty(), results);
 
         Resources dead = deadUnlessDue(request);
