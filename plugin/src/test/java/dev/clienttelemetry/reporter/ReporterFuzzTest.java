@@ -59,7 +59,7 @@ class ReporterFuzzTest {
     private static final int STEPS = 120;
     private static final int STATE_BYTES = 4 << 20;
     /** The workers' readers and caches, and buffers of the HTTP libraries on both sides. */
-    private static final int WORKING_BYTES = 6 << 20;
+    private static final int WORKING_BYTES = 4 << 20;
 
     private static final int ALLOCATION_PER_BYTE = 200;
     /** Class loading, log messages, and evictions or table growth that earlier pushes caused. */

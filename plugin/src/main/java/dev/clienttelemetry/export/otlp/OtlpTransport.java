@@ -202,9 +202,7 @@ abstract class OtlpTransport implements AutoCloseable {
     /** Interprets the response. */
     abstract ExportResult interpret(Response response) throws IOException;
 
-    /**
-     * Cancels the requests in flight and frees threads and sockets. Waits a moment for the threads to end. Idempotent.
-     */
+    /** Cancels the requests in flight, frees threads and sockets, and waits a moment for the threads. Idempotent. */
     @Override
     public final void close() {
         closed = true;

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.memory.Owner;
-import io.opentelemetry.exporter.internal.otlp.metrics.MetricsRequestMarshaler;
+import io.opentelemetry.exporter.internal.otlp.metrics.LowAllocationMetricsRequestMarshaler;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,8 +43,9 @@ public record MetricsSnapshot(
     }
 
     private static byte[] encode(Collection<MetricData> metrics) {
-        // An ExportMetricsServiceRequest has the same fields as MetricsData.
-        MetricsRequestMarshaler request = MetricsRequestMarshaler.create(metrics);
+        // The request has the same fields as MetricsData. The SDK's other marshaler would cache every metric name.
+        LowAllocationMetricsRequestMarshaler request = new LowAllocationMetricsRequestMarshaler();
+        request.initialize(metrics);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(request.getBinarySerializedSize());
         try {
             request.writeBinaryTo(bytes);
