@@ -11,8 +11,6 @@ import io.kroxylicious.proxy.filter.ResponseFilter;
 import io.kroxylicious.proxy.filter.ResponseFilterResult;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,15 +26,13 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What {@link NewerHostTest} runs in a class loader with a newer Kroxylicious API and kafka-clients. Calls the filter as
- * Kroxylicious does from 0.19 on, through the interface's five parameters. Returns lines of what happened.
+ * What {@link NewerHostTest} runs in a JVM with a newer Kroxylicious API and kafka-clients. Calls the filter as
+ * Kroxylicious does from 0.19 on, through the interface's five parameters. Prints what happened.
  */
 public final class NewerHostProbe {
     private NewerHostProbe() {}
 
-    /** Runs. */
-    public static List<String> run(Path directory) throws Exception {
-        List<String> told = new ArrayList<>();
+    public static void main(String[] args) throws Exception {
         Method onRequest = RequestFilter.class.getMethod(
                 "onRequest",
                 ApiKeys.class,
@@ -51,7 +47,7 @@ public final class NewerHostProbe {
                 ResponseHeaderData.class,
                 ApiMessage.class,
                 FilterContext.class);
-        try (FilterHost host = new FilterHost(directory, true, 1, 1 << 20)) {
+        try (FilterHost host = new FilterHost(Path.of("").toAbsolutePath(), true, 1, 1 << 20)) {
             request(
                     onRequest,
                     host,
@@ -66,12 +62,12 @@ public final class NewerHostProbe {
                             FilterHost.context()))
                     .toCompletableFuture()
                     .get(2, TimeUnit.MINUTES);
-            told.add("offered "
+            System.out.println("offered "
                     + ((ApiVersionsResponseData) versions.message()).apiKeys().size());
             GetTelemetrySubscriptionsResponseData subscription = (GetTelemetrySubscriptionsResponseData)
                     request(onRequest, host, 0, new GetTelemetrySubscriptionsRequestData())
                             .message();
-            told.add("subscribed " + subscription.errorCode() + " " + subscription.requestedMetrics());
+            System.out.println("subscribed " + subscription.errorCode() + " " + subscription.requestedMetrics());
             PushTelemetryResponseData pushed = (PushTelemetryResponseData) request(
                             onRequest,
                             host,
@@ -81,15 +77,14 @@ public final class NewerHostProbe {
                                     .setSubscriptionId(subscription.subscriptionId())
                                     .setMetrics(FilterHost.payload()))
                     .message();
-            told.add("pushed " + pushed.errorCode() + " " + host.pushes() + " of "
+            System.out.println("pushed " + pushed.errorCode() + " " + host.pushes() + " of "
                     + host.labels().get("principal"));
-            told.add("overrides "
+            System.out.println("overrides "
                     + Stream.of(host.filter.getClass().getDeclaredMethods())
                             .filter(method -> method.getName().startsWith("on") && !method.isSynthetic())
                             .map(Method::getParameterCount)
                             .toList());
         }
-        return told;
     }
 
     private static RequestFilterResult request(Method onRequest, FilterHost host, int version, ApiMessage request)

@@ -6,7 +6,7 @@ package dev.clienttelemetry.gateway.kroxylicious;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
+import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.net.URL;
@@ -25,34 +25,25 @@ import org.junit.jupiter.api.io.TempDir;
  * them.
  */
 class NewerHostTest {
-    private static final Path NEWER_HOST = Path.of("target", "newer-host");
+    private static final Path NEWER_HOST = Path.of("target", "newer-host").toAbsolutePath();
 
     @TempDir
     Path directory;
 
     @Test
     void theSameClassesServeANewerHost() throws Exception {
-        try (URLClassLoader host = with(NEWER_HOST, 2)) {
-            Thread thread = Thread.currentThread();
-            ClassLoader before = thread.getContextClassLoader();
-            thread.setContextClassLoader(host);
-            try {
-                Object told = host.loadClass(NewerHostProbe.class.getName())
-                        .getMethod("run", Path.class)
-                        .invoke(null, directory);
-
-                assertThat(told)
-                        .isEqualTo(List.of(
-                                "offered 3", "subscribed 0 []", "pushed 0 1 of User:alice", "overrides [5, 5]"));
-            } finally {
-                thread.setContextClassLoader(before);
-            }
-        }
+        assertThat(JavaProcess.run(directory, newerClassPath(), NewerHostProbe.class)
+                        .lines())
+                .containsSubsequence("offered 3", "subscribed 0 []", "pushed 0 1 of User:alice", "overrides [5, 5]");
     }
 
     @Test
     void theFactoryImplementsTheNewerInterface() throws Exception {
-        try (URLClassLoader host = with(NEWER_HOST, 2)) {
+        List<URL> urls = new ArrayList<>();
+        for (Path entry : newerClassPath()) {
+            urls.add(entry.toUri().toURL());
+        }
+        try (URLClassLoader host = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
             Class<?> factory = host.loadClass(ClientTelemetryGateway.class.getName());
             Class<?> filter = host.loadClass(ClientTelemetryFilter.class.getPackageName() + ".FiveParameterFilter");
             for (Class<?> type : List.of(factory, filter)) {
@@ -69,21 +60,13 @@ class NewerHostTest {
     }
 
     /** This test's class path, with other jars for Kroxylicious' API and kafka-clients. */
-    private static URLClassLoader with(Path newer, int jarCount) throws IOException {
-        List<URL> urls = new ArrayList<>();
-        try (Stream<Path> jars = Files.list(newer)) {
-            for (Path jar : jars.toList()) {
-                urls.add(jar.toUri().toURL());
-            }
+    private static List<Path> newerClassPath() throws IOException {
+        List<Path> classPath = new ArrayList<>();
+        try (Stream<Path> jars = Files.list(NEWER_HOST)) {
+            jars.forEach(classPath::add);
         }
-        assertThat(urls).hasSize(jarCount);
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            Path path = Path.of(entry);
-            String name = path.getFileName().toString();
-            if (!name.startsWith("kroxylicious-api-") && !name.startsWith("kafka-clients-")) {
-                urls.add(path.toUri().toURL());
-            }
-        }
-        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        assertThat(classPath).hasSize(2);
+        classPath.addAll(JavaProcess.classPathWithout("kroxylicious-api", "kafka-clients"));
+        return classPath;
     }
 }

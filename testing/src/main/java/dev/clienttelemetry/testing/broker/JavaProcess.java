@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.testing.broker;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A JVM of its own. Its two outputs go to files, each start anew. */
 public final class JavaProcess {
@@ -33,6 +35,7 @@ public final class JavaProcess {
             "-XX:-BytecodeVerificationRemote");
 
     private static final long POLL_MILLIS = 50;
+    private static final Duration RUN_TIMEOUT = Duration.ofMinutes(5);
 
     private final Process process;
     private final Path out;
@@ -55,6 +58,43 @@ public final class JavaProcess {
         command.addAll(QUICK_START);
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /** Returns this JVM's class path without the jars of some artifacts. */
+    public static List<Path> classPathWithout(String... artifacts) {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .filter(entry -> Stream.of(artifacts)
+                        .noneMatch(artifact -> entry.getFileName().toString().startsWith(artifact + "-")))
+                .toList();
+    }
+
+    /**
+     * Runs a main class to its end, and returns its standard output. Use this instead of a class loader for code that
+     * needs another class path: its threads and log handlers would outlive the class loader and fail later tests.
+     *
+     * @param directory its working directory, and that of its outputs
+     * @param classPath absolute paths
+     * @param main the class to run
+     * @param options for the JVM
+     * @throws IOException if it fails or does not end within five minutes; the message has its standard error
+     */
+    public static String run(Path directory, List<Path> classPath, Class<?> main, String... options)
+            throws IOException, InterruptedException {
+        List<String> command = shortLived(options);
+        command.add(VERIFY_CLASSES);
+        List<String> entries = classPath.stream().map(Path::toString).toList();
+        command.addAll(List.of("-cp", String.join(File.pathSeparator, entries), main.getName()));
+        JavaProcess java = start(directory, main.getSimpleName(), command, Map.of());
+        try {
+            boolean ended = java.process.waitFor(RUN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            if (!ended || java.exitCode() != 0) {
+                throw new IOException(main.getName() + (ended ? " failed:\n" : " did not end:\n") + java.err());
+            }
+            return java.out();
+        } finally {
+            java.kill();
+        }
     }
 
     /**
