@@ -40,10 +40,12 @@
         <module>core</module>
         <module>plugin</module>
         <module>cli</module>
+        <module>examples</module>
+        <!-- These start after the plugin, in this order: the slow ones first. -->
+        <module>gateway</module>
+        <module>cli/pom-it.xml</module>
         <module>dashboards</module>
         <module>benchmarks</module>
-        <module>examples</module>
-        <module>gateway</module>
         <module>distribution</module>
     </modules>
 
@@ -590,18 +592,6 @@
                     </plugin>
                 </plugins>
             </build>
-        </profile>
-        <profile>
-            <!-- These tests start large clusters. -->
-            <id>extended</id>
-            <activation>
-                <property>
-                    <name>extended</name>
-                </property>
-            </activation>
-            <properties>
-                <it.forks>3</it.forks>
-            </properties>
         </profile>
         <profile>
             <id>one-unit-test</id>

@@ -22,8 +22,8 @@
         <gpg.skip>true</gpg.skip>
         <!-- Jetty is built against SLF4J 2. The plugin uses the broker's SLF4J 1. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
-        <!-- It takes longer than the gateway, which is built at the same time. -->
-        <test.forks>3</test.forks>
+        <!-- The plugin is built at the same time, and takes longer. -->
+        <test.forks>1</test.forks>
     </properties>
 
     <dependencies>
@@ -31,20 +31,6 @@
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry-core</artifactId>
             <version>${project.version}</version>
-        </dependency>
-        <!-- Built first, because the integration tests install its jar in a broker. -->
-        <dependency>
-            <groupId>dev.clienttelemetry</groupId>
-            <artifactId>kafka-client-telemetry</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-            <type>pom</type>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
         </dependency>
         <dependency>
             <groupId>org.apache.kafka</groupId>
@@ -150,19 +136,6 @@
                 </exclusion>
             </exclusions>
         </dependency>
-        <!-- Only for its axe-core script. -->
-        <dependency>
-            <groupId>com.deque.html.axe-core</groupId>
-            <artifactId>selenium</artifactId>
-            <version>${axe-core.version}</version>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
         <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
@@ -225,9 +198,6 @@
             <plugin>
                 <groupId>org.cyclonedx</groupId>
                 <artifactId>cyclonedx-maven-plugin</artifactId>
-            </plugin>
-            <plugin>
-                <artifactId>maven-failsafe-plugin</artifactId>
             </plugin>
         </plugins>
     </build>

@@ -49,7 +49,14 @@
             <version>${project.version}</version>
             <scope>provided</scope>
         </dependency>
-        <!-- Built first also in a parallel build, because the summary counts its tests. -->
+        <!-- These two come first also in a parallel build, because the summary counts their tests. -->
+        <dependency>
+            <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry-cli-it</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry-dashboards</artifactId>

@@ -26,8 +26,7 @@
         <snappy-java.version>1.1.10.5</snappy-java.version>
         <micrometer.version>1.14.6</micrometer.version>
         <!-- Another module is built at the same time. -->
-        <test.forks>1</test.forks>
-        <it.forks>2</it.forks>
+        <it.forks>3</it.forks>
     </properties>
 
     <dependencies>

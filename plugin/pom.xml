@@ -15,8 +15,8 @@
     <description>The jar for the broker: receives the metrics that Kafka clients push (KIP-714) and sends them over OTLP.</description>
 
     <properties>
-        <!-- No other module is built at the same time, and many of its unit tests wait for timeouts. -->
-        <test.forks>5</test.forks>
+        <!-- Many of its unit tests wait for timeouts. -->
+        <test.forks>4</test.forks>
         <test.order>reversealphabetical</test.order>
     </properties>
 

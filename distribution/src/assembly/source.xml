@@ -23,7 +23,7 @@
                 <include>licenses/*</include>
                 <include>pom*.xml</include>
                 <include>src/**</include>
-                <include>*/pom.xml</include>
+                <include>*/pom*.xml</include>
                 <include>*/README.md</include>
                 <include>*/src/**</include>
                 <include>examples/**</include>

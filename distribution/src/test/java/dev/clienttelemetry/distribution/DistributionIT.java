@@ -236,6 +236,19 @@ class DistributionIT {
         }
     }
 
+    @Test
+    void theSourceArchiveHasEveryModule(@TempDir Path unpacked) throws Exception {
+        String archive = "kafka-client-telemetry-" + VERSION + "-src.tar.gz";
+        Operator.run(unpacked, "tar -xzf '" + Operator.TARGET.resolve(archive) + "' --strip-components=1");
+
+        assertThat(Pattern.compile("<module>(.+)</module>")
+                        .matcher(Files.readString(unpacked.resolve("pom.xml")))
+                        .results()
+                        .map(module -> unpacked.resolve(module.group(1))))
+                .isNotEmpty()
+                .allSatisfy(module -> assertThat(module).exists());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"kafka-client-telemetry", "kafka-client-telemetry-gateway", "client-metrics"})
     void anArchiveHasItsJarAndNoBrokenLink(String name, @TempDir Path unpacked) throws Exception {
