@@ -40,11 +40,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.LeaveGroupRequestData.MemberIdentity;
@@ -125,10 +123,8 @@ class BlindIT {
         producer.send(new ProducerRecord<>(topic, 0, timeMs, null, new byte[1]));
     }
 
-    private static void commit(String group, String topic, long offset) throws Exception {
-        admin.alterConsumerGroupOffsets(group, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
-                .all()
-                .get();
+    private static void commit(String group, String topic, long offset) {
+        NewPartitions.commit(admin, group, topic, offset);
     }
 
     @AfterAll

@@ -15,6 +15,7 @@ import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.client.NewPartitions;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,8 +30,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -99,9 +98,7 @@ class ServiceIT {
                         List.of(new NewTopic("client-telemetry", 1, (short) 1), new NewTopic("orders", 1, (short) 1)))
                 .all()
                 .get();
-        admin.alterConsumerGroupOffsets("billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
-                .all()
-                .get();
+        NewPartitions.commit(admin, "billing", "orders", 0);
     }
 
     private static AclBinding acl(ResourceType type, AclOperation operation) {

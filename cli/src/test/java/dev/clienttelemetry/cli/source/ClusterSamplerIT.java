@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.client.NewPartitions;
 import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.List;
@@ -17,8 +18,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,10 +33,7 @@ class ClusterSamplerIT {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
                     .all()
                     .get();
-            admin.alterConsumerGroupOffsets(
-                            "billing", Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0)))
-                    .all()
-                    .get();
+            NewPartitions.commit(admin, "billing", "orders", 0);
             AtomicBoolean first = new AtomicBoolean(true);
             Admin unlucky = (Admin) Proxy.newProxyInstance(
                     Admin.class.getClassLoader(),
