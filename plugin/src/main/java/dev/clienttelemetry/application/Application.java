@@ -26,6 +26,7 @@ final class Application {
     /** The owner of its first push. Anonymous clients of other addresses may add series. */
     final Owner owner;
 
+    private final String id;
     private final Resource resource;
     private final StateBudget budget;
     private final SeriesLimit limit;
@@ -39,7 +40,12 @@ final class Application {
     @GuardedBy("this")
     private int peakSize;
 
-    Application(Owner owner, Resource resource, StateBudget budget, SeriesLimit limit) {
+    /** The weight of all series in the series limit. */
+    @GuardedBy("this")
+    private long weight;
+
+    Application(String id, Owner owner, Resource resource, StateBudget budget, SeriesLimit limit) {
+        this.id = id;
         this.owner = owner;
         this.resource = resource;
         this.budget = budget;
@@ -52,7 +58,7 @@ final class Application {
         for (Object value : resource.getAttributes().asMap().values()) {
             bytes += HeapSize.of(value.toString());
         }
-        lease = budget.lease(owner, bytes, evict);
+        lease = budget.leaseForApplication(owner, bytes, evict);
         return lease != null;
     }
 
@@ -70,15 +76,18 @@ final class Application {
     @GuardedBy("this")
     @Nullable
     ApplicationDropReason create(SeriesKey key, Owner charged, long epochNanos) {
-        if (!limit.acquire(charged, key.metric)) {
+        long added = SeriesLimit.weight(key, resource.getAttributes());
+        if (!limit.acquire(charged, added, id, weight)) {
             return ApplicationDropReason.SERIES_LIMIT;
         }
-        StateBudget.Lease granted = budget.lease(charged, ApplicationSeries.bytes(key), () -> remove(key));
+        StateBudget.Lease granted =
+                budget.leaseForApplication(charged, ApplicationSeries.bytes(key), () -> remove(key));
         if (granted == null) {
-            limit.release(charged, key.metric);
+            limit.release(charged, added);
             return ApplicationDropReason.STATE_FULL;
         }
-        series.put(key, new ApplicationSeries(key, granted, epochNanos));
+        series.put(key, new ApplicationSeries(key, granted, added, epochNanos));
+        weight += added;
         peakSize = Math.max(peakSize, series.size());
         return null;
     }
@@ -87,6 +96,7 @@ final class Application {
         ApplicationSeries removed = series.remove(key);
         if (removed != null) {
             removed.close(limit);
+            weight -= removed.weight;
         }
         if (series.size() < peakSize / 2) {
             // A HashMap never shrinks its table.

@@ -65,8 +65,21 @@ public final class ApplicationMetrics {
 
     private volatile Snapshot snapshot = new Snapshot(new Interval(0, 0, 0), List.of());
 
-    /** Identifies an application across intervals, and describes it for logs. */
+    /**
+     * Identifies an application across intervals, and describes it for logs. Equality ignores the owner, so that intervals
+     * stay in order if an anonymous application expires and returns on another address.
+     */
     public record ItemKey(String id, Owner owner) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof ItemKey key && id.equals(key.id);
+        }
+
+        @Override
+        public int hashCode() {
+            return id.hashCode();
+        }
+
         @Override
         public String toString() {
             return "application " + Quoted.text(id);
@@ -187,8 +200,8 @@ public final class ApplicationMetrics {
             if (known != null && known.isOpen()) {
                 return known;
             }
-            Application created =
-                    new Application(instance.owner(), resource(id, instance, client), instances.budget(), seriesLimit);
+            Application created = new Application(
+                    id, instance.owner(), resource(id, instance, client), instances.budget(), seriesLimit);
             Runnable evict = () -> {
                 created.close();
                 applications.remove(id, created);

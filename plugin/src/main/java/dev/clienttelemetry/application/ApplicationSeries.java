@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Accumulates the points of one series and publishes its values once per interval. Guarded by its application. */
 final class ApplicationSeries {
     /** This object, its key, metric and attributes without their text, its values, and its entries in map and snapshot. */
-    private static final int BYTES = 640;
+    private static final int BYTES = 672;
     /** The current, the published and the previous histogram, each at its full range. */
     private static final int HISTOGRAM_BYTES = 3 * Buckets.MAX_BYTES;
     /** From here on a double loses increments of 1. */
@@ -28,10 +28,15 @@ final class ApplicationSeries {
     /** Snapshots and instances refer to the series only through this cell, so that they retain nothing after its end. */
     final Cell cell = new Cell();
 
+    /** Its {@linkplain SeriesLimit#weight weight} in the series limit. */
+    final long weight;
+
     private final ApplicationMetric metric;
     private final Attributes attributes;
     private final StateBudget.Lease lease;
     private final @Nullable Buckets histogram;
+    private final @Nullable RecentExtreme minimum;
+    private final @Nullable RecentExtreme maximum;
     private DoubleSummaryStatistics pending = new DoubleSummaryStatistics();
     private long startEpochNanos;
     private double total;
@@ -44,17 +49,24 @@ final class ApplicationSeries {
         int instances;
     }
 
-    ApplicationSeries(SeriesKey key, StateBudget.Lease lease, long startEpochNanos) {
+    ApplicationSeries(SeriesKey key, StateBudget.Lease lease, long weight, long startEpochNanos) {
         this.metric = key.metric;
         this.attributes = key.attributes();
         this.lease = lease;
+        this.weight = weight;
+        this.minimum = metric.has(Aggregate.MIN) ? RecentExtreme.minimum() : null;
+        this.maximum = metric.has(Aggregate.MAX) ? RecentExtreme.maximum() : null;
         this.histogram = metric.has(Aggregate.HISTOGRAM) ? new Buckets() : null;
         this.startEpochNanos = startEpochNanos;
     }
 
     /** Returns the most heap that a series retains. */
     static long bytes(SeriesKey key) {
-        return BYTES + key.textBytes() + (key.metric.has(Aggregate.HISTOGRAM) ? HISTOGRAM_BYTES : 0);
+        return BYTES
+                + key.textBytes()
+                + (key.metric.has(Aggregate.HISTOGRAM) ? HISTOGRAM_BYTES : 0)
+                + (key.metric.has(Aggregate.MIN) ? RecentExtreme.BYTES : 0)
+                + (key.metric.has(Aggregate.MAX) ? RecentExtreme.BYTES : 0);
     }
 
     /** Adds a delta or a sample. The series then lives as long as the instance would without another push. */
@@ -101,13 +113,21 @@ final class ApplicationSeries {
         total = counter ? total + samples.getSum() : cell.instances;
         cell.instances = 0;
         startEpochNanos = Math.min(startEpochNanos, interval.endEpochNanos());
-        cell.values = new SeriesValues(metric, resource, attributes, startEpochNanos, total, samples, after, before);
+        double min = recent(minimum, samples.getMin(), interval);
+        double max = recent(maximum, samples.getMax(), interval);
+        cell.values = new SeriesValues(
+                metric, resource, attributes, startEpochNanos, total, samples, min, max, after, before);
         return !zeroFirst;
+    }
+
+    /** An interval's extreme counts until the instances that pushed in that interval are overdue. */
+    private double recent(@Nullable RecentExtreme extreme, double ofInterval, Interval interval) {
+        return extreme == null ? ofInterval : extreme.update(ofInterval, overdueAtNanos, interval.endNanos());
     }
 
     void close(SeriesLimit limit) {
         cell.values = null;
-        limit.release(lease.owner(), metric);
+        limit.release(lease.owner(), weight);
         lease.close();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param attributes the attributes of resources and points that series keep
  * @param histograms prefixes of the gauges that get a histogram
  * @param intervalMs the export interval in milliseconds
- * @param maxSeries the most series that the applications of one owner export
+ * @param maxSeries the most series that the applications of one owner export; one application may use half of them
  */
 public record ApplicationSettings(
         Set<Label> labels,

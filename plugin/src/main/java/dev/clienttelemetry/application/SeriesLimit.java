@@ -5,18 +5,34 @@
 package dev.clienttelemetry.application;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.Shares;
+import io.opentelemetry.api.common.AttributeKey;
+import io.opentelemetry.api.common.Attributes;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the series that one owner's applications export. The state budget does not suffice: a series is small in the
- * heap, but each of its lines in a scrape repeats all labels. Thread-safe.
+ * Limits the series that one owner's applications export, and gives each application at most half of that limit. The state
+ * budget does not suffice: a series is small in the heap, but each of its lines in a scrape repeats all labels. Series are
+ * therefore weighed by their exported size. Thread-safe.
  */
 final class SeriesLimit {
+    /** The weight of an exported series of ordinary size. The default limit of 100,000 series then stays below 64 MiB. */
+    private static final int SERIES_BYTES = 640;
+
+    /** An upper bound for a point's suffix, times and value, its scope, and the OTLP messages that enclose them. */
+    private static final int POINT_BYTES = 144;
+
+    /** The tags and lengths of an attribute in OTLP. */
+    private static final int ATTRIBUTE_BYTES = 12;
+
     private final int maxSeries;
+    private final long maxWeight;
     private final RateLimitedLog log;
 
     @GuardedBy("this")
@@ -24,26 +40,53 @@ final class SeriesLimit {
 
     SeriesLimit(int maxSeries, LongSupplier nanoClock) {
         this.maxSeries = maxSeries;
+        this.maxWeight = (long) maxSeries * SERIES_BYTES;
         this.log = new RateLimitedLog(LoggerFactory.getLogger(SeriesLimit.class), nanoClock);
     }
 
-    /** Counts a new series of a metric, or logs its refusal and returns false. */
-    boolean acquire(Owner owner, ApplicationMetric metric) {
+    /** Returns the weight of a series: at least the bytes that it adds to an interval, with a resource for each point. */
+    static long weight(SeriesKey key, Attributes resource) {
+        long bytes = POINT_BYTES + key.metric.stem().length() + bytes(key.attributes()) + bytes(resource);
+        return key.metric.exportedSeries() * Math.max(SERIES_BYTES, bytes);
+    }
+
+    private static long bytes(Attributes attributes) {
+        long bytes = 0;
+        for (Map.Entry<AttributeKey<?>, Object> attribute : attributes.asMap().entrySet()) {
+            String text = attribute.getKey().getKey() + attribute.getValue();
+            bytes += ATTRIBUTE_BYTES + text.getBytes(StandardCharsets.UTF_8).length;
+        }
+        return bytes;
+    }
+
+    /**
+     * Counts a new series, or logs why it is dropped and returns false.
+     *
+     * @param application the application's {@code service.instance.id}
+     * @param applicationWeight the weight of the application's existing series
+     */
+    boolean acquire(Owner owner, long weight, String application, long applicationWeight) {
+        if (applicationWeight + weight > maxWeight / 2) {
+            log.warn("application", () -> message("application " + Quoted.text(application), "half of "));
+            return false;
+        }
         synchronized (this) {
-            if (exported.held(owner) + metric.exportedSeries() <= maxSeries) {
-                exported.add(owner, metric.exportedSeries());
+            if (exported.held(owner) + weight <= maxWeight) {
+                exported.add(owner, weight);
                 return true;
             }
         }
-        log.warn(
-                "full",
-                () -> "New application series of " + owner + " are dropped, because it has reached "
-                        + ApplicationSettings.MAX_SERIES_KEY + "=" + maxSeries + ". Existing series continue. Check"
-                        + " whether its clients use random topics, groups or client ids, or raise the limit");
+        log.warn("owner", () -> message("the applications of " + owner, ""));
         return false;
     }
 
-    synchronized void release(Owner owner, ApplicationMetric metric) {
-        exported.add(owner, -metric.exportedSeries());
+    private String message(String subject, String part) {
+        return "New series of " + subject + " are dropped, because the existing series have reached " + part
+                + ApplicationSettings.MAX_SERIES_KEY + "=" + maxSeries + ". Existing series continue. Check whether"
+                + " the clients use random or very long topics, group ids or client ids, or raise the limit";
+    }
+
+    synchronized void release(Owner owner, long weight) {
+        exported.add(owner, -weight);
     }
 }

@@ -14,6 +14,8 @@ import java.util.DoubleSummaryStatistics;
  * @param startEpochNanos when the total and the histogram were zero
  * @param total the sum of all deltas, or the number of instances
  * @param samples the points of the latest interval that had any; empty if they are outdated
+ * @param min the lowest point of the interval and of the last 1.5 push intervals
+ * @param max the highest point of the same period
  * @param histogram all samples since the start
  * @param previousHistogram the histogram one interval earlier
  */
@@ -24,6 +26,8 @@ record SeriesValues(
         long startEpochNanos,
         double total,
         DoubleSummaryStatistics samples,
+        double min,
+        double max,
         Buckets histogram,
         Buckets previousHistogram) {
 
@@ -39,8 +43,8 @@ record SeriesValues(
     double value(Aggregate aggregate, boolean delta) {
         return switch (aggregate) {
             case TOTAL -> delta ? samples.getSum() : total;
-            case MIN -> samples.getMin();
-            case MAX -> samples.getMax();
+            case MIN -> min;
+            case MAX -> max;
             case AVG -> samples.getAverage();
             case SAMPLES -> (double) samples.getCount();
             case HISTOGRAM, INSTANCES -> total;

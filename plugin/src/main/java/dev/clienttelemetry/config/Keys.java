@@ -203,10 +203,11 @@ final class Keys {
                     APPLICATIONS_SERIES_MAX,
                     INT,
                     100_000,
-                    atLeast(1),
+                    atLeast(2),
                     MEDIUM,
                     "The most series that the applications of one principal or anonymous address export. Each"
-                            + " aggregate and bucket counts.")
+                            + " aggregate and bucket counts, and a series above 640 bytes counts in proportion to its size."
+                            + " One application may use half of the limit.")
             .define(
                     BUFFER_MAX_BYTES,
                     LONG,
@@ -241,10 +242,11 @@ final class Keys {
             .define(
                     BATCH_MAX_AGE_MS,
                     INT,
-                    900_000,
+                    2_700_000,
                     atLeast(1000),
                     LOW,
-                    "A push that is not delivered within this time is dropped and counted.")
+                    "A push or an interval of application metrics that is not delivered within this time is"
+                            + " dropped and counted. The backend must accept points of this age.")
             .define(
                     REQUESTS_IN_FLIGHT_MAX,
                     INT,

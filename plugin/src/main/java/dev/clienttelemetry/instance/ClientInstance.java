@@ -189,7 +189,7 @@ public final class ClientInstance {
 
     /** Reserves the memory of a new instance; returns false if the budget refuses it. */
     synchronized boolean lease(StateBudget budget, Runnable evict) {
-        lease = budget.leaseOnRequestThread(owner, INSTANCE_BYTES + MAX_NAME_BYTES + HeapSize.of(client), evict);
+        lease = budget.leaseForInstance(owner, INSTANCE_BYTES + MAX_NAME_BYTES + HeapSize.of(client), evict);
         if (lease != null) {
             owner = lease.owner();
         }

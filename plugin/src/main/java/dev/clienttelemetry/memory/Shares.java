@@ -54,4 +54,24 @@ public final class Shares {
                 || anonymousAmount > authenticated.last().amount();
         return (anonymousHoldsMost ? anonymous : authenticated).last().owner();
     }
+
+    /** Returns what all owners with the principal of the given owner hold. */
+    long heldByPrincipal(Owner owner) {
+        return owner.isAnonymous() ? anonymousAmount : held(owner);
+    }
+
+    /** Returns the owner that holds the most among those with the principal of the given owner. */
+    Owner largestOfPrincipal(Owner owner) {
+        return owner.isAnonymous() && !anonymous.isEmpty() ? anonymous.last().owner() : owner;
+    }
+
+    /** Returns how many owners divide the share of an owner's principal. The given owner counts even if it holds nothing. */
+    int ownersOfPrincipal(Owner owner) {
+        return owner.isAnonymous() ? anonymous.size() + (accounts.containsKey(owner) ? 0 : 1) : 1;
+    }
+
+    /** Returns the number of principals that hold something. */
+    int principals() {
+        return authenticated.size() + (anonymous.isEmpty() ? 0 : 1);
+    }
 }

@@ -12,6 +12,7 @@ import dev.clienttelemetry.metrics.StateDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,17 +24,19 @@ import org.slf4j.LoggerFactory;
  * a {@link Lease}. Thread-safe; no code of a caller runs under its lock.
  *
  * <p>Any owner may use the first 7/8 of the budget. The last eighth is a reserve for owners that are entitled to
- * another owner's memory. They get their state at once, and {@link #reclaim} then restores the reserve.
+ * memory that is in use. They get their state at once, and {@link #reclaim} then restores the reserve. {@link SharesByUse}
+ * decides who is entitled and what is evicted.
  */
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
     /** A lease and its eviction callback. */
     private static final int LEASE_BYTES = 80;
-    /** An account, its owner without the strings, and its entry in the map. */
-    private static final int ACCOUNT_BYTES = 144;
+    /** An account, its owner without the strings, its entry in the map, and its entries in three {@link Shares}. */
+    private static final int ACCOUNT_BYTES = 416;
 
     private final long maxBytes;
     private final long reserveBytes;
+    private final long sharedBytes;
     private final long workerLimit;
     private final ReasonCounter<StateDropReason> dropped;
     private final RateLimitedLog log;
@@ -41,27 +44,28 @@ public final class StateBudget {
     private final AtomicLong usedBytes = new AtomicLong();
 
     @GuardedBy("lock")
-    private final Map<Owner, Account> accounts = new HashMap<>();
+    private final Map<Owner, Account> instanceAccounts = new HashMap<>();
 
     @GuardedBy("lock")
-    private int anonymousAccounts;
+    private final Map<Owner, Account> applicationAccounts = new HashMap<>();
 
-    /** The account that is furthest above its share. It may be outdated until the next {@link #findLargest}. */
     @GuardedBy("lock")
-    private @Nullable Account largest;
+    private final SharesByUse shares = new SharesByUse();
 
     @GuardedBy("lock")
     private @Nullable Owner unloggedLoser;
 
+    /** The leases of one owner for one use. An account exists only while it has a lease. */
     private static final class Account {
         final Owner owner;
-        long bytes;
+        final Use use;
 
         @Nullable
         Lease newest;
 
-        Account(Owner owner) {
+        Account(Owner owner, Use use) {
             this.owner = owner;
+            this.use = use;
         }
 
         long ownBytes() {
@@ -79,6 +83,7 @@ public final class StateBudget {
     public StateBudget(long maxBytes, TelemetryMetrics metrics, LongSupplier nanoClock) {
         this.maxBytes = maxBytes;
         this.reserveBytes = maxBytes / 8;
+        this.sharedBytes = maxBytes - reserveBytes;
         this.workerLimit = maxBytes - reserveBytes / 4;
         this.dropped = metrics.stateDropped();
         this.log = new RateLimitedLog(LOG, nanoClock);
@@ -92,38 +97,36 @@ public final class StateBudget {
     }
 
     /**
-     * Reserves memory for new state, or counts a refusal and returns null.
+     * Reserves memory for a new application or series, or counts a refusal and returns null.
      *
      * @param owner the owner that is charged
      * @param bytes the heap that the state retains
      * @param evict drops all references to the state. {@link #reclaim} calls it at most once, after it closed the lease
      */
-    public @Nullable Lease lease(Owner owner, long bytes, Runnable evict) {
-        return lease(owner, bytes, evict, workerLimit);
+    public @Nullable Lease leaseForApplication(Owner owner, long bytes, Runnable evict) {
+        return lease(owner, Use.APPLICATIONS, bytes, evict, workerLimit);
     }
 
     /**
-     * Like {@link #lease(Owner, long, Runnable)}, for a caller that cannot {@link #reclaim} first. It may use the last
-     * quarter of the reserve, so that it is not refused because a worker has just filled the rest.
+     * Like {@link #leaseForApplication}, for a new client instance. A request thread cannot {@link #reclaim} first, so it
+     * may use the last quarter of the reserve, and is not rejected because a worker has just filled the rest.
      */
-    public @Nullable Lease leaseOnRequestThread(Owner owner, long bytes, Runnable evict) {
-        return lease(owner, bytes, evict, maxBytes);
+    public @Nullable Lease leaseForInstance(Owner owner, long bytes, Runnable evict) {
+        return lease(owner, Use.INSTANCES, bytes, evict, maxBytes);
     }
 
-    private @Nullable Lease lease(Owner owner, long bytes, Runnable evict, long entitledLimit) {
+    private @Nullable Lease lease(Owner owner, Use use, long bytes, Runnable evict, long entitledLimit) {
         synchronized (lock) {
-            Account account = accounts.get(owner);
+            Account account = accounts(use).get(owner);
             long more = bytes + LEASE_BYTES;
             if (account == null) {
-                account = new Account(owner);
-                accounts.put(owner, account);
-                anonymousAccounts += owner.isAnonymous() ? 1 : 0;
+                account = new Account(owner, use);
                 more += account.ownBytes();
             }
             if (!charge(account, more, bytes, entitledLimit)) {
-                removeIfUnused(account);
                 return null;
             }
+            accounts(use).putIfAbsent(owner, account);
             Lease lease = new Lease(account, bytes, evict);
             lease.older = account.newest;
             if (account.newest != null) {
@@ -135,23 +138,21 @@ public final class StateBudget {
     }
 
     /**
-     * Restores the reserve: evicts the newest state of the owner that is furthest above its share. Costs one volatile
+     * Restores the reserve by evicting the newest state of each {@linkplain SharesByUse#victim victim}. Costs one volatile
      * read if the reserve is unused. The caller must hold no lock that an eviction takes.
      */
     public void reclaim() {
-        Account victim = null;
-        while (bytes() > maxBytes - reserveBytes) {
+        while (bytes() > sharedBytes) {
             Lease lease;
             synchronized (lock) {
-                if (victim == null || victim.newest == null || excess(victim) <= 0) {
-                    victim = findLargest();
-                }
-                if (victim == null || victim.newest == null || bytes() <= maxBytes - reserveBytes) {
+                if (bytes() <= sharedBytes) {
                     return;
                 }
-                lease = victim.newest;
+                SharesByUse.Victim victim = shares.victim();
+                Account account = Objects.requireNonNull(accounts(victim.use()).get(victim.owner()));
+                lease = Objects.requireNonNull(account.newest);
                 lease.close();
-                countLoss(victim, StateDropReason.EVICTED);
+                countLoss(account, StateDropReason.EVICTED);
             }
             lease.evict.run();
         }
@@ -161,13 +162,14 @@ public final class StateBudget {
     public void logLosses() {
         String message;
         synchronized (lock) {
-            Account holder = unloggedLoser == null ? null : findLargest();
-            if (holder == null) {
+            if (unloggedLoser == null || bytes() == 0) {
                 return;
             }
+            Owner largest = shares.victim().owner();
             message = "State of " + unloggedLoser + " is dropped, because it does not fit into"
-                    + " client.telemetry.state.max.bytes=" + maxBytes + ". The largest user is " + holder.owner
-                    + " with " + holder.bytes + " bytes; its equal share is " + share(holder)
+                    + " client.telemetry.state.max.bytes=" + maxBytes + ". The largest user is " + largest
+                    + " with " + shares.held(largest) + " bytes; its fair share is "
+                    + shares.fairShare(largest, sharedBytes)
                     + ". Check its clients, subscribe them to fewer metrics, or raise the limit";
             unloggedLoser = null;
         }
@@ -176,21 +178,22 @@ public final class StateBudget {
 
     @GuardedBy("lock")
     private boolean charge(Account account, long more, long leaseBytes, long entitledLimit) {
-        if (largest == null || excess(account) > excess(largest)) {
-            largest = account;
-        }
-        // Equal shares are tiny if there are many small owners, so an owner far below the largest is entitled too.
-        // The factor of two keeps two large owners from evicting each other in turn.
-        boolean entitled = excess(account) + more <= Math.max(0, excess(largest) / 2);
-        long limit = entitled ? entitledLimit : maxBytes - reserveBytes;
+        long after = bytes() + more;
+        boolean fits = after <= sharedBytes
+                || (after <= entitledLimit && shares.isEntitled(account.owner, account.use, more, sharedBytes));
         // The bound on one lease keeps a single client instance from taking all of its owner's memory.
-        if (more > 0 && (more > limit - bytes() || leaseBytes > reserveBytes)) {
+        if (more > 0 && (!fits || leaseBytes > reserveBytes)) {
             countLoss(account, StateDropReason.REFUSED);
             return false;
         }
-        account.bytes += more;
-        usedBytes.addAndGet(more);
+        add(account, more);
         return true;
+    }
+
+    @GuardedBy("lock")
+    private void add(Account account, long bytes) {
+        shares.add(account.owner, account.use, bytes);
+        usedBytes.addAndGet(bytes);
     }
 
     @GuardedBy("lock")
@@ -199,39 +202,9 @@ public final class StateBudget {
         unloggedLoser = account.owner;
     }
 
-    /** Returns an account's equal share. The hosts of unauthenticated clients divide the share of one principal. */
     @GuardedBy("lock")
-    private long share(Account account) {
-        int principals = accounts.size() - Math.max(0, anonymousAccounts - 1);
-        long share = (maxBytes - reserveBytes) / principals;
-        return account.owner.isAnonymous() ? share / anonymousAccounts : share;
-    }
-
-    @GuardedBy("lock")
-    private long excess(Account account) {
-        return account.bytes - share(account);
-    }
-
-    @GuardedBy("lock")
-    private @Nullable Account findLargest() {
-        for (Account account : accounts.values()) {
-            if (largest == null || excess(account) > excess(largest)) {
-                largest = account;
-            }
-        }
-        return largest;
-    }
-
-    @GuardedBy("lock")
-    private void removeIfUnused(Account account) {
-        if (account.newest == null) {
-            accounts.remove(account.owner);
-            anonymousAccounts -= account.owner.isAnonymous() ? 1 : 0;
-            usedBytes.addAndGet(-account.bytes);
-            if (largest == account) {
-                largest = null;
-            }
-        }
+    private Map<Owner, Account> accounts(Use use) {
+        return use == Use.INSTANCES ? instanceAccounts : applicationAccounts;
     }
 
     /** The memory of one piece of state, which is evicted as a whole. Thread-safe. */
@@ -250,7 +223,7 @@ public final class StateBudget {
             this.evict = evict;
         }
 
-        /** Returns the owner. All its leases share the object, so a reference to it retains no further memory. */
+        /** Returns the owner. All its leases for one use share the object, so a reference to it retains no further memory. */
         public Owner owner() {
             return owner;
         }
@@ -277,7 +250,9 @@ public final class StateBudget {
          */
         public boolean isUnderPressure() {
             synchronized (lock) {
-                return account != null && bytes() > maxBytes - 2 * reserveBytes && account.bytes > share(account) / 2;
+                return account != null
+                        && bytes() > maxBytes - 2 * reserveBytes
+                        && shares.held(owner) > shares.fairShare(owner, sharedBytes) / 2;
             }
         }
 
@@ -295,9 +270,12 @@ public final class StateBudget {
                 } else {
                     account.newest = older;
                 }
-                account.bytes -= bytes + LEASE_BYTES;
-                usedBytes.addAndGet(-bytes - LEASE_BYTES);
-                removeIfUnused(account);
+                long released = bytes + LEASE_BYTES;
+                if (account.newest == null) {
+                    accounts(account.use).remove(owner);
+                    released += account.ownBytes();
+                }
+                add(account, -released);
                 account = null;
                 older = null;
                 newer = null;

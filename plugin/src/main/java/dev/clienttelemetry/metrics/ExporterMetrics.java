@@ -72,7 +72,8 @@ public final class ExporterMetrics {
     /** From a first attempt that succeeds at once to the last one before {@code client.telemetry.batch.max.age.ms}. */
     private static Distribution newDeliveryTime() {
         return Distribution.ofMillis(
-                1, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000, 60_000, 300_000, 900_000);
+                1, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000, 60_000, 300_000, 900_000,
+                2_700_000);
     }
 
     /**

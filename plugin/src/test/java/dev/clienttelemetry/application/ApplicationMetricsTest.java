@@ -267,6 +267,21 @@ class ApplicationMetricsTest {
         assertThat(fixture.sent("instances", SOFTWARE)).containsOnly(0.0);
     }
 
+    /** The queue keeps the order only between items with equal keys. */
+    @Test
+    void anApplicationThatReturnsOnAnotherAddressHasTheSameItemKey() {
+        List<Object> keys = new ArrayList<>();
+        for (String address : List.of("192.0.2.1", "192.0.2.2")) {
+            Client client = new Client("job", "java", "4", address, "1", "User:ANONYMOUS", null, null);
+            fixture.terminate(fixture.instance(client), new TestPush(1).delta(FETCH + "fetch.total", 1));
+            fixture.applications().advance();
+            fixture.applications().collect((key, item) -> keys.add(key));
+            fixture.skipMinutes(7);
+        }
+
+        assertThat(keys.get(1)).isEqualTo(keys.get(0)).hasSameHashCodeAs(keys.get(0));
+    }
+
     /** So that a gRPC server takes it. */
     @Test
     void anApplicationWithManySeriesIsSentInSeveralBatches() {

@@ -54,7 +54,7 @@ class StateBudgetTest {
     @Test
     void manySmallPrincipalsDoNotProtectTheLargestOne() {
         for (int i = 0; i < 1000; i++) {
-            budget.lease(owner("User:" + i, null), 10, () -> {
+            budget.leaseForInstance(owner("User:" + i, null), 10, () -> {
                 throw new AssertionError("evicted within its share");
             });
         }
@@ -100,7 +100,7 @@ class StateBudgetTest {
 
     @Test
     void aClosedLeaseHoldsNothingAndCannotGrow() {
-        StateBudget.Lease lease = budget.lease(ALICE, 100, () -> {});
+        StateBudget.Lease lease = budget.leaseForInstance(ALICE, 100, () -> {});
         assertThat(lease.grow(100)).isTrue();
         assertThat(lease.grow(MAX_BYTES / 8)).isFalse();
 
@@ -117,7 +117,7 @@ class StateBudgetTest {
             int number = granted;
             Runnable evict = () ->
                     evicted.computeIfAbsent(owner, absent -> new ArrayList<>()).add(number);
-            if (budget.lease(owner, PIECE_BYTES, evict) == null) {
+            if (budget.leaseForInstance(owner, PIECE_BYTES, evict) == null) {
                 return granted;
             }
             assertThat(budget.bytes()).isLessThanOrEqualTo(MAX_BYTES);

@@ -20,7 +20,8 @@ import java.util.function.Predicate;
  * an item by reference, so it counts once. Thread-safe.
  *
  * <p>Queued items use at most 7/8 of the memory; the rest stays free for the {@link Intake}. If memory is full, the
- * exporter that holds the most drops the oldest item of its largest owner. Items in flight are never dropped.
+ * exporter that holds the most evicts the oldest pushes of its largest owner, and then that owner's application
+ * intervals. Items in flight are never evicted.
  */
 public final class ExportBuffer {
     /** The objects around an item: its entries, its instance and its owner. Without it, tiny pushes would fill the heap. */

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.memory.Owner;
+import dev.clienttelemetry.memory.Use;
 
 /** The unit that is queued, retried and dropped. The concatenated bytes of several items are one OTLP request. */
 public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
@@ -23,6 +24,10 @@ public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
 
         boolean isPush() {
             return this == PUSH || this == UNSELECTED_PUSH;
+        }
+
+        Use use() {
+            return this == APPLICATION_METRICS ? Use.APPLICATIONS : Use.INSTANCES;
         }
     }
 

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.memory.Owner;
-import dev.clienttelemetry.memory.Shares;
+import dev.clienttelemetry.memory.SharesByUse;
 import dev.clienttelemetry.metrics.Instrument;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -27,6 +27,8 @@ final class PendingItems {
     static final int MAX_ISOLATED = 4096;
 
     private static final Comparator<Entry> BY_AGE = Comparator.comparingLong(entry -> entry.sequence);
+    private static final Comparator<Entry> PUSHES_FIRST =
+            Comparator.comparing((Entry entry) -> entry.item.kind().use()).thenComparing(BY_AGE);
 
     /** An item in the queue of one exporter. */
     static final class Entry {
@@ -75,7 +77,7 @@ final class PendingItems {
 
     private final TreeSet<Entry> byAge = new TreeSet<>(BY_AGE);
     private final Map<Owner, TreeSet<Entry>> byOwner = new HashMap<>();
-    private final Shares shares = new Shares();
+    private final SharesByUse shares = new SharesByUse();
     private final Map<Object, Lane> lanes = new HashMap<>();
     private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
     private final TreeSet<Lane> readyIsolated = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
@@ -110,8 +112,9 @@ final class PendingItems {
         return byAge.first();
     }
 
-    Entry oldestOfLargestOwner() {
-        return Objects.requireNonNull(byOwner.get(shares.largest())).first();
+    /** Returns the oldest push of the owner that holds too much, or its oldest application interval if it has no push. */
+    Entry nextToEvict() {
+        return Objects.requireNonNull(byOwner.get(shares.victim().owner())).first();
     }
 
     /** Returns whether an isolated item is ready, or other items of at least {@code bytes} in total. */
@@ -261,8 +264,8 @@ final class PendingItems {
     private void link(Entry entry) {
         Owner owner = entry.item.owner();
         byAge.add(entry);
-        byOwner.computeIfAbsent(owner, absent -> new TreeSet<>(BY_AGE)).add(entry);
-        shares.add(owner, entry.item.cost());
+        byOwner.computeIfAbsent(owner, absent -> new TreeSet<>(PUSHES_FIRST)).add(entry);
+        shares.add(owner, entry.item.kind().use(), entry.item.cost());
         cost += entry.item.cost();
     }
 
@@ -274,7 +277,7 @@ final class PendingItems {
         if (ofOwner.isEmpty()) {
             byOwner.remove(owner);
         }
-        shares.add(owner, -entry.item.cost());
+        shares.add(owner, entry.item.kind().use(), -entry.item.cost());
         cost -= entry.item.cost();
     }
 }

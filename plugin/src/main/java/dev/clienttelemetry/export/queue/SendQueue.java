@@ -264,10 +264,10 @@ public final class SendQueue {
         }
     }
 
-    /** Drops the oldest item of the largest owner. There must be an item that is not in flight. */
+    /** Drops an item of the largest owner, pushes first. There must be an item that is not in flight. */
     void evictFromLargestOwner() {
         synchronized (lock) {
-            Entry entry = pending.oldestOfLargestOwner();
+            Entry entry = pending.nextToEvict();
             lastLoser = entry.item.owner();
             evict(entry, PushDropReason.BUFFER_FULL);
         }

@@ -1,0 +1,96 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.memory;
+
+/**
+ * Counts the memory that each owner holds for each {@link Use}, and chooses what is evicted if the memory is full. Each
+ * call takes logarithmic time. Not thread-safe.
+ *
+ * <p>The principal that holds the most is evicted first. Its application metrics are protected unless they use more
+ * memory than all its client instances together. For the anonymous principal, that comparison uses the application metrics of
+ * one address. An address that was merely the first to push for a shared application is therefore not evicted, but a
+ * flood of series is.
+ */
+public final class SharesByUse {
+    private final Shares total = new Shares();
+    private final Shares instances = new Shares();
+    private final Shares applications = new Shares();
+
+    /** The owner that is evicted next, and the use for which it holds too much. */
+    public record Victim(Owner owner, Use use) {}
+
+    /** Adds bytes to what an owner holds; a negative amount releases them. */
+    public void add(Owner owner, Use use, long bytes) {
+        total.add(owner, bytes);
+        of(use).add(owner, bytes);
+    }
+
+    /** Returns what is evicted next. There must be an owner that holds something. */
+    public Victim victim() {
+        Owner largest = total.largest();
+        Owner ofApplications = applications.largestOfPrincipal(largest);
+        return applications.held(ofApplications) > instances.heldByPrincipal(largest)
+                ? new Victim(ofApplications, Use.APPLICATIONS)
+                : new Victim(instances.largestOfPrincipal(largest), Use.INSTANCES);
+    }
+
+    /**
+     * Returns whether an owner may get more memory although that causes an eviction.
+     *
+     * @param capacity the bytes that all principals share
+     */
+    boolean isEntitled(Owner owner, Use use, long more, long capacity) {
+        return isEntitledAmongPrincipals(owner, more, capacity)
+                || isEntitledAmongAddresses(owner, of(use), more)
+                || isEntitledToOtherUse(owner, use, more);
+    }
+
+    private boolean isEntitledAmongPrincipals(Owner owner, long more, long capacity) {
+        long largest = total.principals() == 0 ? 0 : total.heldByPrincipal(total.largest());
+        return isFair(total.heldByPrincipal(owner) + more, principalShare(owner, capacity), largest);
+    }
+
+    /** Always false for an authenticated principal, which is a single owner. */
+    private static boolean isEntitledAmongAddresses(Owner owner, Shares shares, long more) {
+        long share = shares.heldByPrincipal(owner) / shares.ownersOfPrincipal(owner);
+        return isFair(shares.held(owner) + more, share, shares.held(shares.largestOfPrincipal(owner)));
+    }
+
+    /** Client instances never evict the application metrics of their own owner. */
+    private boolean isEntitledToOtherUse(Owner owner, Use use, long more) {
+        long ofInstances = instances.heldByPrincipal(owner);
+        if (use == Use.APPLICATIONS) {
+            return applications.held(owner) + more <= ofInstances;
+        }
+        Owner largest = applications.largestOfPrincipal(owner);
+        return !largest.equals(owner) && ofInstances + more <= applications.held(largest);
+    }
+
+    /**
+     * Fair shares are tiny if there are many small owners, so an amount far below the largest one is fair too. The factor
+     * of two keeps two large owners from evicting each other in turn.
+     */
+    private static boolean isFair(long amount, long share, long largest) {
+        return amount - share <= Math.max(0, (largest - share) / 2);
+    }
+
+    /** Returns the bytes that an owner holds for all uses. */
+    long held(Owner owner) {
+        return total.held(owner);
+    }
+
+    /** Returns an owner's fair share of the capacity. Anonymous addresses divide the share of one principal. */
+    long fairShare(Owner owner, long capacity) {
+        return principalShare(owner, capacity) / total.ownersOfPrincipal(owner);
+    }
+
+    private long principalShare(Owner owner, long capacity) {
+        return capacity / (total.principals() + (total.heldByPrincipal(owner) == 0 ? 1 : 0));
+    }
+
+    private Shares of(Use use) {
+        return use == Use.INSTANCES ? instances : applications;
+    }
+}
