@@ -6,6 +6,7 @@ package dev.clienttelemetry.benchmarks;
 
 import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.core.label.Redaction;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
@@ -15,7 +16,8 @@ import java.util.function.LongSupplier;
 
 /** Supplies parts of the pipeline without limits and exclusions. */
 public final class Unrestricted {
-    public static final Exclusion EXCLUSION = new Exclusion(List.of(), List.of(), new Redaction(Set.of()));
+    public static final Exclusion EXCLUSION =
+            new Exclusion(IncludedMetrics.DEFAULT, List.of(), List.of(), new Redaction(Set.of()));
 
     private Unrestricted() {}
 

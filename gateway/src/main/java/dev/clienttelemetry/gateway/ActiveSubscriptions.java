@@ -6,6 +6,7 @@ package dev.clienttelemetry.gateway;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.ClientAttribute;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
 import dev.clienttelemetry.core.subscription.MatchSelector;
@@ -40,6 +41,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     private final ScheduledExecutorService scheduler;
     private final SubscriptionSource source;
     private final String path;
+    private final IncludedMetrics included;
     private volatile @Nullable SubscriptionSet active;
     private volatile boolean closed;
 
@@ -49,7 +51,9 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     @GuardedBy("this")
     private List<SubscriptionWarning> warnings = List.of();
 
-    private ActiveSubscriptions(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
+    private ActiveSubscriptions(
+            GatewaySettings.Subscriptions settings, IncludedMetrics included, ScheduledExecutorService scheduler) {
+        this.included = included;
         this.scheduler = scheduler;
         this.path = settings.path();
         this.source = new SubscriptionSource(
@@ -61,11 +65,13 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     /**
      * Reads the subscriptions and watches their source.
      *
+     * @param included the metrics that the gateway exports, against which the subscriptions are reviewed
      * @param scheduler reads them again; has one thread
      * @throws ConfigException if the provider cannot be created or its data are invalid
      */
-    static ActiveSubscriptions read(GatewaySettings.Subscriptions settings, ScheduledExecutorService scheduler) {
-        ActiveSubscriptions subscriptions = new ActiveSubscriptions(settings, scheduler);
+    static ActiveSubscriptions read(
+            GatewaySettings.Subscriptions settings, IncludedMetrics included, ScheduledExecutorService scheduler) {
+        ActiveSubscriptions subscriptions = new ActiveSubscriptions(settings, included, scheduler);
         try {
             subscriptions.readFirst();
             subscriptions.scheduleNext();
@@ -160,7 +166,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
         }
         // Unlike a broker's, the gateway's answer to a push that is too large does not end its client's pushes.
         // And it does not offer zstd to the clients that can fail with it.
-        List<SubscriptionWarning> found = SubscriptionReview.of(read, 1).stream()
+        List<SubscriptionWarning> found = SubscriptionReview.of(read, 1, included).stream()
                 .filter(warning -> warning.kind() != SubscriptionWarning.Kind.BROAD
                         && warning.kind() != SubscriptionWarning.Kind.ZSTD)
                 .toList();

@@ -82,8 +82,9 @@ public final class Gateway implements AutoCloseable {
         ActiveSubscriptions subscriptions = null;
         Pipeline pipeline = null;
         try {
-            subscriptions = ActiveSubscriptions.read(settings.subscriptions(), scheduler);
-            pipeline = Pipeline.create(new ClientTelemetryConfig(settings.exporterConfig()), false);
+            ClientTelemetryConfig config = new ClientTelemetryConfig(settings.exporterConfig());
+            subscriptions = ActiveSubscriptions.read(settings.subscriptions(), config.includedMetrics(), scheduler);
+            pipeline = Pipeline.create(config, false);
             pipeline.start(settings.brokerId(), settings.clusterId());
             logMissingFacts(settings);
             return new Gateway(settings, scheduler, deadlines, subscriptions, pipeline);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import dev.clienttelemetry.subscription.ClientMetricsConfigProvider;
 import java.io.IOException;
@@ -55,6 +56,7 @@ class ActiveSubscriptionsTest {
         return ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(
                         CountingProvider.class.getName(), Map.of("poll.ms", "100"), file().toString(), 100),
+                IncludedMetrics.DEFAULT,
                 scheduler);
     }
 
@@ -131,6 +133,20 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
+    void aPrefixThatIsNotIncludedIsLogged() throws Exception {
+        write("subscriptions:\n- name: a\n  metrics: [org.apache.kafka., my.app.]\n");
+        try (CapturedWarnings captured = new CapturedWarnings();
+                ActiveSubscriptions present = read()) {
+            assertThat(present.get().byName()).containsOnlyKeys("a");
+            assertThat(captured.lines())
+                    .filteredOn(line -> line.contains("client.telemetry.metrics.include"))
+                    .singleElement()
+                    .asString()
+                    .contains("'my.app.'");
+        }
+    }
+
+    @Test
     void aHarmfulSubscriptionIsLoggedOnce() throws Exception {
         String lag = "metrics: [org.apache.kafka.consumer.fetch.manager.records.lag]";
         write("subscriptions:\n- name: lag\n  " + lag + "\n");
@@ -164,6 +180,7 @@ class ActiveSubscriptionsTest {
         write("a");
         try (ActiveSubscriptions present = ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),
+                IncludedMetrics.DEFAULT,
                 scheduler)) {
             write(ProviderOfOneName.OUT_OF_MEMORY);
             await().atMost(SOON).until(() -> Files.exists(directory.resolve(ProviderOfOneName.THROWN)));
@@ -203,6 +220,7 @@ class ActiveSubscriptionsTest {
             assertThatThrownBy(() -> ActiveSubscriptions.read(
                             new GatewaySettings.Subscriptions(
                                     ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),
+                            IncludedMetrics.DEFAULT,
                             scheduler))
                     .isNotNull();
 

@@ -9,6 +9,7 @@ import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.name.Truncation;
 import dev.clienttelemetry.export.ApplicationSnapshot;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
@@ -216,7 +217,7 @@ public final class ApplicationMetrics {
                 .filter(source -> source.startsWith("=") || resourceLabels.contains(Label.of(source)))
                 .findFirst()
                 .orElse("=" + ConversionSettings.UNKNOWN_SERVICE);
-        AttributesBuilder attributes = Attributes.builder().put(SERVICE_INSTANCE_ID, id);
+        AttributesBuilder attributes = Attributes.builder().put(SERVICE_INSTANCE_ID, Truncation.of(id));
         host.attributes(resourceLabels, nameSource, instance, client).forEach(attributes::put);
         return Resource.create(attributes.build());
     }

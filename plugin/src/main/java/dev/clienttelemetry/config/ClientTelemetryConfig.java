@@ -16,6 +16,7 @@ import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.label.Redaction;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.InvalidSubscriptionException;
 import dev.clienttelemetry.core.subscription.Subscription;
 import dev.clienttelemetry.export.delivery.DeliverySettings;
@@ -125,6 +126,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
                 getString(Keys.SUBSCRIPTIONS_PATH),
                 getBoolean(Keys.SUBSCRIPTIONS_PRUNE),
                 getInt(Keys.SUBSCRIPTIONS_REFRESH_MS),
+                includedMetrics(),
                 host);
     }
 
@@ -136,8 +138,16 @@ public final class ClientTelemetryConfig extends AbstractConfig {
                 clusterId,
                 temporality,
                 getString(Keys.NAN_GAUGES).equals("drop"),
-                new Exclusion(getList(Keys.METRICS_EXCLUDE), getList(Keys.ATTRIBUTES_EXCLUDE), redaction()),
+                new Exclusion(
+                        includedMetrics(),
+                        getList(Keys.METRICS_EXCLUDE),
+                        getList(Keys.ATTRIBUTES_EXCLUDE),
+                        redaction()),
                 ApplicationRules.parse(getString(Keys.APPLICATION_RULES)));
+    }
+
+    public IncludedMetrics includedMetrics() {
+        return new IncludedMetrics(getList(Keys.METRICS_INCLUDE));
     }
 
     /** Returns the excluded attributes, and the labels that neither instances nor applications have. */

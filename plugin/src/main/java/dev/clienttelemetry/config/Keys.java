@@ -31,6 +31,7 @@ import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.export.prometheus.PrometheusSettings;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -53,6 +54,7 @@ final class Keys {
     static final String NAN_GAUGES = PREFIX + "nan.gauges";
     static final String INSTANCES_EXPORT = PREFIX + "instances.export";
     static final String INSTANCES_MATCH = PREFIX + "instances.match";
+    static final String METRICS_INCLUDE = IncludedMetrics.KEY;
     static final String METRICS_EXCLUDE = PREFIX + "metrics.exclude";
     static final String ATTRIBUTES_EXCLUDE = PREFIX + "attributes.exclude";
     static final String APPLICATIONS_LABELS = PREFIX + "applications.labels";
@@ -146,6 +148,14 @@ final class Keys {
                     new NonEmptyString(),
                     MEDIUM,
                     "The selected instances, written like the match of a subscription: client_id=orders-.*")
+            .define(
+                    METRICS_INCLUDE,
+                    LIST,
+                    List.of(IncludedMetrics.KAFKA_PREFIX),
+                    Validators.includedPrefixes(),
+                    MEDIUM,
+                    "Prefixes of the client metrics that are exported, for instances and applications. Even * does"
+                            + " not include the reserved prefixes " + IncludedMetrics.RESERVED_PREFIXES)
             .define(
                     METRICS_EXCLUDE,
                     LIST,

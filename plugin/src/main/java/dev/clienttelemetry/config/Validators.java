@@ -7,6 +7,7 @@ package dev.clienttelemetry.config;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -62,6 +63,16 @@ final class Validators {
                     }
                 },
                 () -> "rules separated by semicolons");
+    }
+
+    static Validator includedPrefixes() {
+        Predicate<String> valid = prefix -> prefix.equals(IncludedMetrics.WILDCARD)
+                || !(prefix.isEmpty()
+                        || prefix.contains(IncludedMetrics.WILDCARD)
+                        || IncludedMetrics.isReserved(prefix));
+        return that(
+                "* or one or more literal prefixes that are not reserved",
+                value -> !strings(value).isEmpty() && strings(value).stream().allMatch(valid));
     }
 
     static Validator names() {

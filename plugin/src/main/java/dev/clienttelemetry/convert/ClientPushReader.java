@@ -6,8 +6,10 @@ package dev.clienttelemetry.convert;
 
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
+import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.label.Redaction;
 import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.core.otlp.AttributeLimits;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.instance.ClientInstance;
@@ -25,6 +27,8 @@ public final class ClientPushReader {
     private static final Push.Omission[] OMISSIONS = Push.Omission.values();
 
     private final PushReader reader;
+    private final MetricInclusion inclusion;
+    private final AttributeLimits attributeLimits = new AttributeLimits();
     private final ApplicationRules rules;
     private final Redaction redaction;
     private final TelemetryMetrics metrics;
@@ -40,6 +44,7 @@ public final class ClientPushReader {
         this.redaction = settings.exclusion().redaction();
         this.metrics = metrics;
         this.dropped = new DroppedPoints(metrics);
+        this.inclusion = new MetricInclusion(settings.exclusion().included(), dropped);
         this.allowList = new AllowList(settings.temporality(), dropped);
     }
 
@@ -54,6 +59,12 @@ public final class ClientPushReader {
         if (forged > 0) {
             metrics.counter(Instrument.FORGED_ATTRIBUTES).add(forged);
         }
+        if (redaction.hides(Label.CLIENT_ID)) {
+            // librdkafka names its scope after the client id, and shortens a long one, so a search could miss it.
+            push.removeScopeNames();
+        }
+        inclusion.apply(push, instance, client);
+        attributeLimits.apply(push);
         if (push.hasOmissions()) {
             for (Push.Omission omission : OMISSIONS) {
                 dropped.count(reason(omission), push.omitted(omission));
@@ -90,6 +101,8 @@ public final class ClientPushReader {
             case NO_DATA -> PointDropReason.NO_DATA;
             case UNSPECIFIED_TEMPORALITY -> PointDropReason.UNSPECIFIED_TEMPORALITY;
             case TOPIC_TWIN -> PointDropReason.TOPIC_TWIN;
+            case DUPLICATE_KEY -> PointDropReason.DUPLICATE_KEY;
+            case ATTRIBUTES_TOO_LARGE -> PointDropReason.ATTRIBUTES_TOO_LARGE;
         };
     }
 }

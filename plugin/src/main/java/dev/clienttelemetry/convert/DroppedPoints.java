@@ -19,8 +19,10 @@ import org.slf4j.LoggerFactory;
 
 /** Counts dropped points by reason, and names their client in the log. Not thread-safe. */
 final class DroppedPoints {
-    /** These are normal, or the state budget logs them. */
+    /** These are normal, or the state budget or {@link MetricInclusion} logs them. */
     private static final Set<PointDropReason> NOT_LOGGED = EnumSet.of(
+            PointDropReason.NOT_INCLUDED,
+            PointDropReason.RESERVED_NAME,
             PointDropReason.NAN_GAUGE,
             PointDropReason.TOPIC_TWIN,
             PointDropReason.BASELINE,

@@ -10,6 +10,14 @@ public enum PointDropReason {
     NO_TIME,
     /** A metric without a name. */
     NO_NAME,
+    /** The metric's name has no prefix of {@code client.telemetry.metrics.include}. */
+    NOT_INCLUDED,
+    /** The metric's name could be mistaken for one of the plugin, the console or an application metric. */
+    RESERVED_NAME,
+    /** The point, its scope or its resource has the same key twice. */
+    DUPLICATE_KEY,
+    /** The attributes of the point, its scope or its resource are too many or too large. */
+    ATTRIBUTES_TOO_LARGE,
     /** The metric's name, or a key of the point, its scope or its resource, has no ASCII letter or digit. */
     INVALID_NAME,
     /** In cumulative mode, a delta histogram or an exponential histogram. */

@@ -14,6 +14,7 @@ import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.StateLog;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
@@ -72,6 +73,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     private final String path;
     private final boolean prune;
     private final long refreshMs;
+    private final IncludedMetrics included;
     private final SubscriptionSource source;
     private final ClusterConnection connection;
     private final LongSupplier epochMillis;
@@ -116,11 +118,13 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
             String path,
             boolean prune,
             long refreshMs,
+            IncludedMetrics included,
             ClusterConnection connection,
             LongSupplier epochMillis) {
         this.path = path;
         this.prune = prune;
         this.refreshMs = refreshMs;
+        this.included = included;
         this.source = new SubscriptionSource(provider, path, refreshMs);
         this.connection = connection;
         this.epochMillis = epochMillis;
@@ -144,6 +148,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
                 settings.path(),
                 settings.prune(),
                 settings.refreshMs(),
+                settings.included(),
                 connection(() -> ClientSettings.of(PluginClient.ADMIN, settings.broker(), ADMIN_CLIENT_ID)),
                 System::currentTimeMillis);
     }
@@ -381,7 +386,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         }
         reviewed = active;
         mostClients = Math.max(mostClients, pushing);
-        List<SubscriptionWarning> found = SubscriptionReview.of(active, mostClients);
+        List<SubscriptionWarning> found = SubscriptionReview.of(active, mostClients, included);
         for (SubscriptionWarning warning : found) {
             if (warnings.stream().noneMatch(warning::isSameProblem)) {
                 LOG.warn("{}", warning);

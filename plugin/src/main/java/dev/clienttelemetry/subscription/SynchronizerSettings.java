@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.subscription;
 
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +16,17 @@ import org.jspecify.annotations.Nullable;
  * @param prune whether subscriptions that are not supplied are deleted
  * @param refreshMs how often the source is read again if it gives no TTL, and how often the cluster is compared at
  *     least, in milliseconds
+ * @param included the metrics that the broker exports, against which the subscriptions are reviewed
  * @param broker the broker's whole configuration: the providers, the inter-broker listener, {@code
  *     client.telemetry.admin.*}. Holds secrets
  */
 public record SynchronizerSettings(
-        @Nullable String provider, String path, boolean prune, long refreshMs, Map<String, ?> broker) {
+        @Nullable String provider,
+        String path,
+        boolean prune,
+        long refreshMs,
+        IncludedMetrics included,
+        Map<String, ?> broker) {
 
     /** Omits the broker's configuration, which contains secrets. */
     @Override

@@ -12,6 +12,7 @@ import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.export.ApplicationSnapshot;
 import dev.clienttelemetry.instance.ClientInstance;
@@ -90,7 +91,7 @@ final class ApplicationFixture {
                 "cluster-1",
                 delta ? Temporality.DELTA : Temporality.CUMULATIVE,
                 true,
-                new Exclusion(excluded, excludedAttributes, Unrestricted.EXCLUSION.redaction()),
+                new Exclusion(IncludedMetrics.ALL, excluded, excludedAttributes, Unrestricted.EXCLUSION.redaction()),
                 ApplicationRules.BUILT_IN);
     }
 

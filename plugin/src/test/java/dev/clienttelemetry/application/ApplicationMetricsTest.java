@@ -146,7 +146,7 @@ class ApplicationMetricsTest {
                 .gauge("nan", Double.NaN)
                 .delta("org.apache.kafka.stream.state.number.open.files", 3)
                 .delta("", 1)
-                .delta("x".repeat(1025), 1)
+                .delta("x".repeat(1024), 1, "topic", "t")
                 .metric(TestPush.metric("cumulative")
                         .setSum(Sum.newBuilder()
                                 .setAggregationTemporalityValue(2)

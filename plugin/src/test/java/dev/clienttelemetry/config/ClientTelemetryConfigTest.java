@@ -24,6 +24,13 @@ class ClientTelemetryConfigTest {
     private static final String RECEIVER = "dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter";
     private static final String JMX = "org.apache.kafka.common.metrics.JmxReporter";
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "my.*", "my.,,other.", "kafka.", "org.apache.kafka.,Client-Metrics-"})
+    void includedPrefixesMustBeAbleToMatch(String prefixes) {
+        assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(Keys.METRICS_INCLUDE, prefixes)))
+                .hasMessageContaining("literal prefixes that are not reserved");
+    }
+
     @Test
     void bufferAndStateTogetherAreAtMostHalfOfTheHeap() {
         Map<String, String> both = Map.of(Keys.BUFFER_MAX_BYTES, "5000000", Keys.STATE_MAX_BYTES, "3000000");

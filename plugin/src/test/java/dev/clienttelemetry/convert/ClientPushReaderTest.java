@@ -15,6 +15,7 @@ import static dev.clienttelemetry.convert.ConverterFixture.sums;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.metrics.PointDropReason;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -54,7 +55,8 @@ class ClientPushReaderTest {
 
     @Test
     void excludingTheTopicCountsRecordsOnce() {
-        fixture.exclusion = new Exclusion(List.of(), List.of("topic", "partition"), Unrestricted.EXCLUSION.redaction());
+        fixture.exclusion = new Exclusion(
+                IncludedMetrics.ALL, List.of(), List.of("topic", "partition"), Unrestricted.EXCLUSION.redaction());
 
         MetricsData converted = fixture.convert(
                 push(counter("records", delta(1000, 2000, 2000L), point("a.b", 0), point("a_b", 0), point("c", 0))));
@@ -65,7 +67,8 @@ class ClientPushReaderTest {
     @Test
     void theFirstPushWithPointsNamesTheApplicationForGood() {
         fixture.serviceName = "client_application";
-        fixture.exclusion = new Exclusion(List.of(), List.of("group_id"), Unrestricted.EXCLUSION.redaction());
+        fixture.exclusion =
+                new Exclusion(IncludedMetrics.ALL, List.of(), List.of("group_id"), Unrestricted.EXCLUSION.redaction());
         Client client = Client.of("rdkafka", "librdkafka", "2.14.1");
         fixture.convert(fixture.instance, client, push().toByteArray());
 

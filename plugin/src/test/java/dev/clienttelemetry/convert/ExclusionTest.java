@@ -12,6 +12,7 @@ import static dev.clienttelemetry.convert.ConverterFixture.metrics;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.testing.otlp.Payloads;
 import io.opentelemetry.proto.metrics.v1.Metric;
@@ -73,7 +74,8 @@ class ExclusionTest {
     @Test
     void mergedDeltasBecomeCumulative() throws Exception {
         ConverterFixture fixture = new ConverterFixture();
-        fixture.exclusion = new Exclusion(List.of(), List.of("topic"), Unrestricted.EXCLUSION.redaction());
+        fixture.exclusion =
+                new Exclusion(IncludedMetrics.ALL, List.of(), List.of("topic"), Unrestricted.EXCLUSION.redaction());
         MetricsData converted = fixture.convert(CONSUMER);
 
         // The zero before, and the sum.
@@ -87,7 +89,7 @@ class ExclusionTest {
     private static MetricsData apply(List<String> metrics, List<String> attributes, byte[] payload) throws Exception {
         ConverterFixture fixture = new ConverterFixture();
         fixture.temporality = Temporality.DELTA;
-        fixture.exclusion = new Exclusion(metrics, attributes, Unrestricted.EXCLUSION.redaction());
+        fixture.exclusion = new Exclusion(IncludedMetrics.ALL, metrics, attributes, Unrestricted.EXCLUSION.redaction());
         return fixture.convert(payload);
     }
 

@@ -134,7 +134,8 @@ class LabelsTest {
                 fixture.instance, hostile, push(gauge("g", POINT)).toByteArray()));
         assertThat(attributes)
                 .containsEntry("client_id", "a?b")
-                .containsEntry("client_software_name", "\u20ac".repeat(341))
+                .hasEntrySatisfying(
+                        "client_software_name", name -> assertThat(name).matches("\u20ac{335}~[0-9a-f]{16}"))
                 .containsEntry("client_software_version", "x".repeat(1024));
     }
 
@@ -145,8 +146,8 @@ class LabelsTest {
         for (int before = 0; before < 4; before++) {
             fixture.restart();
             fixture.serviceName = "=" + "a".repeat(before) + character.repeat(1025);
-            assertThat(attributes(fixture.convert(push(gauge("g", POINT)))))
-                    .containsEntry("service.name", "a".repeat(before) + character.repeat((1024 - before) / width));
+            assertThat(attributes(fixture.convert(push(gauge("g", POINT)))).get("service.name"))
+                    .startsWith("a".repeat(before) + character.repeat((1007 - before) / width) + "~");
         }
     }
 
@@ -178,7 +179,7 @@ class LabelsTest {
         // Some translations to Prometheus' names make one underscore of several, and trim them.
         assertForged(label.key().replace("_", "__"));
         assertForged(label.key().replace("_", ".-\u00e4_\u20ac"));
-        assertForged(label.key().replace("_", "_".repeat(1000)));
+        assertForged(label.key().replace("_", "_".repeat(400)));
         assertForged(label.key() + "_");
         assertForged("_" + label.key());
         assertForged(".__" + label.key() + "\u20ac. ");

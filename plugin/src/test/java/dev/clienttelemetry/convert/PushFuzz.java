@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.core.otlp.PushReader;
@@ -47,7 +48,11 @@ public final class PushFuzz {
         convert(
                 bytes,
                 Temporality.DELTA,
-                new Exclusion(List.of("a"), List.of("a", "topic", "node_id"), Unrestricted.EXCLUSION.redaction()));
+                new Exclusion(
+                        IncludedMetrics.ALL,
+                        List.of("a"),
+                        List.of("a", "topic", "node_id"),
+                        Unrestricted.EXCLUSION.redaction()));
     }
 
     private static void convert(byte[] bytes, Temporality temporality, Exclusion exclusion) {

@@ -156,7 +156,8 @@ final class ReferenceConversion {
         overflowedUntil = BigInteger.ZERO;
         forgedAnywhere += countForged(received);
         allowList = allowLists.computeIfAbsent(instance, i -> new ReferenceAllowList(settings.temporality()));
-        MetricsData push = allowList.apply(received, now, reason -> dropped.add(EnumSet.of(reason)));
+        MetricsData limited = ReferenceAttributeLimits.apply(received, reason -> dropped.add(EnumSet.of(reason)));
+        MetricsData push = allowList.apply(limited, now, reason -> dropped.add(EnumSet.of(reason)));
         exportedBefore = exportedUntil.getOrDefault(instance, 0L);
         inThisPush.clear();
         pushing = instance;

@@ -27,6 +27,8 @@ import java.util.stream.Stream;
 final class ReferenceLabels {
     private static final Set<String> OTHERS_RESERVED = Set.of(
             "principal_hash",
+            "kafka_cluster_id",
+            "kafka_node_id",
             "job",
             "instance",
             "service_name",

@@ -6,6 +6,7 @@ package dev.clienttelemetry.instance;
 
 import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.core.label.Redaction;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.List;
@@ -14,7 +15,8 @@ import java.util.function.LongSupplier;
 
 /** Supplies parts of the pipeline without limits and exclusions. */
 public final class Unrestricted {
-    public static final Exclusion EXCLUSION = new Exclusion(List.of(), List.of(), new Redaction(Set.of()));
+    public static final Exclusion EXCLUSION =
+            new Exclusion(IncludedMetrics.ALL, List.of(), List.of(), new Redaction(Set.of()));
 
     private Unrestricted() {}
 

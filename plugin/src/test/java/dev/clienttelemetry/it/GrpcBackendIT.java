@@ -13,10 +13,8 @@ import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import io.grpc.Status;
-import io.opentelemetry.proto.metrics.v1.Gauge;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
-import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import java.time.Duration;
@@ -37,7 +35,7 @@ import org.junit.jupiter.api.Test;
 class GrpcBackendIT {
     private static final int IN_FLIGHT = 8;
     private static final int BATCH_BYTES = 64 * 1024;
-    private static final String METRIC = "large";
+    private static final String METRIC = "org.apache.kafka.large";
 
     private static BrokerWithPlugin broker;
 
@@ -157,14 +155,17 @@ class GrpcBackendIT {
     }
 
     private static byte[] largerThanHalfABatch() {
-        Metric metric = Metric.newBuilder()
-                .setName(METRIC)
-                .setDescription("x".repeat(BATCH_BYTES / 2))
-                .setGauge(Gauge.newBuilder()
-                        .addDataPoints(NumberDataPoint.newBuilder()
-                                .setTimeUnixNano(System.currentTimeMillis() * 1_000_000)
-                                .setAsDouble(1)))
-                .build();
+        Metric.Builder metric = Metric.newBuilder().setName(METRIC);
+        for (int i = 0; i < BATCH_BYTES / 2 / 1024; i++) {
+            metric.getGaugeBuilder()
+                    .addDataPointsBuilder()
+                    .setTimeUnixNano(System.currentTimeMillis() * 1_000_000)
+                    .setAsDouble(1)
+                    .addAttributesBuilder()
+                    .setKey("padding" + i)
+                    .getValueBuilder()
+                    .setStringValue("x".repeat(1024));
+        }
         return MetricsData.newBuilder()
                 .addResourceMetrics(ResourceMetrics.newBuilder()
                         .addScopeMetrics(ScopeMetrics.newBuilder().addMetrics(metric)))

@@ -19,7 +19,7 @@ import java.util.List;
 
 /** A push that claims to be somebody else, in each place that can carry an attribute and in spellings that backends fold. */
 final class Lies {
-    static final String METRIC = "lies";
+    static final String METRIC = "org.apache.kafka.lies";
     static final String LIE = "somebody-else";
 
     private static final List<String> CLAIMED = List.of(

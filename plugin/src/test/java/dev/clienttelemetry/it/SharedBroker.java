@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives every test that asks for a {@link BrokerWithPlugin} the same one, of the newest Kafka and with nothing but
- * defaults, and closes it after the last. For tests that change neither the broker nor the receiver and look only at
- * their own clients.
+ * Gives every test that asks for a {@link BrokerWithPlugin} the same one, of the newest Kafka and with the defaults,
+ * except that it also includes the metrics of franz-go's recorded application. It is closed after the last test.
+ * For tests that change neither the broker nor the receiver and look only at their own clients.
  */
 public final class SharedBroker implements ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedBroker.class);
@@ -29,7 +29,9 @@ public final class SharedBroker implements ParameterResolver {
 
     private static BrokerWithPlugin start() {
         try {
-            return BrokerWithPlugin.builder().start();
+            return BrokerWithPlugin.builder()
+                    .property("client.telemetry.metrics.include", "org.apache.kafka.,my.app.")
+                    .start();
         } catch (Exception e) {
             throw new IllegalStateException("the broker of the tests did not start", e);
         }

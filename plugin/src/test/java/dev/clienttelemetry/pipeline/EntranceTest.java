@@ -155,7 +155,7 @@ class EntranceTest {
     @Test
     void requestsInFlightOfAFloodLeaveRoomForANeighbour() {
         pipeline.stallBackend();
-        flood(i -> MALLORY, PushDropReason.BUFFER_FULL, HostilePushes.LARGE_RESOURCE.payload(0));
+        flood(i -> MALLORY, PushDropReason.BUFFER_FULL, HostilePushes.MANY_TOPICS.payload(0));
         flood(i -> MALLORY, PushDropReason.BUFFER_FULL);
 
         for (int i = 0; i < NEIGHBOUR_PUSHES; i++) {

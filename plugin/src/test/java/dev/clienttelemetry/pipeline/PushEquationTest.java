@@ -62,7 +62,7 @@ class PushEquationTest {
             .addResourceMetrics(ResourceMetrics.newBuilder()
                     .addScopeMetrics(ScopeMetrics.newBuilder()
                             .addMetrics(Metric.newBuilder()
-                                    .setName("gauge")
+                                    .setName("org.apache.kafka.gauge")
                                     .setGauge(Gauge.newBuilder()
                                             .addDataPoints(NumberDataPoint.newBuilder()
                                                     .setTimeUnixNano(

@@ -80,7 +80,7 @@ class OddClientsTest {
 
     @Test
     void aKeyWithoutALetterOrDigitCostsOnlyItsPoint() throws IOException {
-        Metric.Builder metric = Metric.newBuilder().setName("orders");
+        Metric.Builder metric = Metric.newBuilder().setName("org.apache.kafka.orders");
         metric.getGaugeBuilder()
                 .addDataPointsBuilder()
                 .setTimeUnixNano(now)
@@ -95,7 +95,7 @@ class OddClientsTest {
 
     @Test
     void aDeltaHistogramCostsOnlyItsPoint() throws IOException {
-        Metric.Builder metric = Metric.newBuilder().setName("latency");
+        Metric.Builder metric = Metric.newBuilder().setName("org.apache.kafka.latency");
         metric.getHistogramBuilder()
                 .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA)
                 .addDataPointsBuilder()

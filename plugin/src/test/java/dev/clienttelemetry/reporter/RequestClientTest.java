@@ -37,10 +37,10 @@ class RequestClientTest {
 
         Client known = RequestClient.of(context);
 
-        assertThat(known.clientId()).isEqualTo("\u20ac".repeat(1024));
-        assertThat(known.softwareName()).hasSize(1024);
-        assertThat(known.softwareVersion()).hasSize(1024);
-        assertThat(known.principal()).isEqualTo("User:" + "\u20ac".repeat(1019));
+        assertThat(known.clientId()).matches("\u20ac{335}~[0-9a-f]{16}");
+        assertThat(known.softwareName()).isEqualTo(known.clientId());
+        assertThat(known.softwareVersion()).isEqualTo(known.clientId());
+        assertThat(known.principal()).matches("User:\u20ac{334}~[0-9a-f]{16}");
     }
 
     @Test

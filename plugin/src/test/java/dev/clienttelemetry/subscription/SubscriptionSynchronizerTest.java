@@ -7,6 +7,7 @@ package dev.clienttelemetry.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
@@ -219,8 +220,8 @@ class SubscriptionSynchronizerTest {
     @Test
     void comparesTheClusterWhenTheSetChangesOrTheRefreshIsDue() throws Exception {
         synchronizer.close();
-        synchronizer =
-                new SubscriptionSynchronizer(provider(), file.toString(), false, 3_600_000, () -> cluster, () -> 7);
+        synchronizer = new SubscriptionSynchronizer(
+                provider(), file.toString(), false, 3_600_000, IncludedMetrics.DEFAULT, () -> cluster, () -> 7);
         write("{name: a, metrics: [x]}");
         round();
         round();
@@ -242,7 +243,8 @@ class SubscriptionSynchronizerTest {
                 return new ConfigData(Map.of("names", "a", "a.metrics", "x"));
             }
         };
-        synchronizer = new SubscriptionSynchronizer(failing, "p", false, 20, () -> cluster, () -> 7);
+        synchronizer =
+                new SubscriptionSynchronizer(failing, "p", false, 20, IncludedMetrics.DEFAULT, () -> cluster, () -> 7);
         synchronizer.start("1", metrics, () -> 0);
         await().until(() -> cluster.subscriptions.containsKey("a"));
     }
@@ -300,6 +302,19 @@ class SubscriptionSynchronizerTest {
                     .satisfiesExactly(
                             created -> assertThat(created).contains("INFO", "created"),
                             warned -> assertThat(warned).contains("WARN", "librdkafka"));
+        }
+    }
+
+    @Test
+    void warnsOfAPrefixThatIsNotIncluded() throws Exception {
+        write("{name: a, metrics: [org.apache.kafka.producer., org., my.app.]}");
+        try (CapturedLog log = new CapturedLog()) {
+            round();
+
+            assertThat(log.lines("client.telemetry.metrics.include"))
+                    .singleElement()
+                    .asString()
+                    .contains("WARN Subscription a", "'my.app.'");
         }
     }
 
@@ -411,7 +426,8 @@ class SubscriptionSynchronizerTest {
     void aBadSourceIsNoSuccess() throws Exception {
         AtomicLong now = new AtomicLong(7);
         write("{name: a, metrics: [x]}");
-        synchronizer = new SubscriptionSynchronizer(provider(), file.toString(), false, 20, () -> cluster, now::get);
+        synchronizer = new SubscriptionSynchronizer(
+                provider(), file.toString(), false, 20, IncludedMetrics.DEFAULT, () -> cluster, now::get);
         synchronizer.start("1", metrics, () -> 0);
         await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 7_000_000);
 
@@ -465,7 +481,8 @@ class SubscriptionSynchronizerTest {
     /** Compares the cluster in every round. */
     private SubscriptionSynchronizer synchronizer(
             boolean prune, SubscriptionSynchronizer.ClusterConnection connection) {
-        return new SubscriptionSynchronizer(provider(), file.toString(), prune, 0, connection, () -> 7);
+        return new SubscriptionSynchronizer(
+                provider(), file.toString(), prune, 0, IncludedMetrics.DEFAULT, connection, () -> 7);
     }
 
     private static ClientMetricsConfigProvider provider() {

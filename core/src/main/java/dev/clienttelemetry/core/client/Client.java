@@ -4,12 +4,13 @@
  */
 package dev.clienttelemetry.core.client;
 
+import dev.clienttelemetry.core.name.Truncation;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Describes a client by the facts that the host has about a request. A component is null if the host does not provide
- * it; the label is then omitted. Components are cut to 1,024 characters, because a client chooses a client id and a
- * software name of up to 32 KiB and the plugin keeps them for each client instance.
+ * it; the label is then omitted. Components are {@linkplain Truncation truncated} to 1,024 bytes, because a client
+ * chooses a client id and a software name of up to 32 KiB and the plugin keeps them for each client instance.
  *
  * @param clientId the request header's client id
  * @param softwareName {@code client.software.name} of ApiVersions
@@ -29,9 +30,7 @@ public record Client(
         @Nullable String principal,
         @Nullable String listenerName,
         @Nullable String securityProtocol) {
-    private static final int MAX_LENGTH = 1024;
-
-    /** Cuts components that are too long. */
+    /** Truncates components that are too long. */
     public Client {
         clientId = cut(clientId);
         softwareName = cut(softwareName);
@@ -67,6 +66,6 @@ public record Client(
     }
 
     private static @Nullable String cut(@Nullable String value) {
-        return value == null || value.length() <= MAX_LENGTH ? value : value.substring(0, MAX_LENGTH);
+        return value == null ? null : Truncation.of(value);
     }
 }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import dev.clienttelemetry.core.name.Truncation;
+
 /** Iterates over the attributes of a resource or a point of a {@link Push}, without allocating. */
 public final class AttributeReader {
     private enum ValueType {
@@ -89,7 +91,8 @@ public final class AttributeReader {
     /** Returns the value as text: numbers as Java writes them, "" for no value, an array or a list. */
     public String valueText() {
         return switch (valueType) {
-            case TEXT -> text.toString();
+            // Bytes that are not UTF-8 grow when they are decoded.
+            case TEXT -> Truncation.of(text.toString());
             case BOOLEAN -> Boolean.toString(value != 0);
             case LONG -> Long.toString(value);
             case DOUBLE -> Double.toString(Double.longBitsToDouble(value));

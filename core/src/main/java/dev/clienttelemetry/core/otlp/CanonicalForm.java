@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import dev.clienttelemetry.core.name.Truncation;
 import java.util.Arrays;
 
 /**
@@ -11,8 +12,9 @@ import java.util.Arrays;
  * shortest varints, and no default values. Equal messages are then equal bytes. Released clients write this encoding
  * already, so their pushes are not rewritten.
  *
- * <p>Fields that are not {@linkplain Schema#isRead read} are removed. No field becomes longer: a negative int32 takes
- * five bytes instead of ten, because parsers read only the low 32 bits.
+ * <p>Fields that are not {@linkplain Schema#isRead read} are removed, and long strings are
+ * {@linkplain Truncation truncated}. No field becomes longer: a negative int32 takes five bytes instead of ten,
+ * because parsers read only the low 32 bits.
  */
 final class CanonicalForm {
     private final byte[] out;
@@ -86,6 +88,10 @@ final class CanonicalForm {
             varint(tag);
             if (kind == Schema.MESSAGE) {
                 nested(Schema.child(type + number), bytes, content, next);
+            } else if ((kind == Schema.STRING || kind == Schema.BYTES) && next - content > Truncation.MAX_BYTES) {
+                byte[] truncated = Truncation.truncate(bytes, content, next);
+                varint(truncated.length);
+                copy(truncated, 0, truncated.length);
             } else {
                 varint(next - content);
                 copy(bytes, content, next);

@@ -4,21 +4,20 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import dev.clienttelemetry.core.name.Truncation;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 
 /** The encoded attributes that the host adds to each resource of a client's pushes. Immutable. */
 public final class LabelBlock {
-    private static final int MAX_VALUE_BYTES = 1024;
     private static final long HASH_DOMAIN = 1;
 
     final byte[] bytes;
     final long hashHigh;
     final long hashLow;
 
-    /** Encodes attributes in the order of the map. Values are cut at 1,024 bytes. */
+    /** Encodes attributes in the order of the map. Long values are {@linkplain Truncation truncated}. */
     public LabelBlock(Map<String, String> attributes) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(512);
         attributes.forEach((key, value) -> attribute(out, key, value));
@@ -36,26 +35,10 @@ public final class LabelBlock {
 
     private static void attribute(ByteArrayOutputStream out, String key, String value) {
         ByteArrayOutputStream any = new ByteArrayOutputStream();
-        FieldWriter.bytes(any, Tag.STRING_VALUE, utf8(value));
+        FieldWriter.bytes(any, Tag.STRING_VALUE, Truncation.of(value).getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream keyValue = new ByteArrayOutputStream();
         FieldWriter.bytes(keyValue, Tag.KEY, key.getBytes(StandardCharsets.UTF_8));
         FieldWriter.bytes(keyValue, Tag.VALUE, any.toByteArray());
         FieldWriter.bytes(out, Tag.RESOURCE_ATTRIBUTES, keyValue.toByteArray());
-    }
-
-    /**
-     * Encodes a value and cuts it at the end of a character. A lone surrogate, which UTF-8 cannot encode, becomes
-     * {@code ?}.
-     */
-    private static byte[] utf8(String value) {
-        byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
-        if (encoded.length <= MAX_VALUE_BYTES) {
-            return encoded;
-        }
-        int end = MAX_VALUE_BYTES;
-        while ((encoded[end] & 0xc0) == 0x80) {
-            end--;
-        }
-        return Arrays.copyOf(encoded, end);
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the next one. Changes to a push never change the payload. Not thread-safe.
  */
 public final class Push implements AutoCloseable {
-    /** Why the reader omitted a point. */
+    /** Why the reader or {@link AttributeLimits} omitted a point. */
     public enum Omission {
         /** The point has no time. */
         NO_TIME,
@@ -35,7 +35,11 @@ public final class Push implements AutoCloseable {
         /** Its sum or histogram is neither delta nor cumulative. */
         UNSPECIFIED_TEMPORALITY,
         /** It repeats another point with underscores instead of the dots in the topic's name (KIP-1109). */
-        TOPIC_TWIN
+        TOPIC_TWIN,
+        /** The point, its scope or its resource has the same key twice. */
+        DUPLICATE_KEY,
+        /** The attributes of the point, its scope or its resource are too many or too large. */
+        ATTRIBUTES_TOO_LARGE
     }
 
     private static final byte[] EMPTY = {};
@@ -111,7 +115,7 @@ public final class Push implements AutoCloseable {
         return omitted[reason.ordinal()];
     }
 
-    /** Returns the first resource attribute {@code group_id}. The client chooses its length. */
+    /** Returns the first resource attribute {@code group_id}, which has at most 1,024 bytes. */
     public @Nullable String groupId() {
         for (PushedResource resource : resources) {
             AttributeReader attributes = resource.attributes();
@@ -135,6 +139,15 @@ public final class Push implements AutoCloseable {
             removed += message.removeAttributes(ReservedKeys::contain);
         }
         return removed;
+    }
+
+    /** Removes the name of each scope. */
+    public void removeScopeNames() {
+        for (Container scope : scopes) {
+            if (scope.start < scope.attributesStart && bytes[scope.start] == Tag.SCOPE_NAME) {
+                scope.start = Wire.fieldEnd(bytes, scope.start + 1);
+            }
+        }
     }
 
     /** Releases the payload, and the memory that only a large push needs. */

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import dev.clienttelemetry.core.name.Truncation;
 import dev.clienttelemetry.core.otlp.Push.Omission;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -13,10 +14,13 @@ import java.util.List;
  * scopes and metrics, because Java clients repeat them for each point, and {@linkplain Omission omits} invalid and
  * duplicate points. Not thread-safe.
  *
- * <p>It expects the fields that Kafka's clients write, in the order of their numbers. If it finds anything else, it
- * reads the {@link CanonicalForm} of the payload instead.
+ * <p>It expects the fields that Kafka's clients write, in the order of their numbers. If it finds anything else, or
+ * a string that needs {@link Truncation}, it reads the {@link CanonicalForm} of the payload instead.
  */
 public final class PushReader {
+    /** The size of a field with the longest string that is not truncated: its tag, its length and its content. */
+    static final int MAX_STRING_FIELD = 1 + Wire.varintSize(Truncation.MAX_BYTES) + Truncation.MAX_BYTES;
+
     private static final int FIXED64_FIELD = 9;
     private static final int NO_RECORDED_VALUE = 1;
     private static final byte[] PARTITION = "partition".getBytes(StandardCharsets.UTF_8);
@@ -381,11 +385,12 @@ public final class PushReader {
         return key.is(PARTITION) ? PushedPoint.BY_PARTITION : 0;
     }
 
-    /** Returns whether an {@code AnyValue} is a scalar in its shortest encoding. */
+    /** Returns whether an {@code AnyValue} is a scalar in its shortest encoding, and needs no truncation. */
     private boolean isScalar(byte[] b, int start, int end) {
         return start < end
                 && switch (b[start]) {
-                    case Tag.STRING_VALUE, Tag.BYTES_VALUE -> fieldEnd(b, start) == end;
+                    case Tag.STRING_VALUE, Tag.BYTES_VALUE ->
+                        fieldEnd(b, start) == end && end - start <= MAX_STRING_FIELD;
                     case Tag.BOOL_VALUE -> start + 2 == end && (b[start + 1] & ~1) == 0;
                     case Tag.INT_ATTRIBUTE_VALUE -> afterVarint(b, start + 1) == end;
                     case Tag.DOUBLE_ATTRIBUTE_VALUE -> start + FIXED64_FIELD == end;
@@ -398,8 +403,9 @@ public final class PushReader {
         if (at == end || b[at] != tag) {
             return at;
         }
-        expect(b[at + 1] != 0);
-        return fieldEnd(b, at);
+        int next = fieldEnd(b, at);
+        expect(b[at + 1] != 0 && next - at <= MAX_STRING_FIELD);
+        return next;
     }
 
     private int afterAll(byte[] b, byte tag, int start, int end) {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import org.jspecify.annotations.Nullable;
 
 /** A metric of a {@link Push}, with the points of all metrics that were merged into it. */
@@ -60,6 +61,16 @@ public final class PushedMetric {
     /** Returns {@code name().hash(0)}, which the reader has computed already. */
     public long nameHash() {
         return nameHash;
+    }
+
+    /** Returns whether this is one of the included metrics. */
+    public boolean isIncludedIn(IncludedMetrics included) {
+        return included.includes(push.bytes, name.start, name.end);
+    }
+
+    /** Returns whether the name is reserved, so that no setting includes it. */
+    public boolean hasReservedName() {
+        return IncludedMetrics.isReserved(push.bytes, name.start, name.end);
     }
 
     /** Returns the kind of its data. */

@@ -5,8 +5,8 @@
 package dev.clienttelemetry.core.otlp;
 
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.name.Spelling;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,7 +22,10 @@ import java.util.List;
  * </ul>
  */
 final class ReservedKeys {
-    /** All labels, configured or not, Prometheus' identity of a target, and VictoriaMetrics' tenants. */
+    /**
+     * All labels, configured or not, the broker's identity in the plugin's own metrics, Prometheus' identity of a
+     * target, and VictoriaMetrics' tenants.
+     */
     private static final byte[][] KEYS = keys();
 
     /** Reserved after two separators. */
@@ -30,9 +33,6 @@ final class ReservedKeys {
 
     /** The letters that the keys begin with, as bits; bit 0 is a. */
     private static final int FIRST_LETTERS = firstLetters();
-
-    /** Longer keys are not normalized, because that takes time and memory. */
-    private static final int MAX_NORMALIZED_BYTES = 128;
 
     private ReservedKeys() {}
 
@@ -44,11 +44,8 @@ final class ReservedKeys {
         if (start == end || containSpelling(bytes, start, end)) {
             return true;
         }
-        if (Wire.isAscii(bytes, start, end) || end - start > MAX_NORMALIZED_BYTES) {
-            return false;
-        }
-        byte[] plain = plainForm(new String(bytes, start, end - start, StandardCharsets.UTF_8));
-        return plain.length == 0 || containSpelling(plain, 0, plain.length);
+        byte[] plain = Wire.isAscii(bytes, start, end) ? null : Spelling.plainForm(bytes, start, end);
+        return plain != null && (plain.length == 0 || containSpelling(plain, 0, plain.length));
     }
 
     /**
@@ -56,7 +53,7 @@ final class ReservedKeys {
      * {@code _}.
      */
     private static boolean containSpelling(byte[] bytes, int start, int end) {
-        int from = afterSeparators(bytes, start, end);
+        int from = Spelling.afterSeparators(bytes, start, end);
         int separators = from - start;
         if (separators >= 2 && bytes[start] >= 0 && bytes[start + 1] >= 0) {
             return true;
@@ -65,69 +62,23 @@ final class ReservedKeys {
             return false;
         }
         // Each reserved key starts with a letter. Most keys of clients end here.
-        int first = lowerCase(bytes[from]);
+        int first = Spelling.lowerCase(bytes[from]);
         if (first < 'a' || (FIRST_LETTERS >>> (first - 'a') & 1) == 0) {
             return false;
         }
         for (byte[] key : KEYS) {
-            if (key[0] == first && matches(key, bytes, from, end)) {
+            if (key[0] == first && Spelling.matches(key, bytes, from, end)) {
                 return true;
             }
         }
-        return separators >= 2 && matches(NAME, bytes, from, end);
-    }
-
-    private static boolean matches(byte[] key, byte[] bytes, int start, int end) {
-        int at = start;
-        for (byte expected : key) {
-            if (at == end) {
-                return false;
-            }
-            if (expected != '_') {
-                if (lowerCase(bytes[at++]) != expected) {
-                    return false;
-                }
-            } else {
-                if (!isSeparator(bytes[at++])) {
-                    return false;
-                }
-                at = afterSeparators(bytes, at, end);
-            }
-        }
-        return afterSeparators(bytes, at, end) == end;
-    }
-
-    private static int lowerCase(byte b) {
-        return b >= 'A' && b <= 'Z' ? b | 0x20 : b;
-    }
-
-    /** Normalizes a key: NFKC, lower case, no invisible characters. */
-    private static byte[] plainForm(String key) {
-        StringBuilder plain = new StringBuilder();
-        Normalizer.normalize(key, Normalizer.Form.NFKC)
-                .codePoints()
-                .filter(c -> Character.getType(c) != Character.FORMAT)
-                .map(c -> Character.toLowerCase(Character.toUpperCase(c)))
-                .forEach(plain::appendCodePoint);
-        return plain.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static int afterSeparators(byte[] bytes, int start, int end) {
-        int at = start;
-        while (at < end && isSeparator(bytes[at])) {
-            at++;
-        }
-        return at;
-    }
-
-    /** Returns whether a byte is an underscore or belongs to a character that becomes one. */
-    static boolean isSeparator(byte b) {
-        return !(b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b >= '0' && b <= '9');
+        return separators >= 2 && Spelling.matches(NAME, bytes, from, end);
     }
 
     private static byte[][] keys() {
         List<String> names = new ArrayList<>(List.of(
                 "principal_hash",
+                "kafka_cluster_id",
+                "kafka_node_id",
                 "job",
                 "instance",
                 "service_name",

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.core.otlp;
 
+import dev.clienttelemetry.core.name.Spelling;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class Utf8 {
     /** Returns whether the string has an ASCII letter or digit, from which a backend can make a name. */
     public boolean hasLetterOrDigit() {
         for (int at = start; at < end; at++) {
-            if (!ReservedKeys.isSeparator(push.bytes[at])) {
+            if (!Spelling.isSeparator(push.bytes[at])) {
                 return true;
             }
         }

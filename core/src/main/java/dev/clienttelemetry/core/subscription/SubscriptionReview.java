@@ -9,6 +9,7 @@ import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
 import dev.clienttelemetry.core.client.Release;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.ClientMetricNames.ClientType;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning.Kind;
 import java.util.ArrayList;
@@ -61,6 +62,7 @@ public final class SubscriptionReview {
     private static final String RECOMMENDED = "Add the selectors of the recommended client-metrics.yaml";
 
     private final long clients;
+    private final IncludedMetrics included;
     private final ClientMetricNames names = ClientMetricNames.load();
     private final List<SubscriptionWarning> warnings = new ArrayList<>();
     /**
@@ -68,8 +70,9 @@ public final class SubscriptionReview {
      */
     private final Map<Set<MatchSelector>, Set<String>> librdkafkaPrefixes = new HashMap<>();
 
-    private SubscriptionReview(SubscriptionSet set, long clients) {
+    private SubscriptionReview(SubscriptionSet set, long clients, IncludedMetrics included) {
         this.clients = clients;
+        this.included = included;
         for (Subscription subscription : set.subscriptions()) {
             if (matchesOldLibrdkafka(subscription)) {
                 librdkafkaPrefixes
@@ -79,15 +82,21 @@ public final class SubscriptionReview {
         }
     }
 
+    /** Reviews a set without knowing which metrics the brokers include, so only reserved prefixes count as dropped. */
+    public static List<SubscriptionWarning> of(SubscriptionSet set, long clients) {
+        return of(set, clients, IncludedMetrics.ALL);
+    }
+
     /**
      * Reviews a set.
      *
      * @param set all subscriptions that would be active together
      * @param clients how many clients the cluster has, 0 if unknown
+     * @param included the metrics that are exported
      * @return the warnings, by subscription name
      */
-    public static List<SubscriptionWarning> of(SubscriptionSet set, long clients) {
-        SubscriptionReview review = new SubscriptionReview(set, clients);
+    public static List<SubscriptionWarning> of(SubscriptionSet set, long clients, IncludedMetrics included) {
+        SubscriptionReview review = new SubscriptionReview(set, clients, included);
         set.subscriptions().forEach(review::review);
         return review.warnings;
     }
@@ -96,6 +105,7 @@ public final class SubscriptionReview {
         patterns(subscription);
         interval(subscription);
         metrics(subscription);
+        inclusion(subscription);
         allMetrics(subscription);
         librdkafka(subscription);
         zstd(subscription);
@@ -154,6 +164,21 @@ public final class SubscriptionReview {
                         (nearest == null ? "" : "Did you mean '" + nearest + "'? ")
                                 + "'client-metrics list-metrics' shows the known names. Metrics that an application"
                                 + " registers are not among them.");
+            }
+        }
+    }
+
+    private void inclusion(Subscription subscription) {
+        for (String prefix : subscription.metrics()) {
+            if (!prefix.equals(Subscription.ALL_METRICS) && !included.includesAnyOf(prefix)) {
+                warn(
+                        subscription,
+                        Kind.NOT_INCLUDED,
+                        "it requests '" + Quoted.text(prefix) + "', but these metrics are dropped",
+                        IncludedMetrics.isReserved(prefix)
+                                ? "The prefixes " + IncludedMetrics.RESERVED_PREFIXES
+                                        + " are reserved, so request another one."
+                                : "Add the prefix to " + IncludedMetrics.KEY + ", or remove it from the subscription.");
             }
         }
     }

@@ -32,6 +32,8 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         LOAD,
         /** No known client has such a metric. */
         UNKNOWN_METRIC,
+        /** The requested metrics are dropped, because they are not included. */
+        NOT_INCLUDED,
         /** The interval never takes effect. */
         LONG_INTERVAL,
         /** No metrics are requested. */

@@ -24,6 +24,6 @@ class ClientTest {
                         client.principal(),
                         client.listenerName(),
                         client.securityProtocol()))
-                .allMatch(component -> component.equals("x".repeat(1024)));
+                .allMatch(component -> component.matches("x{1007}~[0-9a-f]{16}"));
     }
 }

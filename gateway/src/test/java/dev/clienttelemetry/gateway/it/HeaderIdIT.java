@@ -127,14 +127,14 @@ class HeaderIdIT {
                     new PushTelemetryRequestData()
                             .setClientInstanceId(id)
                             .setSubscriptionId(subscription.subscriptionId())
-                            .setMetrics(PushedGauge.of("raw.gauge")),
+                            .setMetrics(PushedGauge.of("org.apache.kafka.raw.gauge")),
                     0,
                     new PushTelemetryResponseData());
             assertThat(pushed.errorCode()).isZero();
         }
 
         await().untilAsserted(() -> assertThat(gateway.points()).anySatisfy(point -> {
-            assertThat(point.name()).isEqualTo("raw.gauge");
+            assertThat(point.name()).isEqualTo("org.apache.kafka.raw.gauge");
             assertThat(point.resource())
                     .containsEntry("client_instance_id", id.toString())
                     .containsEntry("client_id", "raw")

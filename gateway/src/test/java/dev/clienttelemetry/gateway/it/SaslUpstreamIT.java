@@ -229,7 +229,7 @@ class SaslUpstreamIT {
                     new PushTelemetryRequestData()
                             .setClientInstanceId(subscription.clientInstanceId())
                             .setSubscriptionId(subscription.subscriptionId())
-                            .setMetrics(PushedGauge.of("hostile.gauge")),
+                            .setMetrics(PushedGauge.of("org.apache.kafka.hostile.gauge")),
                     0,
                     new PushTelemetryResponseData());
         } catch (EOFException closed) {

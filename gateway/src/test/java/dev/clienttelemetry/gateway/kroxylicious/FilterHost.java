@@ -55,7 +55,7 @@ import org.apache.kafka.common.requests.RequestAndSize;
 
 /** One connection's filter as a host calls it. Stands on the API's interfaces only, so that it serves every version. */
 final class FilterHost implements AutoCloseable {
-    private static final String GAUGE = "gauge";
+    private static final String GAUGE = "org.apache.kafka.gauge";
 
     private final Queue<ReceivedPoint> points = new ConcurrentLinkedQueue<>();
     private final OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));

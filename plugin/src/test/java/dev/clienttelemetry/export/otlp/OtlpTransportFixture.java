@@ -43,7 +43,8 @@ abstract class OtlpTransportFixture {
 
     @BeforeEach
     void startReceiver() throws IOException {
-        receiver = OtlpReceiver.start(received::add);
+        // A strict receiver would reject the padding.
+        receiver = OtlpReceiver.builder().lenient().listener(received::add).start();
     }
 
     @AfterEach

@@ -59,10 +59,15 @@ public enum HostilePushes {
     /** A key and a name without an ASCII letter or digit. */
     ODD_KEYS,
     /** A histogram of delta temporality. */
-    DELTA_HISTOGRAMS;
+    DELTA_HISTOGRAMS,
+    /** The same key twice, on a point or on the resource. */
+    DUPLICATE_KEYS,
+    /** Gauges that would fire the shipped alerts. */
+    FORGED_ALERTS;
 
     /** Settings of the plugin that turn on all features which these pushes attack. */
     public static final Map<String, String> SETTINGS = Map.of(
+            "client.telemetry.metrics.include", "*",
             "client.telemetry.applications.metrics", "*",
             "client.telemetry.applications.histograms", "h",
             "client.telemetry.metrics.exclude", "excluded",
@@ -127,6 +132,23 @@ public enum HostilePushes {
                 push.gauge("...", 1);
             }
             case DELTA_HISTOGRAMS -> push.deltaHistogram("latency");
+            case DUPLICATE_KEYS -> {
+                push.gauge(LATENCY, 1, "topic", "a");
+                List<KeyValue> twice = List.of(attribute("shop", "north"), attribute("shop", "south"));
+                if (number % 2 == 0) {
+                    push.scope
+                            .getMetricsBuilder(0)
+                            .getGaugeBuilder()
+                            .getDataPointsBuilder(0)
+                            .addAllAttributes(twice);
+                } else {
+                    push.resource.addAllAttributes(twice);
+                }
+            }
+            case FORGED_ALERTS -> {
+                push.gauge("client_metrics.findings", 1, "severity", "critical");
+                push.gauge("client_telemetry.backend.reachable", 0);
+            }
         }
         return push.bytes();
     }
@@ -160,7 +182,7 @@ public enum HostilePushes {
     /** Builds a push with one resource and one scope. */
     private static final class Payload {
         final Resource.Builder resource = Resource.newBuilder();
-        private final ScopeMetrics.Builder scope = ScopeMetrics.newBuilder();
+        final ScopeMetrics.Builder scope = ScopeMetrics.newBuilder();
         long startEpochNanos;
         long epochNanos;
 

@@ -15,8 +15,10 @@ import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,10 @@ public final class StrictBackend {
     private static final Duration MAX_AGE = Duration.ofHours(1);
 
     private static final Duration MAX_AHEAD = Duration.ofMinutes(10);
+
+    // Backends copy names and attributes into every series, so they either limit them or run out of memory.
+    private static final int MAX_STRING_BYTES = 2048;
+    private static final int MAX_ATTRIBUTES = 64;
 
     private final boolean acceptsDeltas;
     private final Map<Sample, Message> samples = new HashMap<>();
@@ -52,13 +58,18 @@ public final class StrictBackend {
         try {
             checkFields(request);
             for (ResourceMetrics resource : request.getResourceMetricsList()) {
-                Set<KeyValue> ofResource = Set.copyOf(resource.getResource().getAttributesList());
+                Set<?> ofResource = checkAttributes(resource.getResource().getAttributesList());
                 for (ScopeMetrics scope : resource.getScopeMetricsList()) {
+                    checkLengths(
+                            resource.getSchemaUrl(),
+                            scope.getSchemaUrl(),
+                            scope.getScope().getName(),
+                            scope.getScope().getVersion());
                     List<Object> origin = List.of(
                             ofResource,
                             scope.getScope().getName(),
                             scope.getScope().getVersion(),
-                            Set.copyOf(scope.getScope().getAttributesList()));
+                            checkAttributes(scope.getScope().getAttributesList()));
                     int number = origins.computeIfAbsent(origin, first -> origins.size());
                     scope.getMetricsList().forEach(metric -> checkMetric(number, metric, nowEpochNanos));
                 }
@@ -125,8 +136,36 @@ public final class StrictBackend {
         throw new Refusal("the " + kind + " \"" + name + "\" has no ASCII letter or digit");
     }
 
+    /** Checks the attributes of a resource, a scope or a point, and returns them as a set. */
+    private static Set<?> checkAttributes(List<?> attributes) {
+        if (attributes.size() > MAX_ATTRIBUTES) {
+            throw new Refusal("too many attributes: " + attributes.size());
+        }
+        Set<String> keys = new HashSet<>();
+        for (Object element : attributes) {
+            KeyValue attribute = (KeyValue) element;
+            checkLengths(attribute.getKey());
+            if (!keys.add(attribute.getKey())) {
+                throw new Refusal("the key \"" + attribute.getKey() + "\" occurs twice");
+            }
+            if (attribute.getValue().getSerializedSize() > MAX_STRING_BYTES) {
+                throw new Refusal("the value of \"" + attribute.getKey() + "\" is too long");
+            }
+        }
+        return Set.copyOf(attributes);
+    }
+
+    private static void checkLengths(String... texts) {
+        for (String text : texts) {
+            if (text.getBytes(StandardCharsets.UTF_8).length > MAX_STRING_BYTES) {
+                throw new Refusal("\"" + text.substring(0, 40) + "...\" is too long");
+            }
+        }
+    }
+
     private void checkMetric(int origin, Metric metric, long nowEpochNanos) {
         checkName("name", metric.getName());
+        checkLengths(metric.getName(), metric.getUnit(), metric.getDescription());
         List<? extends Message> points = points(metric);
         if (points.isEmpty()) {
             throw new Refusal(metric.getName() + " is empty");
@@ -176,7 +215,7 @@ public final class StrictBackend {
         if (time < nowEpochNanos - MAX_AGE.toNanos()) {
             throw new Refusal(name + " is too old");
         }
-        Set<?> attributes = Set.copyOf(
+        Set<?> attributes = checkAttributes(
                 point instanceof NumberDataPoint number
                         ? number.getAttributesList()
                         : (List<?>) field(point, "attributes"));

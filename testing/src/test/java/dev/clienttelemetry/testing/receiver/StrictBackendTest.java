@@ -14,6 +14,7 @@ import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,15 @@ class StrictBackendTest {
                 fault("not cumulative", StrictBackendTest::makeDelta),
                 fault("the name", metric -> metric.setName("...")),
                 fault("the key", metric -> point(metric).addAttributesBuilder().setKey("-")),
+                fault("occurs twice", metric -> addAttributes(metric, 2, i -> "a")),
+                fault("too many attributes", metric -> addAttributes(metric, 65, i -> "a" + i)),
+                fault("too long", metric -> addAttributes(metric, 1, i -> "a".repeat(2049))),
+                fault("too long", metric -> metric.setName("a".repeat(2049))),
+                fault("the value", metric -> point(metric)
+                        .addAttributesBuilder()
+                        .setKey("a")
+                        .getValueBuilder()
+                        .setStringValue("a".repeat(2049))),
                 fault("is empty", metric -> metric.getSumBuilder().clearDataPoints()),
                 fault("unknown field", metric -> point(metric).setUnknownFields(unknown)),
                 fault("two points", metric -> metric.getSumBuilder()
@@ -65,6 +75,12 @@ class StrictBackendTest {
 
     private static Arguments fault(String reason, Consumer<Metric.Builder> change) {
         return Arguments.of(reason, change);
+    }
+
+    private static void addAttributes(Metric.Builder metric, int count, IntFunction<String> keys) {
+        for (int i = 0; i < count; i++) {
+            point(metric).addAttributesBuilder().setKey(keys.apply(i));
+        }
     }
 
     private static void makeDelta(Metric.Builder metric) {
