@@ -8,6 +8,8 @@ import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,8 +142,15 @@ public final class OtelProperties {
         return parse(METRICS + name, expected, parser).or(() -> parse(GENERAL + name, expected, parser));
     }
 
-    boolean hasOption(String name) {
-        return settings.containsKey(METRICS + name) || settings.containsKey(GENERAL + name);
+    /** Returns the path that an option names, even if the file is missing or invalid; null if there is none. */
+    @Nullable
+    Path path(String name) {
+        Setting setting = settings.getOrDefault(METRICS + name, settings.get(GENERAL + name));
+        try {
+            return setting == null ? null : Path.of(setting.value());
+        } catch (InvalidPathException mayQuoteSecrets) {
+            return null;
+        }
     }
 
     private <T> Optional<T> parse(String key, String expected, Function<Setting, T> parser) {

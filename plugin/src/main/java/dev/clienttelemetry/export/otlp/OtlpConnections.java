@@ -20,6 +20,7 @@ import okhttp3.Dns;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * requests in flight finish in the old one. Thread-safe.
  */
 final class OtlpConnections {
+    private static final Logger LOG = LoggerFactory.getLogger(OtlpConnections.class);
+
     private static final long MAX_CONNECT_MILLIS = 10_000;
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -47,13 +50,17 @@ final class OtlpConnections {
     private long poolCreatedNanos;
 
     @GuardedBy("this")
+    private TlsFiles tls;
+
+    @GuardedBy("this")
     private @Nullable String tlsVersion;
 
     OtlpConnections(OtlpSettings settings, Reachability reachability, Dns dns, LongSupplier nanoClock) {
         this.settings = settings;
+        this.tls = settings.tls();
         this.reachability = reachability;
         this.nanoClock = nanoClock;
-        this.limitedLog = new RateLimitedLog(LoggerFactory.getLogger(OtlpConnections.class), nanoClock);
+        this.limitedLog = new RateLimitedLog(LOG, nanoClock);
         this.sockets = new OtlpSocketFactory(settings.timeout());
         this.client = clientWithoutTls(settings).dns(dns).socketFactory(sockets).build();
         this.poolCreatedNanos = nanoClock.getAsLong();
@@ -109,9 +116,14 @@ final class OtlpConnections {
     @GuardedBy("this")
     private void loadTls() throws IOException, GeneralSecurityException {
         try {
-            String version = settings.tls().version();
+            String version = tls.version();
             if (!version.equals(tlsVersion)) {
-                client = settings.tls().applyTo(client);
+                TlsFiles current = tls.rechecked();
+                client = current.applyTo(client);
+                if (!current.equals(tls)) {
+                    LOG.info("TLS files that were ignored have become valid. Now using {}", current.paths());
+                }
+                tls = current;
                 tlsVersion = version;
             }
         } catch (IOException | GeneralSecurityException | RuntimeException e) {
@@ -120,7 +132,7 @@ final class OtlpConnections {
             }
             limitedLog.warn(
                     "tls",
-                    "Cannot load the changed TLS files " + settings.tls().paths()
+                    "Cannot load the changed TLS files " + tls.paths()
                             + ", so the previous ones stay in use: " + Causes.text(e));
         }
     }

@@ -102,7 +102,7 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
     public String toString() {
         return shown(url) + ", protocol " + protocol.configured() + ", compression " + (gzip ? "gzip" : "none")
                 + (headers.size() == 0 ? "" : ", headers " + String.join(", ", headers.names()) + " (values not shown)")
-                + (tls.key() == null ? "" : ", with a client certificate");
+                + (tls.usesKey() ? ", with a client certificate" : "");
     }
 
     private static HttpUrl endpoint(Setting setting, OtlpProtocol protocol) {

@@ -12,9 +12,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
 import java.security.Signature;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -27,59 +27,92 @@ import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The PEM files for the OTLP endpoint. They may be renewed at any time.
+ * The PEM files for the OTLP endpoint. They may be renewed at any time. A file that an environment variable or a system
+ * property names may be invalid when the plugin starts. Such a file is ignored until it becomes valid.
  *
  * @param trusted the certificates to trust instead of the JVM's
  * @param chain the client's certificate chain
  * @param key the client's private key
+ * @param usesTrusted whether {@code trusted} is set and has been valid at some time
+ * @param usesKey whether {@code key} and {@code chain} are set and have been valid at some time
  */
 record TlsFiles(
         @Nullable Path trusted,
         @Nullable Path chain,
-        @Nullable Path key) {
+        @Nullable Path key, boolean usesTrusted, boolean usesKey) {
     private static final String CERTIFICATES = "the path of a readable file with X.509 certificates in PEM";
     private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM"
             + " (openssl pkcs8 -topk8 -nocrypt). otel.exporter.otlp.client.certificate must have the key's"
             + " certificate first, and then its issuers in order";
 
     static TlsFiles parse(OtelProperties properties) {
-        Path trusted = properties
-                .option("certificate", CERTIFICATES, TlsFiles::certificates)
-                .orElse(null);
+        Optional<Path> validTrusted = properties.option("certificate", CERTIFICATES, TlsFiles::certificates);
         Path chain = properties
                 .option("client.certificate", CERTIFICATES + ", and needs otel.exporter.otlp.client.key", s -> {
-                    s.require(properties.hasOption("client.key"));
+                    s.require(properties.path("client.key") != null);
                     return certificates(s);
                 })
-                .orElse(null);
-        Path key = properties
-                .option("client.key", KEY, s -> {
-                    Path path = Path.of(s.value());
-                    keyManager(path, Objects.requireNonNull(chain));
-                    return path;
-                })
-                .orElse(null);
-        return new TlsFiles(trusted, chain, key);
+                .orElse(properties.path("client.certificate"));
+        Optional<Path> validKey = properties.option("client.key", KEY, s -> {
+            Path path = Path.of(s.value());
+            keyManager(path, Objects.requireNonNull(chain));
+            return path;
+        });
+        return new TlsFiles(
+                validTrusted.orElse(properties.path("certificate")),
+                chain,
+                validKey.orElse(properties.path("client.key")),
+                validTrusted.isPresent(),
+                validKey.isPresent());
     }
 
-    List<Path> paths() {
-        return Stream.of(trusted, chain, key).filter(Objects::nonNull).toList();
+    /** Returns these files with those in use that were ignored so far and have become valid. */
+    TlsFiles rechecked() {
+        return new TlsFiles(
+                trusted,
+                chain,
+                key,
+                usesTrusted || (trusted != null && isValid(() -> trustManager(trusted))),
+                usesKey || (key != null && chain != null && isValid(() -> keyManager(key, chain))));
     }
 
-    /** Returns a text that changes if a file is written or replaced, also behind a symbolic link. */
-    String version() throws IOException {
-        List<String> versions = new ArrayList<>();
-        for (Path path : paths()) {
-            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            versions.add(file.fileKey() + " " + file.lastModifiedTime() + " " + file.size());
+    private static boolean isValid(Runnable load) {
+        try {
+            load.run();
+            return true;
+        } catch (RuntimeException invalid) {
+            return false;
         }
-        return String.join(",", versions);
+    }
+
+    /** Returns the files in use. The value of an ignored setting must not be logged, because it may be a key itself. */
+    List<Path> paths() {
+        return Stream.of(usesTrusted ? trusted : null, usesKey ? chain : null, usesKey ? key : null)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** Returns a text that changes if a file is created, written, replaced or made readable, also behind a symbolic link. */
+    String version() {
+        return version(trusted) + "," + version(chain) + "," + version(key);
+    }
+
+    private static String version(@Nullable Path path) {
+        if (path == null) {
+            return "";
+        }
+        try {
+            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
+            return file.fileKey() + " " + file.lastModifiedTime() + " " + file.size() + " " + Files.isReadable(path);
+        } catch (IOException e) {
+            return "missing";
+        }
     }
 
     /** Returns a client with the current content of the files. It does not reuse the connections of the given client. */
     OkHttpClient applyTo(OkHttpClient client) throws IOException, GeneralSecurityException {
-        X509TrustManager trust = trusted == null ? defaultTrustManager() : trustManager(trusted);
-        KeyManager[] keys = key == null || chain == null ? null : new KeyManager[] {keyManager(key, chain)};
+        X509TrustManager trust = trusted == null || !usesTrusted ? defaultTrustManager() : trustManager(trusted);
+        KeyManager[] keys = key == null || chain == null || !usesKey ? null : new KeyManager[] {keyManager(key, chain)};
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, new TrustManager[] {trust}, null);
         return client.newBuilder()
