@@ -364,8 +364,7 @@ public enum Instrument {
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED,
             "{subscription}",
-            "Subscriptions of the cluster that differ from the source and could not be changed; reported by the broker that"
-                    + " applies them"),
+            "Subscriptions of the cluster that differed from this broker's source after the last comparison"),
     SUBSCRIPTIONS_LAST_SUCCESS(
             "ClientMetricsSubscriptionLastSuccessTimeMs",
             "client_telemetry.subscription.last_success.time",

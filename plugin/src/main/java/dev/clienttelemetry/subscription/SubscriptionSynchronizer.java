@@ -36,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
@@ -46,8 +47,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the cluster's subscriptions equal to what a ConfigProvider supplies. Runs in every broker on one thread of its
- * own; the live broker with the lowest id applies changes, the others only check which brokers are alive. Nothing here delays or
- * fails the broker's start. If the cluster does not answer, the next comparison tries again.
+ * own; the live broker with the lowest id applies changes, and the others warn if a difference persists. Nothing here
+ * delays or fails the broker's start. If the cluster does not answer, the next comparison tries again.
  *
  * <p>If the source becomes invalid, the last valid set stays active. {@link #start} and {@link #close} may be called
  * from any thread.
@@ -86,6 +87,8 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     private boolean sourceValid;
     private long nextComparisonNanos;
     private boolean acting;
+    /** The differences that the previous comparison left to another broker. */
+    private List<SubscriptionChange> awaited = List.of();
 
     private LongSupplier clients = () -> 0;
     private @Nullable SubscriptionSet reviewed;
@@ -302,7 +305,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
                 cluster = connection.open();
             }
             if (synchronize(cluster, supplied, nodeId)) {
-                clusterLog.recovered("The cluster's subscriptions can be compared and applied again");
+                clusterLog.recovered("The cluster's subscriptions match " + path + " again");
                 if (sourceValid) {
                     lastSuccessNanos = now();
                 }
@@ -315,30 +318,45 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         }
     }
 
-    /** Returns whether the cluster's subscriptions are as supplied, as far as that is this broker's task. */
+    /** Returns whether the cluster's subscriptions are as supplied. */
     private boolean synchronize(ClusterSubscriptions cluster, SubscriptionSet supplied, int nodeId)
             throws ClusterException {
         SortedSet<Integer> live = cluster.liveBrokers();
         boolean lowest = !live.isEmpty() && live.first() == nodeId;
+        String lowestId = live.isEmpty() ? "?" : live.first().toString();
         if (lowest != acting) {
             acting = lowest;
             LOG.info(
                     lowest
                             ? "This broker applies subscriptions, because it is the live broker with the lowest id"
                             : "Broker {} applies subscriptions, not this one",
-                    live.isEmpty() ? "?" : live.first());
-        }
-        if (!lowest) {
-            driftedCount = Instrument.NOT_KNOWN;
-            return true;
+                    lowestId);
         }
         Map<String, Map<String, String>> present = cluster.read();
         List<SubscriptionChange> changes = SubscriptionChange.between(supplied, present, prune);
         driftedCount = changes.size();
+        if (!lowest) {
+            leaveTo(lowestId, changes);
+            return changes.isEmpty();
+        }
         boolean complete = changes.isEmpty() || apply(cluster, changes);
         // Clients spread over the brokers evenly.
         review(prune ? supplied : supplied.with(present), clients.getAsLong() * live.size());
         return complete;
+    }
+
+    /** Gives the acting broker until the next comparison to apply changes. That broker may not have the plugin at all. */
+    private void leaveTo(String actingId, List<SubscriptionChange> changes) {
+        if (!changes.isEmpty() && changes.equals(awaited)) {
+            String names = changes.stream().map(SubscriptionChange::name).collect(Collectors.joining(", "));
+            failed(
+                    clusterLog,
+                    "The cluster's subscriptions differ from " + path + ": " + Quoted.text(names)
+                            + ". Only the live broker with the lowest id applies subscriptions, and broker " + actingId
+                            + " has not done so. Give that broker the plugin with the same settings and subscriptions,"
+                            + " and check its log. Alternatively, run client-metrics apply");
+        }
+        awaited = changes;
     }
 
     private boolean apply(ClusterSubscriptions cluster, List<SubscriptionChange> changes) throws ClusterException {

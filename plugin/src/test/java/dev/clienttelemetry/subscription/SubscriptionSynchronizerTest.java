@@ -146,11 +146,50 @@ class SubscriptionSynchronizerTest {
         cluster.live = new TreeSet<>(List.of(1, 2, 3));
         synchronizer.round(2);
         synchronizer.round(2);
-        assertThat(cluster.calls).isEqualTo(Map.of("liveBrokers", 1));
+        assertThat(cluster.calls).containsKey("liveBrokers").doesNotContainKey("apply");
 
         cluster.live.remove(1);
         synchronizer.round(2);
         assertThat(cluster.subscriptions).containsKey("a");
+    }
+
+    /** The plugin is tried on one broker, which does not have the lowest id. */
+    @Test
+    void warnsAndReportsNoSuccessIfTheLowestBrokerDoesNotApplyTheSource() throws Exception {
+        write("{name: a, metrics: [x]}, {name: b, metrics: [x]}");
+        cluster.live = new TreeSet<>(List.of(1, 2, 3));
+        try (CapturedLog log = new CapturedLog()) {
+            synchronizer.start("2", metrics, () -> 0);
+            await().until(() -> cluster.calls.getOrDefault("liveBrokers", 0) > 3);
+
+            assertThat(value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS)).isEqualTo(Instrument.NOT_KNOWN);
+            assertThat(value(Instrument.SUBSCRIPTIONS_DRIFTED)).isEqualTo(2);
+            assertThat(log.lines("WARN "))
+                    .singleElement()
+                    .asString()
+                    .contains("differ from " + file, "a, b", "broker 1", "lowest id", "client-metrics apply");
+            assertThat(cluster.subscriptions).isEmpty();
+
+            cluster.subscriptions.putAll(Map.of("a", Map.of("metrics", "x"), "b", Map.of("metrics", "x")));
+            await().until(() -> value(Instrument.SUBSCRIPTIONS_LAST_SUCCESS) == 7_000_000);
+            assertThat(value(Instrument.SUBSCRIPTIONS_DRIFTED)).isZero();
+        }
+    }
+
+    @Test
+    void givesTheLowestBrokerOneComparisonToApplyEachChange() throws Exception {
+        cluster.live = new TreeSet<>(List.of(0, 1));
+        try (CapturedLog log = new CapturedLog()) {
+            write("{name: a, metrics: [x]}");
+            round();
+            cluster.subscriptions.put("a", Map.of("metrics", "x"));
+            write("{name: a, metrics: [y]}");
+            round();
+            cluster.subscriptions.put("a", Map.of("metrics", "y"));
+            round();
+
+            assertThat(log.lines("WARN ")).isEmpty();
+        }
     }
 
     @Test
@@ -406,7 +445,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void knowsNoDriftWhileTheClusterIsAwayOrAnotherBrokerActs() throws Exception {
+    void knowsNoDriftWhileTheClusterIsUnreachable() throws Exception {
         write("{name: a, metrics: [x]}");
         cluster.refused.put("a", "not allowed");
         synchronizer.start("1", metrics, () -> 0);
@@ -416,9 +455,6 @@ class SubscriptionSynchronizerTest {
         await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == Instrument.NOT_KNOWN);
         cluster.failure = null;
         await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == 1);
-
-        cluster.live = new TreeSet<>(List.of(0, 1));
-        await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == Instrument.NOT_KNOWN);
     }
 
     /** The cluster is compared with the last good set all the same, and equal to it. */
