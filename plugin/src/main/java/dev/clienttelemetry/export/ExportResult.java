@@ -35,6 +35,8 @@ public record ExportResult(
         TOO_LARGE,
         /** The backend will never take this push, because it is too large. */
         RECORD_TOO_LARGE,
+        /** The backend has reached a limit, possibly because of the content. To be retried like a timeout. */
+        OVER_LIMIT,
         /** The endpoint refuses any content: credentials, address or protocol are wrong. */
         ENDPOINT_REFUSES,
         /** Cancelled, because the plugin stops. */

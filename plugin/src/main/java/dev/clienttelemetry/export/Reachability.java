@@ -113,7 +113,7 @@ public final class Reachability {
                     reachable();
                 }
             }
-            case RETRY, TIMEOUT, ENDPOINT_REFUSES -> {
+            case RETRY, TIMEOUT, OVER_LIMIT, ENDPOINT_REFUSES -> {
                 if (processed == processedBefore) {
                     if (!ownMetrics) {
                         pushesFail = true;

@@ -148,6 +148,28 @@ class DeliveryTest {
     }
 
     @Test
+    void aRateLimitWithoutRetryInfoNeitherShrinksBatchesNorDropsPushes() throws IOException {
+        List<Integer> pushesPerRequest = new CopyOnWriteArrayList<>();
+        try (OtlpReceiver receiver = OtlpReceiver.start(request -> {})) {
+            receiver.answerWith(request -> {
+                pushesPerRequest.add(request.points().size());
+                return pushesPerRequest.size() == 1
+                        ? new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("rate limit exceeded"), null)
+                        : Answer.ACCEPT;
+            });
+            for (int number = 0; number < 20; number++) {
+                push(1, number);
+            }
+
+            start(Transport.GRPC, receiver.grpcPort(), 100_000, Map.of());
+
+            await().atMost(Duration.ofSeconds(60)).until(() -> buffer.pushes() == 0);
+            assertThat(pushesPerRequest).containsExactly(20, 20);
+            assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();
+        }
+    }
+
+    @Test
     void onlyTheRefusedPushIsDropped() throws IOException {
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {})) {
             receiver.answerWith(request -> {

@@ -85,7 +85,7 @@ class GrpcBackendIT {
     }
 
     @Test
-    void anExhaustedBackendThatDoesNotSayWhenLosesOnlyWhatItRefuses() throws Exception {
+    void onlyThePushThatIsTooLargeForTheBackendIsDropped() throws Exception {
         try (KafkaProducer<String, String> good = broker.producer("good");
                 RawClient poison = new RawClient(broker.cluster().bootstrapServers(), "poison")) {
             Uuid id = good.clientInstanceId(BrokerWithPlugin.ARRIVAL);
@@ -96,14 +96,14 @@ class GrpcBackendIT {
                     return Answer.ACCEPT;
                 }
                 refused.incrementAndGet();
-                return new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("too many lies"), null);
+                return new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("the lies are too large"), null);
             });
             poison.subscribe();
 
             assertThat(poison.push(Lies.payload())).isEqualTo(Errors.NONE);
 
             await().atMost(BrokerWithPlugin.ARRIVAL)
-                    .until(() -> broker.node().log().contains("too many lies"));
+                    .until(() -> broker.node().log().contains("the lies are too large"));
             broker.awaitNextPush(id);
             int afterItsDrop = refused.get();
             broker.awaitNextPush(id);

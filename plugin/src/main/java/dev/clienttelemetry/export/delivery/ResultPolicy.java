@@ -125,7 +125,7 @@ final class ResultPolicy {
         switch (result.outcome()) {
             case ACCEPTED -> accepted(batch, result, now);
             case RETRY, STALE_CONNECTION -> retry(delivery, result, now);
-            case TIMEOUT -> timedOut(delivery, result, inFlight, now);
+            case TIMEOUT, OVER_LIMIT -> timedOut(delivery, result, inFlight, now);
             case CONTENT_REFUSED -> refused(batch, result, now);
             case TOO_LARGE -> tooLarge(batch, result, now);
             case RECORD_TOO_LARGE -> dropTooLarge(batch, PushDropReason.RECORD_TOO_LARGE, result.detail(), now);
@@ -200,7 +200,7 @@ final class ResultPolicy {
     /**
      * Never drops, because the backend may only be slow. After the second timeout the batch is split, because its size or
      * one of its items may be the cause. If nothing else was accepted meanwhile, the endpoint may be down, so there are
-     * no more parts than parallel requests.
+     * no more parts than parallel requests. A backend that is over an unknown limit is treated in the same way.
      */
     private void timedOut(Delivery delivery, ExportResult result, int inFlight, long now) {
         Batch batch = delivery.batch;
@@ -216,12 +216,15 @@ final class ResultPolicy {
             // Each pause doubles the time since the first attempt.
             delivery.dueNanos = now + Math.max(backOff, now - batch.firstAttemptNanos());
             String item = batch.first().describe();
+            String remedy = result.outcome() == Outcome.TIMEOUT
+                    ? ". Check the backend's load, or raise otel.exporter.otlp.timeout"
+                    : ". Raise the backend's limit, or export fewer metrics";
             queue.park(batch);
             postponed.add(delivery);
             log.warn(
                     "slow",
-                    () -> "Requests with " + item + " time out and are retried: " + result.detail()
-                            + ". Check the backend's load, or raise otel.exporter.otlp.timeout");
+                    () -> "Requests with " + item + (result.outcome() == Outcome.TIMEOUT ? " time out" : " exceed a limit")
+                            + " and are retried: " + result.detail() + remedy);
         } else if (again && batch.sources() > 1 && (others == 0 || others + 2 <= settings.requestsInFlightMax())) {
             split(batch, true, delivery.attempts + 1, now + backOff);
         } else {

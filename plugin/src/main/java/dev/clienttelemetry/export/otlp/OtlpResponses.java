@@ -14,6 +14,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class OtlpResponses {
     private static final String RETRY_INFO = "/google.rpc.RetryInfo";
+
+    /** gRPC has one code for quotas and for oversized messages. Only the texts of its libraries tell them apart. */
+    private static final Pattern MESSAGE_TOO_LARGE =
+            Pattern.compile("larger than|too large|exceeds (the )?max[a-z ]* size", Pattern.CASE_INSENSITIVE);
 
     private static final int CANCELLED = 1;
     private static final int INVALID_ARGUMENT = 3;
@@ -124,9 +129,14 @@ final class OtlpResponses {
             }
             case RESOURCE_EXHAUSTED -> {
                 retryAfterNanos = retryInfoNanos(details);
-                outcome = retryAfterNanos == ExportResult.NO_RETRY_AFTER
-                        ? ExportResult.Outcome.TOO_LARGE
-                        : ExportResult.Outcome.RETRY;
+                if (retryAfterNanos != ExportResult.NO_RETRY_AFTER) {
+                    outcome = ExportResult.Outcome.RETRY;
+                } else if (MESSAGE_TOO_LARGE.matcher(message).find()) {
+                    outcome = ExportResult.Outcome.TOO_LARGE;
+                } else {
+                    // OTLP recommends dropping the data, but the same rate limit over HTTP (429) is retried.
+                    outcome = ExportResult.Outcome.OVER_LIMIT;
+                }
             }
             case INVALID_ARGUMENT -> outcome = ExportResult.Outcome.CONTENT_REFUSED;
             case PERMISSION_DENIED, UNAUTHENTICATED -> {

@@ -12,6 +12,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.export.ExportResult.Outcome;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.Unrestricted;
@@ -22,6 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** How the push is found that a backend refuses or hangs on. */
 class BlameTest extends DeliveryFixture {
@@ -187,8 +190,9 @@ class BlameTest extends DeliveryFixture {
         assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isEqualTo(2);
     }
 
-    @Test
-    void pushesThatAlwaysTimeOutHoldUpNoOthersAndExpire() {
+    @ParameterizedTest
+    @EnumSource(names = {"TIMEOUT", "OVER_LIMIT"})
+    void pushesThatAlwaysFailHoldUpNoOthersAndExpire(Outcome failure) {
         exporter = exporter(100, 8, 900_000);
         for (char client = 'a'; client < 'u'; client++) {
             push(client + "!");
@@ -199,7 +203,7 @@ class BlameTest extends DeliveryFixture {
             push("z" + second);
             stepAfter(1000);
             requests.answerAll(pushes -> !pushes.contains("!"), ACCEPTED);
-            requests.answerAll(pushes -> true, TIMEOUT);
+            requests.answerAll(pushes -> true, failure);
             if (second == 300) {
                 assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isGreaterThan(290);
             }

@@ -6,6 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static dev.clienttelemetry.export.ExportResult.NO_RETRY_AFTER;
 import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.OVER_LIMIT;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TOO_LARGE;
@@ -84,7 +85,7 @@ class OtlpResponsesTest {
         "5, NOT_FOUND, ENDPOINT_REFUSES, endpoint",
         "6, ALREADY_EXISTS, ENDPOINT_REFUSES, log",
         "7, PERMISSION_DENIED, ENDPOINT_REFUSES, headers",
-        "8, RESOURCE_EXHAUSTED, TOO_LARGE,",
+        "8, RESOURCE_EXHAUSTED, OVER_LIMIT,",
         "9, FAILED_PRECONDITION, ENDPOINT_REFUSES, log",
         "10, ABORTED, RETRY,",
         "11, OUT_OF_RANGE, RETRY,",
@@ -99,6 +100,22 @@ class OtlpResponsesTest {
         assertThat(OtlpResponses.grpc(code, "words", null))
                 .isEqualTo(ExportResult.of(outcome, name, "gRPC " + name + ": words" + remedy(remedy)));
         assertThat(OtlpResponses.grpc(code, "", null).detail()).isEqualTo("gRPC " + name + remedy(remedy));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "grpc: received message larger than max (4582597 vs. 4194304) | TOO_LARGE",
+        "grpc: received message after decompression larger than max 4194304 | TOO_LARGE",
+        "gRPC message exceeds maximum size 4194304: 5000000 | TOO_LARGE",
+        "Received message exceeds the maximum configured message size. | TOO_LARGE",
+        "Payload Too Large | TOO_LARGE",
+        "ingestion rate limit of 15000000 bytes exceeded while adding 2000000 bytes | OVER_LIMIT",
+        "the rate exceeds the maximum of 100 requests per second | OVER_LIMIT",
+        "Quota exceeded | OVER_LIMIT",
+        "Too Many Requests | OVER_LIMIT"
+    })
+    void onlyAMessageAboutTheSizeMeansTooLarge(String message, ExportResult.Outcome outcome) {
+        assertThat(OtlpResponses.grpc(8, message, null).outcome()).isEqualTo(outcome);
     }
 
     @ParameterizedTest
@@ -154,7 +171,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void resourceExhaustedIsRetriedOnlyWithRetryInfo() {
+    void resourceExhaustedAsksForAPauseOnlyWithRetryInfo() {
         String withInfo = details(com.google.rpc.RetryInfo.newBuilder()
                 .setRetryDelay(
                         com.google.protobuf.Duration.newBuilder().setSeconds(2).setNanos(5))
@@ -164,8 +181,8 @@ class OtlpResponsesTest {
 
         assertThat(OtlpResponses.grpc(8, "", withInfo).outcome()).isEqualTo(RETRY);
         assertThat(OtlpResponses.grpc(8, "", withInfo).retryAfterNanos()).isEqualTo(2_000_000_005L);
-        assertThat(OtlpResponses.grpc(8, "", other).outcome()).isEqualTo(TOO_LARGE);
-        assertThat(OtlpResponses.grpc(8, "", "not base64!").outcome()).isEqualTo(TOO_LARGE);
+        assertThat(OtlpResponses.grpc(8, "", other).outcome()).isEqualTo(OVER_LIMIT);
+        assertThat(OtlpResponses.grpc(8, "", "not base64!").outcome()).isEqualTo(OVER_LIMIT);
     }
 
     @Test
