@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Names the aggregates of a client's metric.
  *
- * <p>Clients choose their names, but two exported names never collide, also in Prometheus: a name has only letters,
+ * <p>Clients choose their names, but two exported names never collide in OTLP or in a scrape: a name has only letters,
  * digits and single dots, and its last segment determines its type. The prefix keeps queries for the metrics of
  * instances from matching those of applications.
  *

@@ -94,6 +94,9 @@ class PrometheusIT {
                                 .values())
                         .hasSize(1);
             });
+            String percentile = documentedPercentileQuery();
+            await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(prometheus.query(percentile + " >= 0").values())
+                    .hasSize(1));
             // Only advice on style: Kafka's names have units such as "ns", and the suffix of histograms prevents
             // collisions.
             assertThat(promtoolFinds(binaries, directory, port).lines())
@@ -120,6 +123,15 @@ class PrometheusIT {
                 again.bind(new InetSocketAddress(InetAddress.getByName("localhost"), port));
             }
         }
+    }
+
+    /** Returns the page's query for Prometheus, for the histogram of this test. */
+    private static String documentedPercentileQuery() throws IOException {
+        return Files.readAllLines(Path.of("../src/site/markdown/applications.md")).stream()
+                .filter(line -> line.startsWith("histogram_quantile") && line.contains("kafka_application_"))
+                .findFirst()
+                .orElseThrow()
+                .replace("org_apache_kafka_consumer_fetch_manager_fetch_latency_avg", LATENCY.replace('.', '_'));
     }
 
     /** Returns the JVM option for the real agent, whose HTTP server starts before the plugin's. */
