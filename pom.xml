@@ -62,11 +62,14 @@
         <it.forks>4</it.forks>
         <!-- For JVMs that live for minutes, starting fast matters more than running fast. JavaProcess explains the
              options. Brokers still verify the packaged classes. The key stores of tests need no slow encryption. -->
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m -XX:MarkSweepAlwaysCompactCount=2
+        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m
             -XX:-UsePerfData -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
             -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
             -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1
             -Dkeystore.pkcs12.macIterationCount=1</argLine>
+        <!-- Modules that count their memory are tested with Kafka's default collector, and with the region size of its
+             default heap of 1 GiB. Without the last option, a full collection leaves some garbage in place. -->
+        <test.g1>-XX:-UseSerialGC -XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MarkSweepDeadRatio=0</test.g1>
         <!-- Kafka's versions for MatrixIT, directories of more JDKs for them, and the page that it writes. -->
         <matrix>3.7.2,4.4.0</matrix>
         <matrix.jdks/>

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.gateway;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.memory.HeapSize;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -81,6 +82,6 @@ public final class PendingPayloads {
     }
 
     private static long cost(ByteBuffer payload) {
-        return (long) payload.remaining() + REQUEST_BYTES;
+        return HeapSize.ofArray(payload.remaining()) + REQUEST_BYTES;
     }
 }

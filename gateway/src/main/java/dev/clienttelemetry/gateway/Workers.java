@@ -5,6 +5,7 @@
 package dev.clienttelemetry.gateway;
 
 import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.memory.HeapSize;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -93,9 +94,11 @@ public final class Workers implements AutoCloseable {
             refused.increment();
             return Optional.empty();
         }
-        long bytes = (long) payloadBytes + REQUEST_BYTES;
+        long bytes = HeapSize.ofArray(payloadBytes) + REQUEST_BYTES;
         int requests = waitingRequests.incrementAndGet();
-        if (waitingBytes.addAndGet(bytes) > maxBytes + REQUEST_BYTES || requests > maxRequests) {
+        // A single payload of the largest permitted size may occupy more heap than the bound, and must still be served.
+        boolean full = waitingBytes.addAndGet(bytes) > maxBytes + REQUEST_BYTES && requests > 1;
+        if (full || requests > maxRequests) {
             release(lane, bytes);
             refused.increment();
             return Optional.empty();

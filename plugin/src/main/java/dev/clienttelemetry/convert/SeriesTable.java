@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import dev.clienttelemetry.memory.HeapSize;
 import java.util.Arrays;
 
 /**
@@ -138,7 +139,7 @@ final class SeriesTable {
     }
 
     private static long bytesFor(int capacity) {
-        return OBJECT_BYTES + (long) Long.BYTES * ROW * capacity + (long) Integer.BYTES * slots(capacity);
+        return OBJECT_BYTES + HeapSize.ofArray((long) Long.BYTES * ROW * capacity) + HeapSize.ofArray((long) Integer.BYTES * slots(capacity));
     }
 
     /** Returns the length of an index that is at most three quarters full. */

@@ -81,7 +81,8 @@ class BoundsTest {
         for (int i = 1; i <= count; i++) {
             table.add(random.nextLong(), random.nextLong());
             if (i >= 20) {
-                assertThat(table.bytes()).as("%d series", i).isLessThanOrEqualTo(96L * i);
+                // G1 needs up to twice the size of a large array.
+                assertThat(table.bytes()).as("%d series", i).isLessThanOrEqualTo((i <= 1_000 ? 96L : 192L) * i);
             }
         }
     }

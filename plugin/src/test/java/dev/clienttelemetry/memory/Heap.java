@@ -4,31 +4,26 @@
  */
 package dev.clienttelemetry.memory;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.util.List;
 
-/** Measures the heap of the test's JVM. */
+/** Measures the heap of the test's JVM, which must use G1, as Kafka does by default. */
 public final class Heap {
-    /** The other full collections leave some garbage in place. */
-    private static final int COLLECTIONS_PER_COMPACTION =
-            Integer.parseInt(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .getVMOption("MarkSweepAlwaysCompactCount")
-                    .getValue());
-
     private Heap() {}
 
-    /** Returns the bytes of reachable objects. */
+    /** Returns the bytes of reachable objects. A humongous object counts with all its regions. */
     public static long retainedBytes() {
-        long least = Long.MAX_VALUE;
-        for (int i = 0; i < COLLECTIONS_PER_COMPACTION; i++) {
-            System.gc();
-            long bytes = ManagementFactory.getMemoryPoolMXBeans().stream()
-                    .filter(pool -> pool.getType() == MemoryType.HEAP)
-                    .mapToLong(pool -> pool.getCollectionUsage().getUsed())
-                    .sum();
-            least = Math.min(least, bytes);
-        }
-        return least;
+        List<MemoryPoolMXBean> pools = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .toList();
+        assertThat(pools).extracting(MemoryPoolMXBean::getName).contains("G1 Old Gen");
+        // Objects that wait for a cleaner or a finalizer survive the first collection.
+        System.gc();
+        System.gc();
+        return pools.stream().mapToLong(pool -> pool.getCollectionUsage().getUsed()).sum();
     }
 }

@@ -68,7 +68,7 @@ public final class ExportBuffer {
 
     /** Returns the heap that a pending push retains, including the texts whose length its client chooses. */
     static long cost(int size, Client client) {
-        return OVERHEAD_BYTES + size + HeapSize.of(client);
+        return OVERHEAD_BYTES + HeapSize.ofArray(size) + HeapSize.of(client);
     }
 
     /** Adds the queue of an exporter. To be called for all exporters before the first item. */

@@ -7,6 +7,7 @@ package dev.clienttelemetry.export.queue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.memory.HeapSize;
 import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.Shares;
 import dev.clienttelemetry.metrics.Instrument;
@@ -78,7 +79,7 @@ public final class Intake {
 
     private boolean isFullFor(int size) {
         long backlog = bytes.get();
-        return backlog > 0 && backlog + size > buffer.maxBytes() / 2;
+        return backlog > 0 && backlog + HeapSize.ofArray(size) > buffer.maxBytes() / 2;
     }
 
     /**

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.memory.HeapSize;
 import dev.clienttelemetry.memory.Owner;
 import io.opentelemetry.exporter.internal.otlp.metrics.LowAllocationMetricsRequestMarshaler;
 import io.opentelemetry.sdk.metrics.data.MetricData;
@@ -57,7 +58,7 @@ public record MetricsSnapshot(
 
     @Override
     public long cost() {
-        return ExportBuffer.OVERHEAD_BYTES + size();
+        return ExportBuffer.OVERHEAD_BYTES + HeapSize.ofArray(size());
     }
 
     @Override

@@ -134,7 +134,7 @@ public final class TopicExporter implements Exporter {
 
     @Override
     public Descriptor descriptor() {
-        return new Descriptor("topic", "the topic " + settings.name(), null, false, settings.bufferMemory());
+        return new Descriptor("topic", "the topic " + settings.name(), null, false, settings.producerHeapBytes());
     }
 
     /** Accepts every instance, but no application metrics, because readers of the topic aggregate by themselves. */

@@ -85,11 +85,11 @@ public record TopicSettings(
         settings.put(ProducerConfig.ACKS_CONFIG, "all");
         settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, "0");
         long bytes = number(settings, ProducerConfig.BUFFER_MEMORY_CONFIG);
-        if (bytes > bufferMaxBytes / 2) {
+        if (bytes > bufferMaxBytes / 4) {
             throw new ConfigException(
                     PREFIX + ProducerConfig.BUFFER_MEMORY_CONFIG,
                     bytes,
-                    "must be at most " + bufferMaxBytes / 2 + ", half of client.telemetry.buffer.max.bytes");
+                    "must be at most " + bufferMaxBytes / 4 + ", a quarter of client.telemetry.buffer.max.bytes");
         }
         return settings;
     }
@@ -102,9 +102,12 @@ public record TopicSettings(
         }
     }
 
-    /** Returns the memory that the producer may use for records, in bytes. */
-    long bufferMemory() {
-        return number(producer, ProducerConfig.BUFFER_MEMORY_CONFIG);
+    /**
+     * Returns the heap that the producer's records may occupy, in bytes. {@code buffer.memory} counts only the length
+     * of each record's array, and G1 needs up to twice that for a large array.
+     */
+    long producerHeapBytes() {
+        return 2 * number(producer, ProducerConfig.BUFFER_MEMORY_CONFIG);
     }
 
     /**

@@ -46,16 +46,27 @@ class TopicSettingsTest {
 
         assertThat(producer.getString("compression.type")).isEqualTo("lz4");
         assertThat(producer.getInt("delivery.timeout.ms")).isEqualTo(40_005);
-        assertThat(settings(Map.of("buffer.memory", "1048576")).bufferMemory()).isEqualTo(1 << 20);
+        assertThat(settings(Map.of("buffer.memory", "1048576")).producerHeapBytes()).isEqualTo(2 << 20);
     }
 
     @Test
     void theProducersMemoryIsAPartOfThePlugins() {
         assertThat(TopicSettings.producer(Map.of(), 1 << 20)).containsEntry("buffer.memory", "262144");
-        assertThatThrownBy(() -> TopicSettings.producer(Map.of("buffer.memory", "33554433"), BUFFER))
+        assertThatThrownBy(() -> TopicSettings.producer(Map.of("buffer.memory", "16777217"), BUFFER))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("client.telemetry.producer.buffer.memory")
-                .hasMessageContaining("half of client.telemetry.buffer.max.bytes");
+                .hasMessageContaining("a quarter of client.telemetry.buffer.max.bytes");
+    }
+
+    /** The producer allocates an array for each large record, and counts only its length. */
+    @Test
+    void theBufferReservesTheRegionsThatLargeRecordsOccupy() {
+        int recordBytes = 530_000;
+        long records = (8 << 20) / recordBytes;
+
+        try (TopicExporter exporter = TopicExporter.open(settings(Map.of()), () -> null)) {
+            assertThat(exporter.descriptor().memoryBytes()).isGreaterThanOrEqualTo(records << 20);
+        }
     }
 
     @ParameterizedTest
