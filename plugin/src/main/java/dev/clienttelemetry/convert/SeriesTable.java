@@ -139,7 +139,9 @@ final class SeriesTable {
     }
 
     private static long bytesFor(int capacity) {
-        return OBJECT_BYTES + HeapSize.ofArray((long) Long.BYTES * ROW * capacity) + HeapSize.ofArray((long) Integer.BYTES * slots(capacity));
+        return OBJECT_BYTES
+                + HeapSize.ofArray((long) Long.BYTES * ROW * capacity)
+                + HeapSize.ofArray((long) Integer.BYTES * slots(capacity));
     }
 
     /** Returns the length of an index that is at most three quarters full. */

@@ -95,7 +95,8 @@ class PrometheusIT {
                         .hasSize(1);
             });
             String percentile = documentedPercentileQuery();
-            await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(prometheus.query(percentile + " >= 0").values())
+            await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(
+                            prometheus.query(percentile + " >= 0").values())
                     .hasSize(1));
             // Only advice on style: Kafka's names have units such as "ns", and the suffix of histograms prevents
             // collisions.

@@ -24,6 +24,8 @@ public final class Heap {
         // Objects that wait for a cleaner or a finalizer survive the first collection.
         System.gc();
         System.gc();
-        return pools.stream().mapToLong(pool -> pool.getCollectionUsage().getUsed()).sum();
+        return pools.stream()
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
     }
 }

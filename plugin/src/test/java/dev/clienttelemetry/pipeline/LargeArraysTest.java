@@ -70,7 +70,8 @@ class LargeArraysTest {
         pushFromEachInstance(gaugesAboveHalfARegion());
         // An instance's pushes are converted in order, so these empty pushes are counted last.
         pushFromEachInstance(counters(0));
-        await().pollInterval(Duration.ofMillis(2)).until(() -> pipeline.shown.value(Instrument.PUSHES_EMPTY) == INSTANCES);
+        await().pollInterval(Duration.ofMillis(2))
+                .until(() -> pipeline.shown.value(Instrument.PUSHES_EMPTY) == INSTANCES);
 
         assertRetainsAtMostTheCountedBytes();
     }

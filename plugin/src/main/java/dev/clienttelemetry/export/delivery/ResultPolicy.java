@@ -223,7 +223,8 @@ final class ResultPolicy {
             postponed.add(delivery);
             log.warn(
                     "slow",
-                    () -> "Requests with " + item + (result.outcome() == Outcome.TIMEOUT ? " time out" : " exceed a limit")
+                    () -> "Requests with " + item
+                            + (result.outcome() == Outcome.TIMEOUT ? " time out" : " exceed a limit")
                             + " and are retried: " + result.detail() + remedy);
         } else if (again && batch.sources() > 1 && (others == 0 || others + 2 <= settings.requestsInFlightMax())) {
             split(batch, true, delivery.attempts + 1, now + backOff);

@@ -132,8 +132,8 @@ final class OtlpConnections {
             }
             limitedLog.warn(
                     "tls",
-                    "Cannot load the changed TLS files " + tls.paths()
-                            + ", so the previous ones stay in use: " + Causes.text(e));
+                    "Cannot load the changed TLS files " + tls.paths() + ", so the previous ones stay in use: "
+                            + Causes.text(e));
         }
     }
 

@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 record TlsFiles(
         @Nullable Path trusted,
         @Nullable Path chain,
-        @Nullable Path key, boolean usesTrusted, boolean usesKey) {
+        @Nullable Path key,
+        boolean usesTrusted,
+        boolean usesKey) {
     private static final String CERTIFICATES = "the path of a readable file with X.509 certificates in PEM";
     private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM"
             + " (openssl pkcs8 -topk8 -nocrypt). otel.exporter.otlp.client.certificate must have the key's"

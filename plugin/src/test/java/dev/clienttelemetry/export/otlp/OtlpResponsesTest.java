@@ -9,7 +9,6 @@ import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
 import static dev.clienttelemetry.export.ExportResult.Outcome.OVER_LIMIT;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
-import static dev.clienttelemetry.export.ExportResult.Outcome.TOO_LARGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -103,17 +102,19 @@ class OtlpResponsesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "grpc: received message larger than max (4582597 vs. 4194304) | TOO_LARGE",
-        "grpc: received message after decompression larger than max 4194304 | TOO_LARGE",
-        "gRPC message exceeds maximum size 4194304: 5000000 | TOO_LARGE",
-        "Received message exceeds the maximum configured message size. | TOO_LARGE",
-        "Payload Too Large | TOO_LARGE",
-        "ingestion rate limit of 15000000 bytes exceeded while adding 2000000 bytes | OVER_LIMIT",
-        "the rate exceeds the maximum of 100 requests per second | OVER_LIMIT",
-        "Quota exceeded | OVER_LIMIT",
-        "Too Many Requests | OVER_LIMIT"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "grpc: received message larger than max (4582597 vs. 4194304) | TOO_LARGE",
+                "grpc: received message after decompression larger than max 4194304 | TOO_LARGE",
+                "gRPC message exceeds maximum size 4194304: 5000000 | TOO_LARGE",
+                "Received message exceeds the maximum configured message size. | TOO_LARGE",
+                "Payload Too Large | TOO_LARGE",
+                "ingestion rate limit of 15000000 bytes exceeded while adding 2000000 bytes | OVER_LIMIT",
+                "the rate exceeds the maximum of 100 requests per second | OVER_LIMIT",
+                "Quota exceeded | OVER_LIMIT",
+                "Too Many Requests | OVER_LIMIT"
+            })
     void onlyAMessageAboutTheSizeMeansTooLarge(String message, ExportResult.Outcome outcome) {
         assertThat(OtlpResponses.grpc(8, message, null).outcome()).isEqualTo(outcome);
     }

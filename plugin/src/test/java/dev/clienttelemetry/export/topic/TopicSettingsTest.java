@@ -46,7 +46,8 @@ class TopicSettingsTest {
 
         assertThat(producer.getString("compression.type")).isEqualTo("lz4");
         assertThat(producer.getInt("delivery.timeout.ms")).isEqualTo(40_005);
-        assertThat(settings(Map.of("buffer.memory", "1048576")).producerHeapBytes()).isEqualTo(2 << 20);
+        assertThat(settings(Map.of("buffer.memory", "1048576")).producerHeapBytes())
+                .isEqualTo(2 << 20);
     }
 
     @Test
