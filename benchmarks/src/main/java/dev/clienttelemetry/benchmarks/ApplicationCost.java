@@ -41,7 +41,7 @@ public final class ApplicationCost {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final ClientInstances instances = Unrestricted.instances(System::nanoTime);
     private final ClientPushReader reader = new ClientPushReader(Host.SETTINGS, metrics);
-    private final PushConverter converter = new PushConverter(Host.SETTINGS, metrics);
+    private final PushConverter converter = Host.converter(metrics);
     private final ApplicationMetrics applications;
     private final ApplicationInput input;
     private final RecordedPush source;
@@ -116,7 +116,7 @@ public final class ApplicationCost {
             if (instance == null) {
                 instance = instances.pushed(1, i, client("app" + i % names, i), 60_000, false);
             }
-            try (Push push = reader.read(instance, instance.client(), payload, source.epochNanos(0))) {
+            try (Push push = reader.read(instance, instance.client(), payload)) {
                 if (add) {
                     input.add(instance, instance.client(), push);
                 }

@@ -59,7 +59,7 @@ public class ConversionBenchmark {
     @Setup
     public void setUp() {
         pushes = new RecordedPush(payload);
-        converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
+        converter = Host.converter(new TelemetryMetrics());
         ClientInstances registry = Unrestricted.instances(System::nanoTime);
         instances = new ClientInstance[clients];
         for (int i = 0; i < clients; i++) {
@@ -88,7 +88,7 @@ public class ConversionBenchmark {
         ClientInstance instance = instances[(int) (number % clients)];
         byte[] push = next();
         PushCheck.check(push, push.length);
-        return converter.convert(instance, Host.CLIENT, push, pushes.epochNanos(number / clients));
+        return converter.convert(instance, Host.CLIENT, push, System.nanoTime());
     }
 
     /** The baseline. */

@@ -4,6 +4,10 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.convert.Timestamps;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
@@ -36,4 +40,14 @@ final class Host {
             ApplicationRules.BUILT_IN);
 
     private Host() {}
+
+    /**
+     * Returns a converter whose clock gains two seconds with each push. With the real clock, a benchmark would push so
+     * often that the converter dropped the pushes.
+     */
+    static PushConverter converter(TelemetryMetrics metrics) {
+        long[] gainedMillis = {0};
+        HostClock clock = new HostClock(() -> System.currentTimeMillis() + (gainedMillis[0] += 2000), System::nanoTime);
+        return new PushConverter(SETTINGS, metrics, new Timestamps(clock));
+    }
 }

@@ -117,11 +117,11 @@ public final class WholePath {
     }
 
     private static long pointsOfSteadyPush(RecordedPush pushes) {
-        PushConverter converter = new PushConverter(Host.SETTINGS, new TelemetryMetrics());
+        PushConverter converter = Host.converter(new TelemetryMetrics());
         ClientInstance instance = Unrestricted.instances(System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
-        converter.convert(instance, Host.CLIENT, pushes.push(0), pushes.epochNanos(0));
+        converter.convert(instance, Host.CLIENT, pushes.push(0), System.nanoTime());
         return converter
-                .convert(instance, Host.CLIENT, pushes.push(1), pushes.epochNanos(1))
+                .convert(instance, Host.CLIENT, pushes.push(1), System.nanoTime())
                 .points();
     }
 

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds pushes to the metrics of their applications. For one thread: each worker has its own.
  *
- * <p>A push is added unless it repeats the instance's previous one. Baselines are left out. A gap, or a clock that was
- * set back, changes nothing.
+ * <p>Baselines are left out. Gaps and the times of the client's clock do not matter here.
  */
 public final class ApplicationInput {
     private static final List<AttributeKey<String>> SOFTWARE = List.of(
@@ -38,7 +37,6 @@ public final class ApplicationInput {
     /** Clients count in 64-bit integers. Sums of values in that range stay finite. */
     private static final double MAX_VALUE = 0x1p63;
 
-    private static final long HASH_MULTIPLIER = 0x9e3779b97f4a7c15L;
 
     private final ApplicationMetrics applications;
     private final MetricSelection selection;
@@ -80,12 +78,6 @@ public final class ApplicationInput {
             membership = new Membership();
             instance.keep(membership, Membership.BYTES);
         }
-        long hash = hash(push);
-        if (hash == membership.pushHash) {
-            dropAll(push, ApplicationDropReason.REPEAT);
-            return;
-        }
-        membership.pushHash = hash;
         while (true) {
             Application application = applications.applicationOf(instance, client);
             if (application == null) {
@@ -96,17 +88,6 @@ public final class ApplicationInput {
                 return;
             }
         }
-    }
-
-    private static long hash(Push push) {
-        long hash = push.size();
-        for (PushedMetric metric : push.metrics()) {
-            for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
-                hash = Long.rotateLeft(hash ^ Double.doubleToRawLongBits(point.doubleValue()), 29) * HASH_MULTIPLIER;
-                hash += metric.nameHash() + point.time();
-            }
-        }
-        return hash;
     }
 
     private void dropAll(Push push, ApplicationDropReason reason) {

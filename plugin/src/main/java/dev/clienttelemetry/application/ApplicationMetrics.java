@@ -45,7 +45,6 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationMetrics {
     private static final String SCOPE = "dev.clienttelemetry.application";
     private static final AttributeKey<String> SERVICE_INSTANCE_ID = AttributeKey.stringKey("service.instance.id");
-    private static final long NANOS_PER_MS = 1_000_000;
     /** Keeps an item below the 4 MiB that a gRPC server accepts by default, also with the longest names. */
     private static final int MAX_SERIES_PER_ITEM = 250;
 
@@ -96,7 +95,7 @@ public final class ApplicationMetrics {
      * @param instances the instances to count, and the state budget
      * @param metrics shows the number of applications and counts dropped points
      * @param nanoClock a monotonic clock in nanoseconds
-     * @param epochNanos the time in Unix nanoseconds
+     * @param epochNanos the time of the {@link dev.clienttelemetry.instance.HostClock} in Unix nanoseconds
      */
     public ApplicationMetrics(
             ApplicationSettings settings,
@@ -140,9 +139,7 @@ public final class ApplicationMetrics {
      * @return false if a new series was published at zero, so that its points need another interval
      */
     public boolean advance() {
-        // Two intervals never end at the same time, also if the clock stands still.
-        long start = snapshot.interval().endEpochNanos();
-        Interval interval = new Interval(start, Math.max(nowEpochNanos(), start + NANOS_PER_MS), nowNanos());
+        Interval interval = snapshot.interval().next(nowEpochNanos(), nowNanos());
         instances.forEach(ApplicationMetrics::count);
         Map<ApplicationMetric, List<ApplicationSeries.Cell>> byMetric = new TreeMap<>();
         BiConsumer<ApplicationMetric, ApplicationSeries.Cell> published = (metric, cell) ->

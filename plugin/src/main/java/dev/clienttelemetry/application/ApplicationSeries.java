@@ -39,6 +39,9 @@ final class ApplicationSeries {
     private final @Nullable RecentExtreme maximum;
     private DoubleSummaryStatistics pending = new DoubleSummaryStatistics();
     private long startEpochNanos;
+    /** The timestamp of the zero with which the series was first published. */
+    private long zeroEpochNanos;
+
     private double total;
     private long overdueAtNanos;
     private long expiresAtNanos;
@@ -112,11 +115,15 @@ final class ApplicationSeries {
         }
         total = counter ? total + samples.getSum() : cell.instances;
         cell.instances = 0;
-        startEpochNanos = Math.min(startEpochNanos, interval.endEpochNanos());
+        // After the host's clock has stepped back, the zero can lie in the future, and the backend has rejected it.
+        boolean repeatsZero = zeroEpochNanos >= interval.endEpochNanos();
+        if (previous == null || repeatsZero) {
+            startEpochNanos = Math.min(startEpochNanos, repeatsZero ? interval.startEpochNanos() : interval.endEpochNanos());
+            zeroEpochNanos = repeatsZero ? interval.repeatedZeroEpochNanos() : interval.endEpochNanos();
+        }
         double min = recent(minimum, samples.getMin(), interval);
         double max = recent(maximum, samples.getMax(), interval);
-        cell.values = new SeriesValues(
-                metric, resource, attributes, startEpochNanos, total, samples, min, max, after, before);
+        cell.values = new SeriesValues(metric, resource, attributes, startEpochNanos, repeatsZero, total, samples, min, max, after, before);
         return !zeroFirst;
     }
 

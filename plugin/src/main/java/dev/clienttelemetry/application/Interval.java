@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.application;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * An interval of application metrics that has ended.
  *
@@ -11,4 +13,22 @@ package dev.clienttelemetry.application;
  * @param endEpochNanos its end in Unix nanoseconds
  * @param endNanos its end by {@link ApplicationMetrics#nowNanos}
  */
-record Interval(long startEpochNanos, long endEpochNanos, long endNanos) {}
+record Interval(long startEpochNanos, long endEpochNanos, long endNanos) {
+    private static final long NANOS_PER_MS = 1_000_000;
+
+    /** If the previous interval ended further ahead than this, the host's clock has stepped back. */
+    private static final long MAX_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Returns the interval from the end of this one until now. It lasts at least a millisecond. */
+    Interval next(long nowEpochNanos, long nowNanos) {
+        long start = endEpochNanos - nowEpochNanos > MAX_AHEAD_NANOS
+                ? nowEpochNanos - Math.max(nowNanos - endNanos, 2 * NANOS_PER_MS)
+                : endEpochNanos;
+        return new Interval(start, Math.max(nowEpochNanos, start + NANOS_PER_MS), nowNanos);
+    }
+
+    /** Returns the timestamp of a zero that is {@linkplain SeriesValues#repeatsZero repeated} in this interval. */
+    long repeatedZeroEpochNanos() {
+        return startEpochNanos + NANOS_PER_MS;
+    }
+}

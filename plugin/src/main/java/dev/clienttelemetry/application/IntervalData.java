@@ -55,25 +55,34 @@ record IntervalData(InstrumentationScopeInfo scope, Interval interval, boolean d
                     case HISTOGRAM ->
                         ExponentialHistogramData.create(
                                 temporality,
-                                series.stream().map(this::histogram).toList());
+histograms(series));
                 };
         return new Metric(series.get(0).resource(), scope, name, "", "", type, data);
     }
 
     private List<DoublePointData> numbers(Aggregate aggregate, List<SeriesValues> series) {
-        return series.stream()
-                .map(values -> DoublePointData.create(
-                        aggregate == Aggregate.TOTAL ? start(values) : 0,
-                        interval.endEpochNanos(),
-                        values.attributes(),
-                        values.value(aggregate, delta),
-                        List.of()))
-                .toList();
+        List<DoublePointData> points = new ArrayList<>();
+        for (SeriesValues values : series) {
+            long start = aggregate == Aggregate.TOTAL ? start(values) : 0;
+            if (aggregate == Aggregate.TOTAL && !delta && values.repeatsZero()) {
+                points.add(DoublePointData.create(start, interval.repeatedZeroEpochNanos(), values.attributes(), 0, List.of()));
+            }
+            points.add(DoublePointData.create(
+                    start, interval.endEpochNanos(), values.attributes(), values.value(aggregate, delta), List.of()));
+        }
+        return points;
     }
 
-    private ExponentialHistogramPointData histogram(SeriesValues values) {
-        Buckets buckets = delta ? values.histogram().since(values.previousHistogram()) : values.histogram();
-        return buckets.point(start(values), interval.endEpochNanos(), values.attributes());
+    private List<ExponentialHistogramPointData> histograms(List<SeriesValues> series) {
+        List<ExponentialHistogramPointData> points = new ArrayList<>();
+        for (SeriesValues values : series) {
+            if (!delta && values.repeatsZero()) {
+                points.add(Buckets.EMPTY.point(start(values), interval.repeatedZeroEpochNanos(), values.attributes()));
+            }
+            Buckets buckets = delta ? values.histogram().since(values.previousHistogram()) : values.histogram();
+            points.add(buckets.point(start(values), interval.endEpochNanos(), values.attributes()));
+        }
+        return points;
     }
 
     private long start(SeriesValues values) {

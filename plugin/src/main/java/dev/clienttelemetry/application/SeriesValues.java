@@ -12,6 +12,7 @@ import java.util.DoubleSummaryStatistics;
  * The values of a series at the end of an interval. Immutable.
  *
  * @param startEpochNanos when the total and the histogram were zero
+ * @param repeatsZero whether an export must repeat the zero before these values. Scrapes do not need it
  * @param total the sum of all deltas, or the number of instances
  * @param samples the points of the latest interval that had any; empty if they are outdated
  * @param min the lowest point of the interval and of the last 1.5 push intervals
@@ -24,6 +25,7 @@ record SeriesValues(
         Resource resource,
         Attributes attributes,
         long startEpochNanos,
+        boolean repeatsZero,
         double total,
         DoubleSummaryStatistics samples,
         double min,

@@ -81,27 +81,10 @@ final class AttributeExclusion {
             return second;
         }
         if (kind == MetricKind.SUM && isMeasured(second)) {
-            add(first, second);
+            first.add(second);
         }
         second.drop();
         return first;
-    }
-
-    private static void add(PushedPoint total, PushedPoint addend) {
-        // Subtracting 1 makes 0, the absent start, later than all others.
-        boolean startsEarlier = Long.compareUnsigned(addend.startTime() - 1, total.startTime() - 1) < 0;
-        long start = startsEarlier ? addend.startTime() : total.startTime();
-        long time = Long.compareUnsigned(addend.time(), total.time()) > 0 ? addend.time() : total.time();
-        if (addend.isBaseline()) {
-            total.markBaseline();
-        }
-        long sum = total.longValue() + addend.longValue();
-        boolean overflow = ((total.longValue() ^ sum) & (addend.longValue() ^ sum)) < 0;
-        if (total.isDouble() || addend.isDouble() || overflow) {
-            total.set(start, time, Double.doubleToRawLongBits(total.doubleValue() + addend.doubleValue()), true);
-        } else {
-            total.set(start, time, sum, false);
-        }
     }
 
     private static boolean isMeasured(PushedPoint point) {

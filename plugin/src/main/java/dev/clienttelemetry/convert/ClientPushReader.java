@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads a client's push once, for application metrics and for {@link PushConverter}. It skips excluded metrics, removes
- * forged attributes, applies the {@link AllowList}, and names the instance's application. Not thread-safe.
+ * forged attributes, applies the {@link AllowList} and {@link RepeatsAndBaselines}, and names the instance's application. Not thread-safe.
  */
 public final class ClientPushReader {
     private static final Push.Omission[] OMISSIONS = Push.Omission.values();
@@ -34,8 +34,6 @@ public final class ClientPushReader {
     private final TelemetryMetrics metrics;
     private final DroppedPoints dropped;
     private final AllowList allowList;
-    private final RateLimitedLog log =
-            new RateLimitedLog(LoggerFactory.getLogger(ClientPushReader.class), System::nanoTime);
 
     /** Creates the reader of one worker. */
     public ClientPushReader(ConversionSettings settings, TelemetryMetrics metrics) {
@@ -48,12 +46,8 @@ public final class ClientPushReader {
         this.allowList = new AllowList(settings.temporality(), dropped);
     }
 
-    /**
-     * Reads a payload that {@code PushCheck} accepted. The caller closes the push.
-     *
-     * @param receivedEpochNanos when the push was received, by the host's wall clock
-     */
-    public Push read(ClientInstance instance, Client client, byte[] payload, long receivedEpochNanos) {
+    /** Reads a payload that {@code PushCheck} accepted. The caller closes the push. */
+    public Push read(ClientInstance instance, Client client, byte[] payload) {
         Push push = reader.readChecked(payload);
         int forged = push.removeReservedAttributes();
         if (forged > 0) {
@@ -70,28 +64,15 @@ public final class ClientPushReader {
                 dropped.count(reason(omission), push.omitted(omission));
             }
         }
-        long previousOffset = instance.clock().offsetNanos();
-        allowList.apply(push, instance.clock(), receivedEpochNanos);
+        allowList.apply(push);
+        RepeatsAndBaselines.apply(push, instance.previousPush(), dropped);
         dropped.log(instance, client);
-        long offset = instance.clock().offsetNanos();
-        if (offset != previousOffset && offset != 0) {
-            logWrongClock(instance, client, offset);
-        }
         // A push without points does not reveal the group.
         if (instance.application() == null && !push.metrics().isEmpty()) {
             ApplicationRules.Match match = rules.match(client.clientId(), push.groupId(), client.principal());
             instance.nameApplication(match.name(), redaction.hides(match));
         }
         return push;
-    }
-
-    private void logWrongClock(ClientInstance instance, Client client, long offsetNanos) {
-        log.warn(
-                "clock",
-                () -> "The clock of " + DroppedPoints.describe(instance, client) + " is "
-                        + Math.abs(TimeUnit.NANOSECONDS.toSeconds(offsetNanos))
-                        + (offsetNanos < 0 ? " s ahead of" : " s behind")
-                        + " this host's, so its times are shifted. Synchronize the clocks.");
     }
 
     private static PointDropReason reason(Push.Omission omission) {

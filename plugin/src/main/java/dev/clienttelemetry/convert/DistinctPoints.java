@@ -5,66 +5,63 @@
 package dev.clienttelemetry.convert;
 
 import dev.clienttelemetry.core.otlp.HashIndex;
+import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
 import dev.clienttelemetry.core.otlp.SeriesIdentity;
-import dev.clienttelemetry.instance.ClientClock;
 import dev.clienttelemetry.metrics.PointDropReason;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Admits one point for each series and millisecond, the resolution of backends. It compares the points of a push with
- * each other. A push must be later than the earlier ones of its instance, so that gauges need no state. For one push.
+ * Leaves one point for each series in a push, because all points of a push get the same timestamp. The deltas of a sum
+ * are added up, and of any other values the latest one is kept. Not thread-safe.
  */
 final class DistinctPoints {
-    private static final long NANOS_PER_MS = 1_000_000;
+    private final DroppedPoints dropped;
+    /** The position of the kept point of each series. */
+    private final HashIndex kept = new HashIndex();
 
-    private final SeriesIdentity identity;
-    private final ClientClock clock;
-    private final HashIndex admitted;
-    private long latest;
-
-    /** {@code admitted} is working memory, which must be empty. */
-    DistinctPoints(SeriesIdentity identity, ClientClock clock, HashIndex admitted) {
-        this.identity = identity;
-        this.clock = clock;
-        this.admitted = admitted;
+    DistinctPoints(DroppedPoints dropped) {
+        this.dropped = dropped;
     }
 
-    /** Returns whether a time is in a later millisecond than another one. */
-    static boolean isLater(long time, long other) {
-        return time / NANOS_PER_MS > other / NANOS_PER_MS;
-    }
-
-    /** Admits a converted point and its zero, or returns why they must be dropped. */
-    @Nullable
-    PointDropReason admit(PushedMetric metric, PushedPoint point) {
-        if (!isLater(point.time(), clock.exportedUntil())) {
-            if (clock.isInPreviousPush(point.time())) {
-                return PointDropReason.REPEAT;
+    void apply(Push push, SeriesIdentity identity) {
+        try {
+            for (int i = 0; i < push.metrics().size(); i++) {
+                PushedMetric metric = push.metrics().get(i);
+                if (metric.hasUniquePoint()) {
+                    continue;
+                }
+                for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                    if (isDeltaSum(metric) && !point.isFinite()) {
+                        // The conversion drops it, and it must not spoil the other deltas.
+                        continue;
+                    }
+                    identity.identify(point);
+                    int earlier = kept.put(identity.low(), point.position());
+                    if (earlier >= 0) {
+                        kept.put(identity.low(), merge(push.point(earlier), point).position());
+                    }
+                }
             }
-            // No later point would have the increments of an exported delta.
-            if (!metric.isDelta()) {
-                return PointDropReason.CLOCK_BACK;
-            }
+        } finally {
+            kept.clear();
         }
-        if (!metric.hasUniquePoint()) {
-            identity.identify(point);
-            if (!add(point.time()) || (point.zeroTime() != 0 && !add(point.zeroTime()))) {
-                return PointDropReason.REPEAT;
-            }
+    }
+
+    /** Drops one of two points of a series, and returns the other. */
+    private PushedPoint merge(PushedPoint first, PushedPoint second) {
+        if (isDeltaSum(first.metric()) && isDeltaSum(second.metric())) {
+            first.add(second);
+            second.drop();
+            return first;
         }
-        latest = Math.max(latest, point.time());
-        return null;
+        boolean keepsSecond = first.metric().isDelta() == second.metric().isDelta()
+                && Long.compareUnsigned(second.time(), first.time()) > 0;
+        dropped.drop(keepsSecond ? first : second, PointDropReason.REPEAT);
+        return keepsSecond ? second : first;
     }
 
-    /** Ends the push. */
-    void finish() {
-        clock.setExportedUntil(Math.max(clock.exportedUntil(), latest));
-    }
-
-    private boolean add(long time) {
-        // The secret odd factor keeps consecutive times from filling consecutive slots.
-        return admitted.put(identity.low() + time / NANOS_PER_MS * (identity.high() | 1), 0) < 0;
+    private static boolean isDeltaSum(PushedMetric metric) {
+        return metric.isDelta() && metric.isNumber();
     }
 }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.convert;
 
+import dev.clienttelemetry.core.otlp.PushedMetric;
+import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.RateLimitedLog;
@@ -40,6 +42,14 @@ final class DroppedPoints {
     void drop(PushedPoint point, PointDropReason reason) {
         point.drop();
         count(reason, 1);
+    }
+
+    void dropAll(Push push, PointDropReason reason) {
+        for (PushedMetric metric : push.metrics()) {
+            for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                drop(point, reason);
+            }
+        }
     }
 
     void count(PointDropReason reason, int points) {

@@ -49,7 +49,6 @@ final class MetricInclusion {
         if (reasons.isEmpty()) {
             return;
         }
-        push.updateTimes();
         for (PointDropReason reason : reasons) {
             log.warn(
                     reason.name(),

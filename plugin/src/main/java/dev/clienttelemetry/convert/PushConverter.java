@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Labels a push, makes its delta sums cumulative, and encodes it. The state of a client instance is kept in the
+ * Labels and timestamps a push, makes its delta sums cumulative, and encodes it. The state of a client instance is kept in the
  * instance. Not thread-safe; all pushes of an instance must reach the same converter, in the order of their reception.
  */
 public final class PushConverter {
@@ -38,25 +38,28 @@ public final class PushConverter {
     private final ClientPushReader reader;
     private final AttributeExclusion exclusion;
     private final DroppedPoints dropped;
-    private final HashIndex admitted = new HashIndex();
+    private final DistinctPoints distinct;
+    private final Timestamps timestamps;
 
     private boolean started;
     private long startNanos;
     private long elapsedNanos;
 
-    /** Creates the converter of one worker. */
-    public PushConverter(ConversionSettings settings, TelemetryMetrics metrics) {
+    /** Creates the converter of one worker. All workers share the timestamps. */
+    public PushConverter(ConversionSettings settings, TelemetryMetrics metrics, Timestamps timestamps) {
         this.settings = settings;
         this.metrics = metrics;
         this.reader = new ClientPushReader(settings, metrics);
         this.exclusion = new AttributeExclusion(settings.exclusion().attributes());
         this.dropped = new DroppedPoints(metrics);
+        this.distinct = new DistinctPoints(dropped);
+        this.timestamps = timestamps;
     }
 
     /** Reads and converts a checked payload that has no other consumer. */
-    public ConvertedPush convert(ClientInstance instance, Client client, byte[] payload, long receivedEpochNanos) {
-        try (Push push = reader.read(instance, client, payload, receivedEpochNanos)) {
-            return convert(instance, client, push, receivedEpochNanos);
+    public ConvertedPush convert(ClientInstance instance, Client client, byte[] payload, long receivedNanos) {
+        try (Push push = reader.read(instance, client, payload)) {
+            return convert(instance, client, push, receivedNanos);
         }
     }
 
@@ -68,29 +71,29 @@ public final class PushConverter {
      * @param receivedNanos when the push was received, by a monotonic clock
      */
     public ConvertedPush convert(ClientInstance instance, Client client, Push push, long receivedNanos) {
-        if (instance.clock().isHostSetBack()) {
-            instance.clock().setExportedUntil(0);
-            forget(instance);
+        PushTimes times = timestamps.next(instance, receivedNanos);
+        if (times == null) {
+            dropped.dropAll(push, PointDropReason.TOO_FREQUENT);
+            dropped.log(instance, client);
+            return new ConvertedPush(new byte[0], 0);
         }
         InstanceState state = InstanceState.of(instance);
         LabelBlock labels = state.labels(settings, client);
         exclusion.apply(push, labels);
         SeriesIdentity identity = new SeriesIdentity(push, labels);
-        SumConverter sums = new SumConverter(instance, state, push, identity, minute(receivedNanos), metrics);
-        DistinctPoints distinct = new DistinctPoints(identity, instance.clock(), admitted);
+        distinct.apply(push, identity);
+        SumConverter sums = new SumConverter(state, push, identity, times, minute(receivedNanos), metrics);
         int maxResources = Math.min(MAX_RESOURCES, Math.max(push.size(), MAX_LABEL_BYTES) / labels.size());
-        try {
-            for (int i = 0; i < push.metrics().size(); i++) {
-                PushedMetric metric = push.metrics().get(i);
-                convertMetric(metric, sums, distinct, metric.resourceIndex() >= maxResources);
-            }
-        } finally {
-            admitted.clear();
+        for (int i = 0; i < push.metrics().size(); i++) {
+            PushedMetric metric = push.metrics().get(i);
+            convertMetric(metric, sums, times, metric.resourceIndex() >= maxResources);
         }
         sums.finish();
-        distinct.finish();
         dropped.log(instance, client);
         PushWriter writer = new PushWriter(push, labels);
+        if (writer.points() > 0) {
+            times.exported();
+        }
         return new ConvertedPush(writer.bytes(), writer.points());
     }
 
@@ -112,7 +115,7 @@ public final class PushConverter {
     }
 
     private void convertMetric(
-            PushedMetric metric, SumConverter sums, DistinctPoints distinct, boolean beyondMaxResources) {
+            PushedMetric metric, SumConverter sums, PushTimes times, boolean beyondMaxResources) {
         boolean accumulates = metric.isDelta()
                 && metric.isNumber()
                 && (settings.temporality() == Temporality.CUMULATIVE || !metric.isMonotonic());
@@ -124,9 +127,7 @@ public final class PushConverter {
                 reason = sums.convert(point, metric.isMonotonic());
             } else {
                 reason = checkValue(metric, point);
-            }
-            if (reason == null) {
-                reason = distinct.admit(metric, point);
+                point.setTimes(start(metric, point, sums, times), times.time());
             }
             if (reason != null) {
                 dropped.drop(point, reason);
@@ -139,12 +140,20 @@ public final class PushConverter {
         }
     }
 
+    /** Returns the exported start time of a point that is not accumulated. A gauge has none. */
+    private static long start(PushedMetric metric, PushedPoint point, SumConverter sums, PushTimes times) {
+        if (metric.isDelta()) {
+            return times.deltaStart(point, sums.followsPreviousPush(point));
+        }
+        return metric.kind() == MetricKind.GAUGE ? 0 : times.cumulativeStart(point);
+    }
+
     /** Returns why the value of a point that is not accumulated must be dropped. */
     private @Nullable PointDropReason checkValue(PushedMetric metric, PushedPoint point) {
         if (point.isBaseline()) {
             return PointDropReason.BASELINE;
         }
-        if (!metric.isNumber() || Double.isFinite(point.doubleValue())) {
+        if (!metric.isNumber() || point.isFinite()) {
             return null;
         }
         if (metric.isDelta()) {

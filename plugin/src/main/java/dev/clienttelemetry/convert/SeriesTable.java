@@ -8,35 +8,31 @@ import dev.clienttelemetry.memory.HeapSize;
 import java.util.Arrays;
 
 /**
- * Holds the cumulative state of the series of one client instance. A series is a row of eight longs, half the size of an
- * object in a map. Rows are in the order in which the client sends its series, so most lookups need no index.
+ * Holds the cumulative state of the series of one client instance. A series is a row of six longs, less than half the size
+ * of an object in a map. Rows are in the order in which the client sends its series, so most lookups need no index.
  *
  * <p>The fields of a row are for {@link SumConverter}; times are unix nanoseconds, unsigned as in OTLP.
  */
 final class SeriesTable {
-    static final int ROW = 8;
+    static final int ROW = 6;
 
     /** Identity, 128 bits. */
     static final int HASH_HIGH = 0;
 
     static final int HASH_LOW = 1;
-    /** The start time of the sequence. */
+    /** The exported start time of the sequence, by the host's clock. */
     static final int SEQUENCE_START = 2;
-    /** The end of the last interval that was added. */
+    /** The end of the last interval that was added, by the client's clock. */
     static final int LAST_TIME = 3;
-    /** The time of the last point sent, 0 if none was. */
-    static final int LAST_SENT = 4;
-    /** The sum as last sent. */
-    static final int SUM = 5;
-    /** The sum of the deltas that were added while points were held back. */
-    static final int HELD = 6;
+    /** The total of the sequence. */
+    static final int SUM = 4;
     /** Bits, see the constants below. */
-    static final int FLAGS = 7;
+    static final int FLAGS = 5;
 
-    /** {@link #SUM} and {@link #HELD} hold a double's bits, not an int. */
+    /** {@link #SUM} holds the bits of a double, not an integer. */
     static final long IS_DOUBLE = 1;
-    /** The sequence's first point, and the zero before it, are still to be sent. */
-    static final long ZERO_PENDING = 2;
+    /** {@link #SUM} includes a baseline, so the sequence must not get a zero. */
+    static final long HAS_BASELINE = 2;
     /** When a point of the series last came: 21 bits of minutes of the converter's clock. */
     static final int SEEN_SHIFT = 43;
 

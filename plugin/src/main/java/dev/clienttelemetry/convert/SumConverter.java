@@ -7,9 +7,6 @@ package dev.clienttelemetry.convert;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushedPoint;
 import dev.clienttelemetry.core.otlp.SeriesIdentity;
-import dev.clienttelemetry.instance.ClientClock;
-import dev.clienttelemetry.instance.ClientInstance;
-import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.SequenceRestart;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
@@ -17,35 +14,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the deltas of one push into cumulative values. It follows OTLP's data model for sequences, which are the points
- * of a series with the same start time. {@code design/series.md} has the rules. Not thread-safe.
+ * of a series with the same start time. The client's times only decide whether a delta continues its sequence;
+ * {@code design/series.md} has the rules. Not thread-safe.
  */
 final class SumConverter {
-    private static final long NANOS_PER_MS = 1_000_000;
-    /** The longest interval assumed for a first point without a start. */
-    private static final long MAX_ASSUMED_INTERVAL_NANOS = 1_000_000_000;
-
     private final TelemetryMetrics metrics;
     private final InstanceState state;
     private final SeriesTable table;
     private final Push push;
     private final SeriesIdentity identity;
-    private final ClientClock clock;
+    private final PushTimes times;
     private final long minute;
-    private final long assumedIntervalNanos;
-    private long[] rows;
 
+    private long[] rows;
     /** Whether the budget has refused a series. It is asked only once for a push. */
     private boolean stateFull;
-
     /** The latest time of a delta that was lost; 0 if there is none. */
     private long lostUntil;
 
     /** Starts a push. {@code minute} is never negative and never decreases. */
     SumConverter(
-            ClientInstance instance,
             InstanceState state,
             Push push,
             SeriesIdentity identity,
+            PushTimes times,
             long minute,
             TelemetryMetrics metrics) {
         this.metrics = metrics;
@@ -54,9 +46,8 @@ final class SumConverter {
         this.rows = table.rows;
         this.push = push;
         this.identity = identity;
-        this.clock = instance.clock();
+        this.times = times;
         this.minute = minute;
-        this.assumedIntervalNanos = Math.min(MAX_ASSUMED_INTERVAL_NANOS, instance.pushIntervalNanos() / 2);
         if (Long.compareUnsigned(push.earliestStart(), table.end) > 0) {
             table.unbrokenSince = push.earliestStart();
         }
@@ -77,6 +68,11 @@ final class SumConverter {
             lostUntil = point.time();
         }
         return reason;
+    }
+
+    /** Returns whether a delta starts no later than the instance's previous push ended. */
+    boolean followsPreviousPush(PushedPoint delta) {
+        return Long.compareUnsigned(delta.startTime(), table.end) <= 0;
     }
 
     /** Makes a point cumulative, or returns why it must be dropped. */
@@ -100,155 +96,85 @@ final class SumConverter {
         if (point.time() == rows[row + SeriesTable.LAST_TIME]) {
             return PointDropReason.REPEAT;
         }
-        if (wouldBeInfinite(row, point)) {
+        if (has(row, SeriesTable.IS_DOUBLE) && !Double.isFinite(doubleSum(row) + point.doubleValue())) {
             return lose(point, PointDropReason.NON_FINITE);
         }
-        return accumulate(row, point, monotonic, isNew) ? null : PointDropReason.CLOCK_BACK;
+        accumulate(row, point, monotonic && point.doubleValue() < 0, isNew);
+        return null;
     }
 
-    /** Adds a delta to its series. Returns false if the point is held back, because the client's clock was set back. */
-    private boolean accumulate(int row, PushedPoint point, boolean monotonic, boolean isNew) {
-        long time = point.time();
-        long start = point.startTime();
-        long last = rows[row + SeriesTable.LAST_TIME];
-        if (start == 0) {
-            start = isNew ? assumedStart(time) : last;
+    private void accumulate(int row, PushedPoint point, boolean negative, boolean isNew) {
+        if (point.isDouble() && !has(row, SeriesTable.IS_DOUBLE)) {
+            rows[row + SeriesTable.FLAGS] |= SeriesTable.IS_DOUBLE;
+            rows[row + SeriesTable.SUM] = Double.doubleToRawLongBits((double) rows[row + SeriesTable.SUM]);
         }
-        boolean backwards = Long.compareUnsigned(start, time) > 0;
-        boolean hold = backwards || !DistinctPoints.isLater(time, sent(row));
-        if (backwards) {
-            // The start is a time of the old clock.
-            start = time;
+        SequenceRestart restart = negative ? SequenceRestart.NEGATIVE_DELTA : null;
+        if (!negative && !isNew) {
+            restart = reasonToRestart(row, point);
         }
-        matchType(row, point.isDouble());
-        long delta = isDouble(row) ? Double.doubleToRawLongBits(point.doubleValue()) : point.longValue();
-        SequenceRestart restart = null;
-        if (monotonic && point.doubleValue() < 0) {
-            restart = SequenceRestart.NEGATIVE_DELTA;
-        } else if (!add(row, SeriesTable.HELD, delta)) {
-            restart = SequenceRestart.OVERFLOW;
-        } else if (!isNew && !hold && start != last && !wasOmittedBetween(last, start)) {
-            restart = Long.compareUnsigned(start, last) > 0 ? SequenceRestart.GAP : SequenceRestart.OVERLAP;
+        if (isNew || restart != null) {
+            // Zero has the same bits as an integer and as a double.
+            rows[row + SeriesTable.SUM] = 0;
+            rows[row + SeriesTable.FLAGS] &= ~SeriesTable.HAS_BASELINE;
+            rows[row + SeriesTable.FLAGS] |= point.isBaseline() ? SeriesTable.HAS_BASELINE : 0;
+            begin(row, point);
+        } else if (rows[row + SeriesTable.SEQUENCE_START] + PushTimes.NANOS_PER_MS >= times.time()) {
+            // The backend has rejected the points from the future, so the new sequence keeps their total.
+            restart = SequenceRestart.CLOCK_BACK;
+            begin(row, point);
         }
         if (restart != null) {
             metrics.sequenceRestarts().increment(restart);
         }
-        if (isNew || restart != null) {
-            begin(row, start);
+        boolean isDouble = has(row, SeriesTable.IS_DOUBLE);
+        if (!negative) {
+            rows[row + SeriesTable.SUM] = isDouble
+                    ? Double.doubleToRawLongBits(doubleSum(row) + point.doubleValue())
+                    : rows[row + SeriesTable.SUM] + point.longValue();
         }
-        rows[row + SeriesTable.LAST_TIME] = time;
+        rows[row + SeriesTable.LAST_TIME] = point.time();
+        point.setTimes(rows[row + SeriesTable.SEQUENCE_START], times.time());
+        point.setValue(rows[row + SeriesTable.SUM], isDouble);
+    }
 
-        if (hold) {
-            moveStartBack(row, start);
-            return false;
+    /** Returns why a delta cannot be added to the sequence of a known series, or null if it can. */
+    private @Nullable SequenceRestart reasonToRestart(int row, PushedPoint point) {
+        long last = rows[row + SeriesTable.LAST_TIME];
+        long start = point.startTime() == 0 ? last : point.startTime();
+        if (Long.compareUnsigned(start, last) < 0) {
+            return SequenceRestart.OVERLAP;
         }
-        send(row, point, start);
-        return true;
-    }
-
-    /** Returns the start of a series' first point that has none. */
-    private long assumedStart(long time) {
-        if (table.end != 0 && Long.compareUnsigned(table.end, time) < 0) {
-            return table.end;
+        // A client may leave out a series for as long as its delta is 0.
+        boolean unchangedSinceLast = Long.compareUnsigned(last, table.unbrokenSince) >= 0 && followsPreviousPush(point);
+        if (start != last && !unchangedSinceLast) {
+            return SequenceRestart.GAP;
         }
-        return Long.compareUnsigned(time, assumedIntervalNanos) > 0 ? time - assumedIntervalNanos : 0;
+        long before = rows[row + SeriesTable.SUM];
+        long after = before + point.longValue();
+        boolean overflows = !has(row, SeriesTable.IS_DOUBLE) && ((before ^ after) & (point.longValue() ^ after)) < 0;
+        return overflows ? SequenceRestart.OVERFLOW : null;
     }
 
-    /** Returns whether the client omitted a series between two times because it did not change. */
-    private boolean wasOmittedBetween(long last, long start) {
-        return Long.compareUnsigned(start, last) > 0
-                && Long.compareUnsigned(last, table.unbrokenSince) >= 0
-                && Long.compareUnsigned(start, table.end) <= 0;
-    }
-
-    private boolean isDouble(int row) {
-        return (rows[row + SeriesTable.FLAGS] & SeriesTable.IS_DOUBLE) != 0;
-    }
-
-    private boolean wouldBeInfinite(int row, PushedPoint point) {
-        if (!isDouble(row)) {
-            return false;
-        }
-        double held = Double.longBitsToDouble(rows[row + SeriesTable.HELD]) + point.doubleValue();
-        return !Double.isFinite(Double.longBitsToDouble(rows[row + SeriesTable.SUM]) + held);
-    }
-
-    /** Converts an int series to doubles when it gets a double. */
-    private void matchType(int row, boolean isDouble) {
-        if (isDouble && !isDouble(row)) {
-            rows[row + SeriesTable.FLAGS] |= SeriesTable.IS_DOUBLE;
-            rows[row + SeriesTable.SUM] = Double.doubleToRawLongBits((double) rows[row + SeriesTable.SUM]);
-            rows[row + SeriesTable.HELD] = Double.doubleToRawLongBits((double) rows[row + SeriesTable.HELD]);
-        }
-    }
-
-    /** Adds to a field of a row; if an integer overflows, stores the addend instead and returns false. */
-    private boolean add(int row, int field, long addend) {
-        long before = rows[row + field];
-        if (isDouble(row)) {
-            double sum = Double.longBitsToDouble(before) + Double.longBitsToDouble(addend);
-            rows[row + field] = Double.doubleToRawLongBits(sum);
-            return true;
-        }
-        long sum = before + addend;
-        boolean overflow = ((before ^ sum) & (addend ^ sum)) < 0;
-        rows[row + field] = overflow ? addend : sum;
-        return !overflow;
-    }
-
-    /** Begins a sequence at zero; the held deltas are its first value. Zero is 0 as an int and as a double's bits. */
-    private void begin(int row, long start) {
+    /** Begins a sequence. It gets a zero, because Prometheus does not count the first value of a series as an increase. */
+    private void begin(int row, PushedPoint point) {
+        long start = times.sequenceStart(point);
         rows[row + SeriesTable.SEQUENCE_START] = start;
-        rows[row + SeriesTable.SUM] = 0;
-        rows[row + SeriesTable.FLAGS] |= SeriesTable.ZERO_PENDING;
-    }
-
-    /** Returns the time that the next point of a series must follow. */
-    private long sent(int row) {
-        return Math.max(rows[row + SeriesTable.LAST_SENT], clock.exportedUntil());
-    }
-
-    /**
-     * Moves the start of a sequence that has sent nothing yet back to the client's new time, because its first point
-     * may end before the old start. The start is never before the last point sent.
-     */
-    private void moveStartBack(int row, long start) {
-        long sent = sent(row);
-        long earliest = Long.compareUnsigned(start, sent) > 0 ? start : sent;
-        if (Long.compareUnsigned(rows[row + SeriesTable.SEQUENCE_START], earliest) > 0) {
-            rows[row + SeriesTable.SEQUENCE_START] = earliest;
+        if (!has(row, SeriesTable.HAS_BASELINE)) {
+            point.precedeWithZero(start + PushTimes.NANOS_PER_MS);
         }
+    }
+
+    private boolean has(int row, long flag) {
+        return (rows[row + SeriesTable.FLAGS] & flag) != 0;
+    }
+
+    private double doubleSum(int row) {
+        return Double.longBitsToDouble(rows[row + SeriesTable.SUM]);
     }
 
     private void setSeen(int row) {
         long flags = rows[row + SeriesTable.FLAGS];
         rows[row + SeriesTable.FLAGS] =
                 (flags & ~(SeriesTable.SEEN_MASK << SeriesTable.SEEN_SHIFT)) | minute << SeriesTable.SEEN_SHIFT;
-    }
-
-    /** Sets the values to write: the sum with all increments held back, and the zero before it if one is due. */
-    private void send(int row, PushedPoint point, long start) {
-        if (!add(row, SeriesTable.SUM, rows[row + SeriesTable.HELD])) {
-            metrics.sequenceRestarts().increment(SequenceRestart.OVERFLOW);
-            begin(row, start);
-            rows[row + SeriesTable.SUM] = rows[row + SeriesTable.HELD];
-        }
-        rows[row + SeriesTable.HELD] = 0;
-        long time = point.time();
-        long flags = rows[row + SeriesTable.FLAGS];
-        long sequenceStart = rows[row + SeriesTable.SEQUENCE_START];
-
-        if ((flags & SeriesTable.ZERO_PENDING) != 0) {
-            long before = Math.max(sequenceStart, Math.max(sent(row), clock.oldestAllowed()));
-            if (!point.isBaseline() && DistinctPoints.isLater(time, before + NANOS_PER_MS)) {
-                point.precedeWithZero(before + NANOS_PER_MS);
-            } else {
-                metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).increment();
-            }
-        }
-        point.set(sequenceStart, time, rows[row + SeriesTable.SUM], isDouble(row));
-
-        rows[row + SeriesTable.LAST_SENT] = time;
-        rows[row + SeriesTable.FLAGS] = flags & ~SeriesTable.ZERO_PENDING;
     }
 }

@@ -32,7 +32,7 @@ public final class ClientInstance {
 
     private static final long MIN_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** This object, its clock, its list of states, its id and its entry in the table. */
+    /** This object, its previous push, its list of states, its id and its entry in the table. */
     private static final int INSTANCE_BYTES = 336;
 
     private static final int KEPT_BYTES = 32;
@@ -47,7 +47,7 @@ public final class ClientInstance {
 
     private final long idMostSignificantBits;
     private final long idLeastSignificantBits;
-    private final ClientClock clock = new ClientClock();
+    private final PreviousPush previousPush = new PreviousPush();
     private volatile Client client;
     private volatile Owner owner;
     private volatile @Nullable String application;
@@ -66,8 +66,6 @@ public final class ClientInstance {
     // Milliseconds are ints, because there may be a million instances.
     private volatile int latestIntervalMs;
     private volatile int previousIntervalMs;
-    /** Only for the thread that converts its pushes; for the thread that ends it if none is unconverted. */
-    private long lastEpochMillis;
 
     @GuardedBy("this")
     private StateBudget.@Nullable Lease lease;
@@ -111,9 +109,9 @@ public final class ClientInstance {
         return owner;
     }
 
-    /** Returns what is known of the client's clock. */
-    public ClientClock clock() {
-        return clock;
+    /** Returns what is remembered of its previous push. */
+    public PreviousPush previousPush() {
+        return previousPush;
     }
 
     /** Returns the value of {@code client_application}. It is known after the first push with points was read. */
@@ -261,18 +259,6 @@ public final class ClientInstance {
     public long pushIntervalNanos() {
         int known = Math.max(latestIntervalMs, previousIntervalMs);
         return known > 0 ? TimeUnit.MILLISECONDS.toNanos(known) : DEFAULT_INTERVAL_NANOS;
-    }
-
-    /**
-     * Returns a time for its next push or its end, later than those before: the given one, or one millisecond after the
-     * last one. Readers of the telemetry topic recognize repeated records by their time. For the thread that converts
-     * its pushes.
-     *
-     * @param epochMillis when the push was received, by the wall clock
-     */
-    public long nextEpochMillis(long epochMillis) {
-        lastEpochMillis = Math.max(epochMillis, lastEpochMillis + 1);
-        return lastEpochMillis;
     }
 
     /** Returns how long after its latest push it is remembered, in nanoseconds: MAX(60 s, 3 x push interval). */

@@ -18,12 +18,10 @@ public enum ApplicationDropReason {
     OUT_OF_RANGE,
     /** A sum that is not of delta temporality. */
     NOT_DELTA,
-    /** A first delta that covers more than ten minutes. */
+    /** A first delta that covers more than a day. */
     BASELINE,
     /** A histogram, a summary, or a sum that is not monotonic. */
     OTHER_KIND,
-    /** A push that was received before. */
-    REPEAT,
     /** A new series beyond {@code client.telemetry.applications.series.max}. */
     SERIES_LIMIT,
     /** A new series or application that the state budget refused. */

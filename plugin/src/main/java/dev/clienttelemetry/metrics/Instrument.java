@@ -180,13 +180,6 @@ public enum Instrument {
             InstrumentSource.PLUGIN,
             "{attribute}",
             "Attributes of clients that were dropped because they have the key of a label"),
-    ZERO_POINTS_LEFT_OUT(
-            "ClientMetricsZeroPointLeftOutCount",
-            "client_telemetry.zero_point.left_out",
-            InstrumentKind.COUNTER,
-            InstrumentSource.PLUGIN,
-            "{data_point}",
-            "Zero points that were not written because a sequence's first point is a baseline or leaves no time"),
     POINTS_PASSED_THROUGH(
             "ClientMetricsPointPassedThroughCount",
             "client_telemetry.data_point.passed_through",

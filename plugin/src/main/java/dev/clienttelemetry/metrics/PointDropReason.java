@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
-/** Why a data point of an accepted push was left out or held back. */
+/** Why a data point of an accepted push was left out. */
 public enum PointDropReason {
     /** A point without a time. */
     NO_TIME,
@@ -22,9 +22,7 @@ public enum PointDropReason {
     INVALID_NAME,
     /** In cumulative mode, a delta histogram or an exponential histogram. */
     UNSUPPORTED_TYPE,
-    /** A time that is more than ten minutes from the host's clock, although other times of its push are not. */
-    TIME_OUT_OF_RANGE,
-    /** In delta mode, a first delta that covers more than ten minutes. */
+    /** In delta mode, a first delta that covers more than a day. */
     BASELINE,
     /** A metric without data. */
     NO_DATA,
@@ -34,13 +32,10 @@ public enum PointDropReason {
     NON_FINITE,
     /** A sum or a histogram with unspecified temporality. */
     UNSPECIFIED_TEMPORALITY,
-    /** A second point for a series and a time. */
+    /** A point of a repeated push, or a second value for a series in one push. */
     REPEAT,
-    /**
-     * The client's clock is before the last point sent. A delta is in a later point, if one comes while the series'
-     * state lasts.
-     */
-    CLOCK_BACK,
+    /** The client instance pushes so often, over 300 times a second, that no distinct timestamp is left for the push. */
+    TOO_FREQUENT,
     /** A duplicate of another point, with underscores instead of the dots in the topic's name (KIP-1109). */
     TOPIC_TWIN,
     /** A new series that does not fit in {@code client.telemetry.state.max.bytes}. */

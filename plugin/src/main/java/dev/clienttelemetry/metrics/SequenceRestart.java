@@ -13,5 +13,7 @@ public enum SequenceRestart {
     /** A negative delta of a monotonic sum. */
     NEGATIVE_DELTA,
     /** The sum left the range of int64. */
-    OVERFLOW
+    OVERFLOW,
+    /** The host's clock stepped back to before the start of the sequence. The new sequence keeps the total. */
+    CLOCK_BACK
 }

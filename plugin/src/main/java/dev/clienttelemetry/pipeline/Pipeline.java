@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.convert.Timestamps;
+import dev.clienttelemetry.instance.HostClock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.application.ApplicationInput;
 import dev.clienttelemetry.application.ApplicationMetrics;
@@ -65,6 +67,7 @@ public final class Pipeline implements AutoCloseable {
     private final Exporters exporters;
     private final PushReceiver receiver;
     private final Expositions expositions;
+    private final HostClock clock = HostClock.system();
     private final Timer timer = new Timer();
     private volatile List<Worker> workers = List.of();
     private volatile @Nullable ApplicationMetrics applications;
@@ -208,7 +211,7 @@ public final class Pipeline implements AutoCloseable {
                 instances,
                 metrics,
                 System::nanoTime,
-                () -> TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
+                () -> TimeUnit.MILLISECONDS.toNanos(clock.nowMillis()));
         applications = created;
         timer.every(Duration.ofMillis(settings.intervalMs()), () -> endInterval(created));
         return created;
@@ -248,13 +251,14 @@ public final class Pipeline implements AutoCloseable {
         metrics.provide(Instrument.ACTIVE_INSTANCES, instances::size);
         metrics.provide(Instrument.SERIES, () -> PushConverter.series(instances));
 
+        Timestamps timestamps = new Timestamps(clock);
         List<Worker> created = new ArrayList<>();
         for (int number = 0; number < WORKERS; number++) {
             PushProcessor processor = new PushProcessor(
                     instances,
                     new ApplicationInput(applications),
                     new ClientPushReader(conversion, metrics),
-                    new PushConverter(conversion, metrics),
+                    new PushConverter(conversion, metrics, timestamps),
                     config.exportedInstances(),
                     exporters.buffer);
             created.add(new Worker(number, exporters.intake, processor::process, instances::release, firstPush));

@@ -56,8 +56,7 @@ final class PushProcessor {
     @Nullable
     OutgoingPush process(ReceivedPush push) {
         instances.budget().reclaim();
-        long receivedEpochNanos = TimeUnit.MILLISECONDS.toNanos(push.receivedEpochMillis());
-        try (Push content = reader.read(push.instance(), push.client(), push.payload(), receivedEpochNanos)) {
+        try (Push content = reader.read(push.instance(), push.client(), push.payload())) {
             return process(push, content);
         }
     }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.convert.Timestamps;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.core.client.Client;
@@ -59,7 +61,7 @@ final class WarmUp {
 
     WarmUp(ConversionSettings settings, Duration delay) {
         this.delay = delay;
-        this.converter = new PushConverter(settings, metrics);
+        this.converter = new PushConverter(settings, metrics, new Timestamps(HostClock.system()));
         thread.setDaemon(true);
         thread.setPriority(Thread.MIN_PRIORITY);
     }
@@ -108,7 +110,7 @@ final class WarmUp {
         receiver.accept(new Synthetic(new Uuid(id, id), client, terminating, 300_000, ByteBuffer.wrap(pushes[number])));
         ReceivedPush push = Objects.requireNonNull(intake.take(0));
         intake.converted(push, null, 0);
-        converter.convert(push.instance(), push.client(), push.payload(), SyntheticPush.epochNanos(number));
+        converter.convert(push.instance(), push.client(), push.payload(), push.receivedNanos());
         if (terminating) {
             instances.release(push.instance());
         }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.application;
 
+import dev.clienttelemetry.convert.Timestamps;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.Exclusion;
@@ -50,7 +52,12 @@ final class ApplicationFixture {
     int maxSeries = Integer.MAX_VALUE;
     boolean delta;
     long nanos = TimeUnit.HOURS.toNanos(1);
+    /** How far the broker's wall clock is ahead of {@link #nanos}. */
+    long clockErrorNanos;
+
     private long ids;
+    private HostClock clock;
+    private Timestamps timestamps;
     private ClientInstances instances;
     private ApplicationMetrics applications;
     private ApplicationInput input;
@@ -62,6 +69,8 @@ final class ApplicationFixture {
 
     ApplicationMetrics applications() {
         if (applications == null) {
+            clock = new HostClock(() -> TimeUnit.NANOSECONDS.toMillis(nanos + clockErrorNanos), () -> nanos);
+            timestamps = new Timestamps(clock);
             instances = new ClientInstances(new StateBudget(maxBytes, metrics, () -> nanos), () -> nanos, metrics);
             applications = new ApplicationMetrics(
                     new ApplicationSettings(labels, selected, attributes, histograms, 60_000, maxSeries),
@@ -70,7 +79,7 @@ final class ApplicationFixture {
                     instances,
                     metrics,
                     () -> nanos,
-                    () -> nanos);
+                    () -> TimeUnit.MILLISECONDS.toNanos(clock.nowMillis()));
             replaceWorker();
         }
         return applications;
@@ -80,7 +89,7 @@ final class ApplicationFixture {
     void replaceWorker() {
         input = new ApplicationInput(applications);
         reader = new ClientPushReader(conversion(), metrics);
-        converter = new PushConverter(conversion(), metrics);
+        converter = new PushConverter(conversion(), metrics, timestamps);
     }
 
     private ConversionSettings conversion() {
@@ -115,7 +124,7 @@ final class ApplicationFixture {
 
     void push(ClientInstance instance, byte[] payload) {
         instances.budget().reclaim();
-        try (Push push = reader.read(instance, instance.client(), payload, nanos)) {
+        try (Push push = reader.read(instance, instance.client(), payload)) {
             input.add(instance, instance.client(), push);
             converter.convert(instance, instance.client(), push, nanos);
         }
@@ -150,12 +159,18 @@ final class ApplicationFixture {
 
     /** Lets a minute pass, and records and returns the export. No instance expires. */
     List<MetricData> endInterval() {
+        List<MetricData> all = collectInterval();
+        values(all).forEach((series, value) -> sent.computeIfAbsent(series, absent -> new ArrayList<>())
+                .add(value));
+        return all;
+    }
+
+    /** Lets a minute pass, and returns the export without recording it. */
+    List<MetricData> collectInterval() {
         nanos += TimeUnit.MINUTES.toNanos(1);
         applications().advance();
         List<MetricData> all = new ArrayList<>();
         applications.collect((key, item) -> all.addAll(item));
-        values(all).forEach((series, value) -> sent.computeIfAbsent(series, absent -> new ArrayList<>())
-                .add(value));
         return all;
     }
 

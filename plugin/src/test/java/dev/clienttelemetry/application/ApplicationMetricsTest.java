@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.application;
 
+import dev.clienttelemetry.metrics.PointDropReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
@@ -127,6 +128,7 @@ class ApplicationMetricsTest {
         ClientInstance instance = fixture.instance("app");
         fixture.push(instance, new TestPush(100).delta("c", 5));
         fixture.push(instance, new TestPush(100).delta("c", 5));
+        assertThat(fixture.metrics.pointsDropped().total(PointDropReason.REPEAT)).isEqualTo(1);
         // A clock that was set back, and another push at the same time.
         fixture.push(instance, new TestPush(50).delta("c", 5));
         fixture.push(instance, new TestPush(50).delta("c", 6));
@@ -134,8 +136,6 @@ class ApplicationMetricsTest {
         fixture.endInterval();
 
         assertThat(fixture.sent("c.total", NONE)).containsExactly(0.0, 16.0);
-        assertThat(fixture.metrics.applicationPointsDropped().total(ApplicationDropReason.REPEAT))
-                .isEqualTo(1);
     }
 
     @Test

@@ -11,7 +11,7 @@ import static dev.clienttelemetry.convert.ConverterFixture.gauge;
 import static dev.clienttelemetry.convert.ConverterFixture.metrics;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
 import static dev.clienttelemetry.convert.ConverterFixture.resource;
-import static dev.clienttelemetry.convert.ConverterFixture.sums;
+import static dev.clienttelemetry.convert.ConverterFixture.totals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -158,7 +158,7 @@ class BoundsTest {
     void alternatingSchemaUrlsCountAsResources() {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < 1_000; i++) {
-            push.mergeFrom(push(gauge("g", delta(1, 2 + i, 1L))));
+            push.mergeFrom(push(gauge("g" + i, delta(1, 2, 1L))));
             push.getResourceMetricsBuilder(i).setSchemaUrl("u" + i % 2);
         }
         int size = push.build().getSerializedSize();
@@ -268,12 +268,12 @@ class BoundsTest {
         fixture.convert(series(0, 5_000, 1000, 2000));
 
         long kept = PushConverter.series(instances);
-        assertThat(budget.bytes()).isBetween(64 * kept, 100_000L);
+        assertThat(budget.bytes()).isBetween(48 * kept, 100_000L);
         assertThat(fixture.metrics.pointsDropped().total(PointDropReason.STATE_FULL))
                 .isEqualTo(5_000 - kept);
-        assertThat(sums(fixture.convert(series(0, 5_000, 2000, 3000))))
+        assertThat(totals(fixture.convert(series(0, 5_000, 2000, 3000))))
                 .hasSize((int) kept)
-                .containsOnly("1000-3000:2");
+                .containsOnly("2");
 
         instances.release(fixture.instance);
         assertThat(budget.bytes()).isZero();
@@ -291,8 +291,8 @@ class BoundsTest {
         fixture.convert(series(999, 1_000, 3_600_000, 3_660_000));
 
         assertThat(fixture.series()).isEqualTo(1);
-        assertThat(fixture.instances.budget().bytes()).isLessThan(bytes - 64 * 999);
-        assertThat(sums(fixture.convert(series(999, 1_000, 3_660_000, 3_670_000))))
-                .containsExactly("1000-3670000:4");
+        assertThat(fixture.instances.budget().bytes()).isLessThan(bytes - 48 * 999);
+        assertThat(totals(fixture.convert(series(999, 1_000, 3_660_000, 3_670_000))))
+                .containsExactly("4");
     }
 }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import java.util.concurrent.TimeUnit;
 import static dev.clienttelemetry.convert.ConverterFixture.MS;
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.gauge;
@@ -164,6 +165,7 @@ class ClientBehaviourTest {
         for (int i = 0; i < pushes.size(); i++) {
             long previous = time;
             time += 1000 + i;
+            fixture.pass(1, TimeUnit.SECONDS);
             switch (events.get(i)) {
                 case NONE -> {}
                 case LOST -> {

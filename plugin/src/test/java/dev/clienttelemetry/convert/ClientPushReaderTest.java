@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import static dev.clienttelemetry.convert.ConverterFixture.NOW;
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.counter;
 import static dev.clienttelemetry.convert.ConverterFixture.delta;
@@ -11,7 +12,7 @@ import static dev.clienttelemetry.convert.ConverterFixture.gauge;
 import static dev.clienttelemetry.convert.ConverterFixture.metrics;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
 import static dev.clienttelemetry.convert.ConverterFixture.resource;
-import static dev.clienttelemetry.convert.ConverterFixture.sums;
+import static dev.clienttelemetry.convert.ConverterFixture.totals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
@@ -37,7 +38,7 @@ class ClientPushReaderTest {
         MetricsData converted = fixture.convert(push);
 
         assertThat(converted.toString()).contains("a_b.v1").doesNotContain("a_b_v1");
-        assertThat(sums(converted)).containsExactly("1000-1001:0", "1000-2000:1000");
+        assertThat(totals(converted)).containsExactly("0", "1000");
         assertThat(fixture.metrics.pointsDropped().total(PointDropReason.TOPIC_TWIN))
                 .isEqualTo(2);
     }
@@ -61,7 +62,7 @@ class ClientPushReaderTest {
         MetricsData converted = fixture.convert(
                 push(counter("records", delta(1000, 2000, 2000L), point("a.b", 0), point("a_b", 0), point("c", 0))));
 
-        assertThat(sums(converted)).endsWith("1000-2000:2000").hasSize(2);
+        assertThat(totals(converted)).endsWith("2000").hasSize(2);
     }
 
     @Test
@@ -86,7 +87,7 @@ class ClientPushReaderTest {
     }
 
     private static NumberDataPoint point(String topic, int partition) {
-        return delta(1000, 2000, 1000L).toBuilder()
+        return delta(0, NOW, 1000L).toBuilder()
                 .addAttributes(attribute("topic", topic))
                 .addAttributes(attribute("partition", String.valueOf(partition)))
                 .build();

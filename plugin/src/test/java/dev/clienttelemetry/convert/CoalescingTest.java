@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import static dev.clienttelemetry.convert.ConverterFixture.NOW;
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.counter;
 import static dev.clienttelemetry.convert.ConverterFixture.delta;
@@ -11,7 +12,7 @@ import static dev.clienttelemetry.convert.ConverterFixture.gauge;
 import static dev.clienttelemetry.convert.ConverterFixture.metrics;
 import static dev.clienttelemetry.convert.ConverterFixture.point;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
-import static dev.clienttelemetry.convert.ConverterFixture.sums;
+import static dev.clienttelemetry.convert.ConverterFixture.totals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnknownFieldSet;
@@ -40,8 +41,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CoalescingTest {
-    private static final NumberDataPoint POINT = delta(1, 2, 1L);
-    private static final NumberDataPoint POINT_AT_3 = delta(1, 3, 1L);
+    private static final NumberDataPoint POINT = delta(0, NOW, 1L);
+    private static final NumberDataPoint SECOND = withAttributes(POINT, "second");
+    private static final NumberDataPoint THIRD = withAttributes(POINT, "third");
     private static final UnknownFieldSet UNKNOWN = UnknownFieldSet.newBuilder()
             .mergeField(100, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
             .build();
@@ -51,21 +53,12 @@ class CoalescingTest {
     @Test
     void equalResourcesScopesAndMetricsAreMergedInOrder() {
         MetricsData push = concat(
-                push(gauge("a", point(1, 2).setAsInt(1).build())),
-                push(gauge("b", point(1, 2).setAsInt(2).build())),
-                push(gauge("a", point(1, 3).setAsInt(3).build())),
-                push(gauge("a", point(1, 4).setAsInt(4).build())));
+                push(gauge("a", POINT)), push(gauge("b", POINT)), push(gauge("a", SECOND)), push(gauge("a", THIRD)));
         MetricsData converted = fixture.convert(push);
         assertThat(converted.getResourceMetricsCount()).isEqualTo(1);
         assertThat(converted.getResourceMetrics(0).getScopeMetricsCount()).isEqualTo(1);
         assertThat(metrics(converted))
-                .containsExactly(
-                        gauge(
-                                "a",
-                                point(1, 2).setAsInt(1).build(),
-                                point(1, 3).setAsInt(3).build(),
-                                point(1, 4).setAsInt(4).build()),
-                        gauge("b", point(1, 2).setAsInt(2).build()));
+                .containsExactly(gauge("a", POINT, SECOND, THIRD), gauge("b", POINT));
     }
 
     @Test
@@ -99,9 +92,9 @@ class CoalescingTest {
     @Test
     void aGaugesIntIsNoNanWhateverItsBits() {
         NumberDataPoint point =
-                point(1, 2).setAsInt(Double.doubleToRawLongBits(Double.NaN)).build();
-        assertThat(metrics(fixture.convert(push(gauge("a", point), gauge("b", point, POINT_AT_3)))))
-                .containsExactly(gauge("a", point), gauge("b", point, POINT_AT_3));
+                point(0, NOW).setAsInt(Double.doubleToRawLongBits(Double.NaN)).build();
+        assertThat(metrics(fixture.convert(push(gauge("a", point), gauge("b", point, SECOND)))))
+                .containsExactly(gauge("a", point), gauge("b", point, SECOND));
         assertThat(fixture.metrics.pointsDropped().total()).isZero();
     }
 
@@ -111,9 +104,9 @@ class CoalescingTest {
                 .setName("h")
                 .setHistogram(Histogram.newBuilder()
                         .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE)
-                        .addDataPoints(HistogramDataPoint.newBuilder().setTimeUnixNano(ConverterFixture.MS))
+                        .addDataPoints(HistogramDataPoint.newBuilder().setTimeUnixNano(NOW * ConverterFixture.MS))
                         .addDataPoints(HistogramDataPoint.newBuilder().setCount(1))
-                        .addDataPoints(HistogramDataPoint.newBuilder().setTimeUnixNano(2 * ConverterFixture.MS)))
+                        .addDataPoints(HistogramDataPoint.newBuilder().setTimeUnixNano(NOW * ConverterFixture.MS).addAttributes(attribute("a", "1"))))
                 .build();
         Metric summary = Metric.newBuilder()
                 .setName("s")
@@ -131,7 +124,7 @@ class CoalescingTest {
     }
 
     @Test
-    void mergedSumsKeepTheOrderWithinEachSeries() {
+    void mergedSumsKeepTheirSeriesApart() {
         NumberDataPoint other = delta(1000, 2000, 50L).toBuilder()
                 .addAttributes(attribute("topic", "b"))
                 .build();
@@ -141,8 +134,8 @@ class CoalescingTest {
                 push(counter("a", delta(2000, 3000, 2L))));
         MetricsData converted = fixture.convert(push);
         assertThat(metrics(converted)).hasSize(1);
-        assertThat(sums(converted))
-                .containsExactly("1000-1001:0", "1000-2000:1", "1000-1001:0", "1000-2000:50", "1000-3000:3");
+        assertThat(totals(converted))
+                .containsExactly("0", "3", "0", "50");
     }
 
     @Test
@@ -160,7 +153,7 @@ class CoalescingTest {
                         .build(),
                 counter("c", withAttributes(delta(2000, 3000, 2L), "y", "x")));
         MetricsData converted = fixture.convert(concat(first, second));
-        assertThat(sums(converted)).containsExactly("1000-1001:0", "1000-2000:1", "1000-3000:3");
+        assertThat(totals(converted)).containsExactly("0", "3");
         assertThat(fixture.series()).isEqualTo(1);
     }
 
@@ -215,7 +208,7 @@ class CoalescingTest {
         return resource.getScopeMetricsBuilder(0).getMetricsBuilder(0);
     }
 
-    /** A push of one metric again and again, each time a second later; of some it is changed. */
+    /** A push of one metric repeatedly, each time a second later; of some it is changed. */
     private static MetricsData alternating(Consumer<ResourceMetrics.Builder> change, boolean... changed) {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < changed.length; i++) {
@@ -230,17 +223,6 @@ class CoalescingTest {
         return push.build();
     }
 
-    /** Returns the times of each metric's points in seconds, without the zeros that begin a sequence a millisecond later. */
-    private static List<List<Long>> times(MetricsData data) {
-        return metrics(data).stream()
-                .map(metric -> DecodedPoints.points(metric).stream()
-                        .map(DecodedPoints::time)
-                        .filter(time -> time % 1_000_000_000 == 0)
-                        .map(time -> time / 1_000_000_000)
-                        .toList())
-                .toList();
-    }
-
     @ParameterizedTest
     @MethodSource("differencesOfSeries")
     void otherSeriesAreAddedUpEachForItself(Consumer<ResourceMetrics.Builder> change) {
@@ -250,40 +232,45 @@ class CoalescingTest {
 
     @ParameterizedTest
     @MethodSource("differencesWithinSeries")
-    void variantsOfASeriesStaySeparateAndInOrder(Consumer<ResourceMetrics.Builder> change) {
+    void variantsOfAMetricStaySeparateAndInOrder(Consumer<ResourceMetrics.Builder> change) {
         fixture.temporality = Temporality.DELTA;
-        assertThat(times(fixture.convert(alternating(change, false, false, true, false, false, true, true))))
-                .containsExactly(List.of(2L, 3L), List.of(4L), List.of(5L, 6L), List.of(7L, 8L));
+        MetricsData.Builder push = alternating(change, false, false, true, false, false, true, true).toBuilder();
+        for (int i = 0; i < push.getResourceMetricsCount(); i++) {
+            metric(push.getResourceMetricsBuilder(i)).getSumBuilder().getDataPointsBuilder(0).setAsInt(i).addAttributes(attribute("i", "" + i));
+        }
+
+        assertThat(metrics(fixture.convert(push.build())))
+                .map(metric -> metric.getSum().getDataPointsList().stream().map(NumberDataPoint::getAsInt).toList())
+                .containsExactly(List.of(0L, 1L), List.of(2L), List.of(3L, 4L), List.of(5L, 6L));
     }
 
     @ParameterizedTest
     @MethodSource("differencesWithinDeltas")
-    void theTotalsOfASeriesStayInOrder(Consumer<ResourceMetrics.Builder> change) {
-        assertThat(sums(fixture.convert(alternating(change, false, true, false, true, true))))
+    void theDeltasOfAllVariantsAreAddedUp(Consumer<ResourceMetrics.Builder> change) {
+        assertThat(totals(fixture.convert(alternating(change, false, true, false, true, true))))
                 .containsExactly(
-                        "1000-1001:0", "1000-2000:1", "1000-3000:2", "1000-4000:3", "1000-5000:4", "1000-6000:5");
+                        "0", "5");
     }
 
     /** Other series are merged independently of alternating ones. */
     @Test
     void turnsOfOneSeriesSeparateNoOther() {
-        NumberDataPoint last = delta(1, 4, 1L);
         Metric described =
-                gauge("a", POINT_AT_3).toBuilder().setDescription("d").build();
+                gauge("a", SECOND).toBuilder().setDescription("d").build();
         assertThat(metrics(fixture.convert(concat(
                         push(gauge("b", POINT)),
                         push(gauge("a", POINT)),
                         push(described),
-                        push(gauge("b", last)),
-                        push(gauge("a", last))))))
-                .containsExactly(gauge("b", POINT, last), gauge("a", POINT), described, gauge("a", last));
+                        push(gauge("b", THIRD)),
+                        push(gauge("a", THIRD))))))
+                .containsExactly(gauge("b", POINT, THIRD), gauge("a", POINT), described, gauge("a", THIRD));
     }
 
     @Test
     void alternatingDescriptionsKeepTheirOrder() {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < 1_000; i++) {
-            push.mergeFrom(push(gauge("a", delta(1, 2 + i, 1L)).toBuilder()
+            push.mergeFrom(push(gauge("a", withAttributes(POINT, "k" + i)).toBuilder()
                     .setDescription("d" + i % 500)
                     .build()));
         }
@@ -295,8 +282,9 @@ class CoalescingTest {
         NumberDataPoint nan = point(1, 2).setAsDouble(Double.NaN).build();
         assertThat(fixture.convert(push(gauge("a", nan))).getResourceMetricsCount())
                 .isZero();
+        fixture.newInstance();
         MetricsData converted = fixture.convert(concat(
-                push(gauge("a", nan), gauge("b", nan, POINT)),
+                push(gauge("a", nan), gauge("b", withAttributes(nan, "other"), POINT)),
                 push(Resource.newBuilder().addAttributes(attribute("x", "1")).build(), gauge("a", nan))));
         assertThat(converted.getResourceMetricsCount()).isEqualTo(1);
         assertThat(metrics(converted)).containsExactly(gauge("b", POINT));
@@ -307,7 +295,7 @@ class CoalescingTest {
     @Test
     void nanGaugesPassWhereToldSo() {
         fixture.dropNanGauges = false;
-        Metric nan = gauge("a", point(1, 2).setAsDouble(Double.NaN).build());
+        Metric nan = gauge("a", point(0, NOW).setAsDouble(Double.NaN).build());
         assertThat(metrics(fixture.convert(push(nan)))).containsExactly(nan);
     }
 
@@ -352,8 +340,8 @@ class CoalescingTest {
     @ParameterizedTest
     @MethodSource("differencesThatAreRemoved")
     void removedFieldsMakeNoOtherSeries(Consumer<ResourceMetrics.Builder> change) {
-        assertThat(sums(fixture.convert(alternating(change, false, true))))
-                .containsExactly("1000-1001:0", "1000-2000:1", "1000-3000:2");
+        assertThat(totals(fixture.convert(alternating(change, false, true))))
+                .containsExactly("0", "2");
     }
 
     private static MetricsData concat(MetricsData... pushes) {

@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.convert;
 
+import java.util.function.LongSupplier;
+import java.util.Random;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
@@ -32,6 +35,8 @@ import java.util.concurrent.TimeUnit;
 /** A converter with a clock that stands still unless told, one client, and the official classes at both ends. */
 final class ConverterFixture {
     static final long MS = 1_000_000;
+    /** The initial time of the clock in milliseconds, and so the timestamp of the first push. */
+    static final long NOW = 77_000;
 
     final TelemetryMetrics metrics = new TelemetryMetrics();
     final ClientInstances instances = Unrestricted.instances(() -> this.nanos);
@@ -44,10 +49,21 @@ final class ConverterFixture {
     Temporality temporality = Temporality.CUMULATIVE;
     boolean dropNanGauges = true;
     Exclusion exclusion = Unrestricted.EXCLUSION;
-    long nanos = 77_000_000_000L;
+    long nanos = NOW * MS;
+    /** How far the broker's wall clock is ahead of {@link #nanos}. */
+    long clockErrorNanos;
+    private Timestamps timestamps;
     private PushConverter converter;
     private ConvertedPush previous;
     private byte[] previousBytes;
+
+    /** Starts the plugin at the time 0. */
+    ConverterFixture() {
+        long now = nanos;
+        nanos = 0;
+        timestamps = timestamps(() -> nanos + clockErrorNanos, () -> nanos);
+        nanos = now;
+    }
 
     PushConverter converter() {
         if (converter == null) {
@@ -61,9 +77,15 @@ final class ConverterFixture {
                             dropNanGauges,
                             exclusion,
                             ApplicationRules.BUILT_IN),
-                    metrics);
+                    metrics,
+                    timestamps);
         }
         return converter;
+    }
+
+    /** Returns timestamps with a fixed hash, so that the instances of a test share a slot either always or never. */
+    static Timestamps timestamps(LongSupplier epochNanos, LongSupplier nanoClock) {
+        return new Timestamps(new HostClock(() -> epochNanos.getAsLong() / MS, nanoClock), new Random(1));
     }
 
     long series() {
@@ -73,7 +95,8 @@ final class ConverterFixture {
     /** Restarts the plugin, which loses all state. */
     void restart() {
         instances.forEach(converter()::forget);
-        instances.forEach(known -> known.clock().setExportedUntil(0));
+        instances.forEach(known -> known.previousPush().setExportedEpochMillis(0));
+        timestamps = timestamps(() -> nanos + clockErrorNanos, () -> nanos);
         converter = null;
     }
 
@@ -145,6 +168,11 @@ final class ConverterFixture {
             }
         }
         return points;
+    }
+
+    /** Returns the values of the points of all sums. A new sequence shows as a zero before its total. */
+    static List<String> totals(MetricsData data) {
+        return sums(data).stream().map(point -> point.substring(point.indexOf(':') + 1)).toList();
     }
 
     private static String text(NumberDataPoint point) {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -193,6 +194,25 @@ final class DecodedPoints {
 
     static long time(Message point) {
         return (long) point.getField(named(point, "time_unix_nano"));
+    }
+
+    static long startTime(Message point) {
+        return (long) point.getField(named(point, "start_time_unix_nano"));
+    }
+
+    static Message withTimes(Message point, long start, long time) {
+        return point.toBuilder()
+                .setField(named(point, "start_time_unix_nano"), start)
+                .setField(named(point, "time_unix_nano"), time)
+                .build();
+    }
+
+    /** Returns the value of a number, and the sum of any other point. */
+    static double value(Message point) {
+        if (point instanceof NumberDataPoint number) {
+            return number.hasAsInt() ? number.getAsInt() : number.getAsDouble();
+        }
+        return (double) point.getField(named(point, "sum"));
     }
 
     private static FieldDescriptor named(Message message, String name) {

@@ -65,7 +65,7 @@ class ExclusionTest {
                                 gauge("g", with("3", delta(0, 20, Double.NaN))))
                         .toByteArray());
 
-        assertThat(ConverterFixture.sums(left)).containsExactly("5-21:9.5");
+        assertThat(ConverterFixture.sums(left)).containsExactly("76984-77000:9.5");
         assertThat(metrics(left).get(1).getGauge().getDataPointsList())
                 .map(NumberDataPoint::getAsInt)
                 .containsExactly(7L);

@@ -9,7 +9,7 @@ import static dev.clienttelemetry.convert.ConverterFixture.counter;
 import static dev.clienttelemetry.convert.ConverterFixture.delta;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
 import static dev.clienttelemetry.convert.ConverterFixture.resource;
-import static dev.clienttelemetry.convert.ConverterFixture.sums;
+import static dev.clienttelemetry.convert.ConverterFixture.totals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
@@ -26,7 +26,7 @@ final class InstanceStateTest {
     private final ConverterFixture fixture = new ConverterFixture();
 
     private List<String> pushed(NumberDataPoint... points) {
-        return sums(fixture.convert(push(counter("sent.total", points))));
+        return totals(fixture.convert(push(counter("sent.total", points))));
     }
 
     @Test
@@ -34,8 +34,8 @@ final class InstanceStateTest {
         NumberDataPoint first = delta(1000, 2000, 5L);
         NumberDataPoint second = delta(2000, 3000, 7L);
         fixture.convert(push(resource(attribute("group_member_id", "a")), counter("n", first)));
-        assertThat(sums(fixture.convert(push(resource(attribute("group_member_id", "b")), counter("n", second)))))
-                .containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(totals(fixture.convert(push(resource(attribute("group_member_id", "b")), counter("n", second)))))
+                .containsExactly("0", "7");
         assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
     }
 
@@ -45,8 +45,8 @@ final class InstanceStateTest {
         pushed(delta(1000, 2000, 5L));
         Client reconnected = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
         MetricsData push = push(counter("sent.total", delta(2000, 3000, 7L)));
-        assertThat(sums(fixture.convert(fixture.instance, reconnected, push.toByteArray())))
-                .containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(totals(fixture.convert(fixture.instance, reconnected, push.toByteArray())))
+                .containsExactly("0", "7");
     }
 
     @Test
@@ -58,7 +58,7 @@ final class InstanceStateTest {
                 fixture.instance,
                 other,
                 push(counter("sent.total", delta(2000, 3000, 7L))).toByteArray());
-        assertThat(pushed(delta(2000, 4000, 1L))).containsExactly("1000-4000:6");
+        assertThat(pushed(delta(2000, 4000, 1L))).containsExactly("6");
         assertThat(fixture.series()).isEqualTo(2);
     }
 
@@ -70,12 +70,12 @@ final class InstanceStateTest {
                 other,
                 fixture.client,
                 push(counter("sent.total", delta(1000, 2000, 70L))).toByteArray());
-        assertThat(pushed(delta(2000, 3000, 1L))).containsExactly("1000-3000:6");
-        assertThat(sums(fixture.convert(
+        assertThat(pushed(delta(2000, 3000, 1L))).containsExactly("6");
+        assertThat(totals(fixture.convert(
                         other,
                         fixture.client,
                         push(counter("sent.total", delta(2000, 3000, 1L))).toByteArray())))
-                .containsExactly("1000-3000:71");
+                .containsExactly("71");
     }
 
     @Test
@@ -83,16 +83,16 @@ final class InstanceStateTest {
         pushed(delta(1000, 2000, 5L));
         ClientInstance last = fixture.instances.pushed(1, 2, fixture.client, 0, true);
         assertThat(last).isSameAs(fixture.instance);
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("1000-3000:12");
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("12");
     }
 
     @Test
     void pushesThatStillWaitWhenTheirInstanceEndsAreOneSequenceWithItsTerminatingPush() {
         fixture.instances.pushed(1, 2, fixture.client, 0, true);
         assertThat(fixture.instance.ended()).isTrue();
-        assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("1000-1001:0", "1000-2000:5");
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("1000-3000:12");
-        assertThat(pushed(delta(3000, 4000, 1L))).containsExactly("1000-4000:13");
+        assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("0", "5");
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("12");
+        assertThat(pushed(delta(3000, 4000, 1L))).containsExactly("13");
         fixture.converter().forget(fixture.instance);
         assertThat(PushConverter.series(fixture.instance)).isZero();
     }
@@ -111,23 +111,22 @@ final class InstanceStateTest {
         fixture.pass(16, TimeUnit.MINUTES);
         fixture.instances.expire(ended -> {});
         assertThat(fixture.instance.ended()).isTrue();
-        assertThat(pushed(delta(900_000, 901_000, 5L))).containsExactly("900000-900001:0", "900000-901000:5");
+        assertThat(pushed(delta(900_000, 901_000, 5L))).containsExactly("0", "5");
         assertThat(PushConverter.series(fixture.instance)).isZero();
     }
 
     @Test
-    void stateThatExpiredWhileTheClientContinuesStartsAtTheJoinAndCountsNothingTwice() {
+    void stateThatExpiredWhileTheClientContinuesStartsANewSequenceAndCountsNothingTwice() {
         pushed(delta(1000, 2000, 5L));
         fixture.converter().forget(fixture.instance);
-        // At the start itself a zero would collide with the point sent for 2000.
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("0", "7");
     }
 
     @Test
-    void aPluginRestartedWhileTheClientContinuesStartsAtTheJoin() {
+    void aPluginRestartedWhileTheClientContinuesStartsANewSequence() {
         pushed(delta(1000, 2000, 5L));
         fixture.restart();
-        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("0", "7");
         assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
     }
 
@@ -136,7 +135,7 @@ final class InstanceStateTest {
         ClientInstance other = fixture.instances.pushed(3, 4, fixture.client, 0, false);
         pushed(delta(1000, 2000, 5L));
         MetricsData push = push(counter("sent.total", delta(2000, 3000, 7L)));
-        assertThat(sums(fixture.convert(other, fixture.client, push.toByteArray())))
-                .containsExactly("2000-2001:0", "2000-3000:7");
+        assertThat(totals(fixture.convert(other, fixture.client, push.toByteArray())))
+                .containsExactly("0", "7");
     }
 }

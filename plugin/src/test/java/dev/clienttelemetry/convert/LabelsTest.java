@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import static dev.clienttelemetry.convert.ConverterFixture.NOW;
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.counter;
 import static dev.clienttelemetry.convert.ConverterFixture.delta;
@@ -42,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LabelsTest {
-    private static final NumberDataPoint POINT = delta(1, 2, 1L);
+    private static final NumberDataPoint POINT = delta(0, NOW, 1L);
 
     private final ConverterFixture fixture = new ConverterFixture();
 
@@ -145,6 +146,7 @@ class LabelsTest {
         String character = List.of("x", "\u00e4", "\u20ac", "\ud83d\ude00").get(width - 1);
         for (int before = 0; before < 4; before++) {
             fixture.restart();
+            fixture.newInstance();
             fixture.serviceName = "=" + "a".repeat(before) + character.repeat(1025);
             assertThat(attributes(fixture.convert(push(gauge("g", POINT)))).get("service.name"))
                     .startsWith("a".repeat(before) + character.repeat((1007 - before) / width) + "~");

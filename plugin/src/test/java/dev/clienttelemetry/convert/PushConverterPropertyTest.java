@@ -88,6 +88,7 @@ class PushConverterPropertyTest {
                 for (byte[] payload : place.pushes(4 - times, times)) {
                     scene.nanos += RandomPushes.SECOND;
                     if (WireRules.fault(payload).isEmpty()) {
+                        scene.forgetPreviousPush(instance);
                         scene.convert(instance, CLIENT, MetricsData.parseFrom(payload), payload);
                     }
                 }
@@ -208,7 +209,7 @@ class PushConverterPropertyTest {
         private final ConversionSettings settings;
         private final TelemetryMetrics metrics = new TelemetryMetrics();
         private final ClientInstances instances = Unrestricted.instances(this::nanos);
-        private final StrictBackend backend = new StrictBackend(false);
+        private final StrictBackend backend;
         private final PushConverter converter;
         private final ReferenceConversion reference;
         private final long[] certainDrops = new long[PointDropReason.values().length];
@@ -221,8 +222,9 @@ class PushConverterPropertyTest {
 
         Scene(ConversionSettings settings) {
             this.settings = settings;
-            this.converter = new PushConverter(settings, metrics);
-            this.reference = new ReferenceConversion(settings);
+            this.converter = new PushConverter(settings, metrics, ConverterFixture.timestamps(this::nanos, this::nanos));
+            this.reference = new ReferenceConversion(settings, nanos);
+            this.backend = new StrictBackend(settings.temporality() != Temporality.CUMULATIVE);
         }
 
         private long nanos() {
@@ -244,10 +246,14 @@ class PushConverterPropertyTest {
             reference.forget(instance);
         }
 
+        void forgetPreviousPush(ClientInstance instance) {
+            instance.previousPush().set(0, 0, 0);
+            reference.forgetPreviousPush(instance);
+        }
+
         void convert(ClientInstance instance, Client client, MetricsData data, byte[] payload) {
             ConvertedPush push = converter.convert(instance, client, payload.clone(), nanos);
             reference.zeros.clear();
-            reference.sums.clear();
             MetricsData expected = reference.convert(instance, client, data, nanos);
 
             MetricsData actual = parsed(push.bytes());
@@ -263,21 +269,18 @@ class PushConverterPropertyTest {
                     .as("order within series, %s", HexFormat.of().formatHex(payload))
                     .isEqualTo(DecodedPoints.bySeries(expected));
             assertThat(push.points()).isEqualTo(DecodedPoints.count(actual));
-            // Delta mode passes the deltas of a clock that was set back, so only each of its pushes is checked.
-            boolean cumulative = settings.temporality() == Temporality.CUMULATIVE;
-            PushFuzz.requireAccepted(cumulative ? backend : new StrictBackend(true), push, nanos);
-            assertStartsAreNotAfterTimes();
+            PushFuzz.requireAccepted(backend, push, nanos);
+            assertStartsAreNotAfterTimes(actual);
             assertCoalesced(data, actual);
             assertNoLargerThanAllowed(payload, data, push, actual, instance, client);
             assertCounted();
             assertThat(PushConverter.series(instance)).isEqualTo(reference.series(instance));
         }
 
-        /** Checks only converted sums, because other points pass unchanged. */
-        private void assertStartsAreNotAfterTimes() {
-            assertThat(Stream.concat(reference.zeros.stream(), reference.sums.stream()))
-                    .allMatch(
-                            point -> Long.compareUnsigned(point.getStartTimeUnixNano(), point.getTimeUnixNano()) <= 0);
+        private void assertStartsAreNotAfterTimes(MetricsData actual) {
+            assertThat(ConverterFixture.metrics(actual))
+                    .flatMap(DecodedPoints::points)
+                    .allMatch(point -> Long.compareUnsigned(DecodedPoints.startTime(point), DecodedPoints.time(point)) <= 0);
         }
 
         private void assertCounted() {
@@ -303,9 +306,6 @@ class PushConverterPropertyTest {
             assertThat(metrics.counter(Instrument.FORGED_ATTRIBUTES).total())
                     .as("forged")
                     .isBetween(reference.forged, reference.forgedAnywhere);
-            assertThat(metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).total())
-                    .as("zero left out")
-                    .isEqualTo(reference.zeroLeftOut);
             assertThat(metrics.counter(Instrument.POINTS_PASSED_THROUGH).total())
                     .as("passed through")
                     .isEqualTo(reference.passedThrough);
@@ -353,7 +353,7 @@ class PushConverterPropertyTest {
 
         /**
          * The bound that operators can reckon with: the payload, labels and 64 bytes for each resource that results,
-         * 16 bytes for each sum point without start time, zero points apart.
+         * 16 bytes for each delta without a start time, zero points apart.
          */
         private void assertNoLargerThanAllowed(
                 byte[] payload,
@@ -370,16 +370,11 @@ class PushConverterPropertyTest {
             for (KeyValue label : ReferenceLabels.labels(settings, instance, client)) {
                 labels += CodedOutputStream.computeMessageSize(1, label);
             }
-            long withoutStart = 0;
-            for (ResourceMetrics resource : data.getResourceMetricsList()) {
-                for (ScopeMetrics scope : resource.getScopeMetricsList()) {
-                    for (Metric metric : scope.getMetricsList()) {
-                        for (NumberDataPoint point : metric.getSum().getDataPointsList()) {
-                            withoutStart += point.getStartTimeUnixNano() == 0 ? 1 : 0;
-                        }
-                    }
-                }
-            }
+            long withoutStart = ConverterFixture.metrics(data).stream()
+                    .filter(ReferenceAllowList::isDelta)
+                    .flatMap(metric -> DecodedPoints.points(metric).stream())
+                    .filter(point -> DecodedPoints.startTime(point) == 0)
+                    .count();
             long zeros = 0;
             for (NumberDataPoint zero : reference.zeros) {
                 // A zero point can lengthen the lengths of its sum, metric, scope and resource too.

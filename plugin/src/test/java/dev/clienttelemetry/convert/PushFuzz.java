@@ -56,6 +56,7 @@ public final class PushFuzz {
     }
 
     private static void convert(byte[] bytes, Temporality temporality, Exclusion exclusion) {
+        long[] clock = {NOW};
         PushConverter converter = new PushConverter(
                 new ConversionSettings(
                         EnumSet.allOf(Label.class),
@@ -66,11 +67,16 @@ public final class PushFuzz {
                         true,
                         exclusion,
                         ApplicationRules.BUILT_IN),
-                new TelemetryMetrics());
+                new TelemetryMetrics(),
+                ConverterFixture.timestamps(() -> clock[0], () -> clock[0]));
         ClientInstance instance = Unrestricted.instances(() -> 0).pushed(1, 2, CLIENT, 1000, false);
         StrictBackend backend = new StrictBackend(temporality != Temporality.CUMULATIVE);
-        // In the second push every series has state. The third one is a late repeat.
+        // The second push is a repeat. The third one is not recognized as one, and finds state for every series.
         for (long now : new long[] {NOW, NOW, NOW + TimeUnit.MINUTES.toNanos(30)}) {
+            clock[0] = now;
+            if (now != NOW) {
+                instance.previousPush().set(0, 0, 0);
+            }
             ConvertedPush push = converter.convert(instance, CLIENT, bytes.clone(), now);
             requireValid(push);
             requireAccepted(backend, push, now);

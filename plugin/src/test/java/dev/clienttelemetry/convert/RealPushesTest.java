@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import dev.clienttelemetry.instance.HostClock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Converts recorded pushes of real clients. */
 class RealPushesTest {
-    private final long now = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
+    private final long now = System.nanoTime();
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final Client client = new Client(
             "demo-consumer",
@@ -48,7 +49,8 @@ class RealPushesTest {
                     true,
                     Unrestricted.EXCLUSION,
                     ApplicationRules.BUILT_IN),
-            metrics);
+            metrics,
+            new Timestamps(HostClock.system()));
 
     @Test
     void aConsumersSteadyPushShrinksToLittleMoreThanAThird() throws Exception {
@@ -115,10 +117,17 @@ class RealPushesTest {
                 .flatMap(scope -> scope.getMetricsList().stream())
                 .filter(Metric::hasSum)
                 .map(Metric::getSum)
+                .map(RealPushesTest::withoutTimes)
                 .toList();
     }
 
-    /** Returns what a push and {@link #later} are together: twice the delta, from the start of the first. */
+    private static Sum withoutTimes(Sum sum) {
+        Sum.Builder result = sum.toBuilder();
+        result.getDataPointsBuilderList().forEach(point -> point.clearStartTimeUnixNano().clearTimeUnixNano());
+        return result.build();
+    }
+
+    /** Returns what a push and {@link #later} are together: twice the delta. */
     private static MetricsData twoIntervals(MetricsData push) {
         MetricsData.Builder both = push.toBuilder();
         for (ScopeMetrics.Builder scope : both.getResourceMetricsBuilder(0).getScopeMetricsBuilderList()) {
@@ -127,7 +136,6 @@ class RealPushesTest {
                     metric.getSumBuilder()
                             .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
                     for (NumberDataPoint.Builder point : metric.getSumBuilder().getDataPointsBuilderList()) {
-                        point.setTimeUnixNano(point.getTimeUnixNano() + 1_000_000_000);
                         if (point.hasAsInt()) {
                             point.setAsInt(2 * point.getAsInt());
                         } else {

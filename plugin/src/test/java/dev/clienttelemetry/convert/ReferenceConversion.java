@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.convert;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import java.util.LinkedHashMap;
 import static dev.clienttelemetry.convert.ReferenceLabels.attribute;
 import static dev.clienttelemetry.convert.ReferenceLabels.countForged;
 import static dev.clienttelemetry.convert.ReferenceLabels.reserved;
@@ -36,24 +39,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Specifies conversion with decoded objects and maps. It does not merge, and ignores speed and memory. */
+/** Specifies conversion with decoded objects and maps. It does not coalesce, and ignores speed and memory. */
 final class ReferenceConversion {
     private static final long MILLISECOND = 1_000_000;
-    private static final long SECOND = 1_000_000_000;
-
-    private final ConversionSettings settings;
-    private final Map<ClientInstance, Map<SeriesIdentity, Series>> state = new HashMap<>();
-    private final Map<ClientInstance, Pushes> pushes = new HashMap<>();
-    private final Map<ClientInstance, ReferenceAllowList> allowLists = new HashMap<>();
-    private final Map<ClientInstance, Long> exportedUntil = new HashMap<>();
-    private final Set<List<Object>> inThisPush = new HashSet<>();
-    private ReferenceAllowList allowList;
-    private long exportedBefore;
-    private Pushes before;
-    private ClientInstance pushing;
-    private long nowNanos;
-    private Long firstNanos;
-    private BigInteger overflowedUntil;
+    private static final long SECOND = 1000 * MILLISECOND;
+    private static final long DAY = 86_400 * SECOND;
 
     // What was counted. Where two reasons hold for one point, either may be given.
     final List<Set<PointDropReason>> dropped = new ArrayList<>();
@@ -62,13 +52,18 @@ final class ReferenceConversion {
     long forged;
 
     long forgedAnywhere;
-    long zeroLeftOut;
     long passedThrough;
     final List<NumberDataPoint> zeros = new ArrayList<>();
-    final List<NumberDataPoint> sums = new ArrayList<>();
 
-    ReferenceConversion(ConversionSettings settings) {
+    private final ConversionSettings settings;
+    private final long pluginStart;
+    private final Map<ClientInstance, Instance> instances = new HashMap<>();
+    private Long firstNanos;
+    private long minute;
+
+    ReferenceConversion(ConversionSettings settings, long pluginStart) {
         this.settings = settings;
+        this.pluginStart = pluginStart;
     }
 
     private record SeriesIdentity(
@@ -80,137 +75,131 @@ final class ReferenceConversion {
             boolean monotonic,
             Object attributes) {}
 
-    /**
-     * What is known of an instance's pushes.
-     *
-     * @param end the latest time in the last one, null if it had no point
-     * @param unbrokenSince since when none is missing
-     */
-    private record Pushes(BigInteger end, BigInteger unbrokenSince) {}
+    /** A point and the messages that contain it. */
+    private record Point(ResourceMetrics resource, ScopeMetrics scope, Metric metric, Message data, boolean baseline) {
+        long start() {
+            return DecodedPoints.startTime(data);
+        }
+
+        long time() {
+            return DecodedPoints.time(data);
+        }
+
+        boolean isDeltaSum() {
+            return metric.hasSum() && ReferenceAllowList.isDelta(metric);
+        }
+
+        /** Returns the length of its interval, or two seconds if that is unknown. */
+        long length() {
+            return start() == 0 || time() - start() < 0 ? 2 * SECOND : time() - start();
+        }
+
+        SeriesIdentity series() {
+            return new SeriesIdentity(
+                    DecodedPoints.canonical(resource.getResource()).toByteString(),
+                    DecodedPoints.canonical(scope.getScope()).toByteString(),
+                    metric.getName(),
+                    metric.getUnit(),
+                    metric.getDataCase(),
+                    metric.getSum().getIsMonotonic(),
+                    DecodedPoints.Attributes.of(data));
+        }
+    }
+
+    /** The state of a client instance. */
+    private final class Instance {
+        final Map<SeriesIdentity, Series> series = new HashMap<>();
+        Map<List<Object>, Long> previousContent = Map.of();
+        List<BigInteger> previousTimes = List.of();
+        /** The latest time in the previous push; null if that push had no point. */
+        BigInteger end = BigInteger.ZERO;
+        /** Since this time no push is missing. */
+        BigInteger unbrokenSince = BigInteger.ZERO;
+
+        BigInteger lostUntil;
+        long pushInterval;
+        boolean startsInFuture;
+        boolean omitsStarts;
+        // The timestamps of the current push, of the one before it, and of the last one that had output.
+        long time = pluginStart;
+        long taken;
+        long exported;
+
+        boolean followsPreviousPush(long start) {
+            return end == null || unsigned(start).compareTo(end) <= 0;
+        }
+    }
 
     private static final class Series {
         long start;
         long last;
-        long sent;
-        /** No point of the sequence has been sent. */
-        boolean unsent;
-
         boolean real;
-        /** The total that was sent last, and the deltas since then, for both types. */
         double realSum;
-
-        double realHeld;
         long integerSum;
-        long integerHeld;
-        boolean zeroDue;
         long seenMinute;
-
-        void begin(long sequenceStart) {
-            start = sequenceStart;
-            unsent = true;
-            realSum = 0;
-            integerSum = 0;
-            zeroDue = true;
-        }
-
-        void turnReal(boolean becauseOfDouble) {
-            if (becauseOfDouble && !real) {
-                real = true;
-                realSum = integerSum;
-                realHeld = integerHeld;
-            }
-        }
-
-        /** Holds a delta. On overflow, keeps only this delta and returns false. */
-        boolean hold(NumberDataPoint point) {
-            turnReal(point.hasAsDouble());
-            if (real) {
-                double delta = point.hasAsDouble() ? point.getAsDouble() : point.getAsInt();
-                boolean fits = Double.isFinite(realHeld + delta);
-                realHeld = fits ? realHeld + delta : delta;
-                return fits;
-            }
-            BigInteger exact = BigInteger.valueOf(integerHeld).add(BigInteger.valueOf(point.getAsInt()));
-            boolean fits = exact.bitLength() < 64;
-            integerHeld = fits ? exact.longValue() : point.getAsInt();
-            return fits;
-        }
-
-        /** Adds the held deltas to the total. On overflow, changes nothing and returns false. */
-        boolean addHeld() {
-            BigInteger exact = BigInteger.valueOf(integerSum).add(BigInteger.valueOf(integerHeld));
-            if (real ? !Double.isFinite(realSum + realHeld) : exact.bitLength() >= 64) {
-                return false;
-            }
-            realSum += realHeld;
-            integerSum = real ? 0 : exact.longValue();
-            realHeld = 0;
-            integerHeld = 0;
-            return true;
-        }
     }
 
     MetricsData convert(ClientInstance instance, Client client, MetricsData received, long now) {
-        nowNanos = now;
         firstNanos = firstNanos == null ? now : firstNanos;
-        overflowedUntil = BigInteger.ZERO;
+        minute = (now - firstNanos) / (60 * SECOND);
         forgedAnywhere += countForged(received);
-        allowList = allowLists.computeIfAbsent(instance, i -> new ReferenceAllowList(settings.temporality()));
-        MetricsData limited = ReferenceAttributeLimits.apply(received, reason -> dropped.add(EnumSet.of(reason)));
-        MetricsData push = allowList.apply(limited, now, reason -> dropped.add(EnumSet.of(reason)));
-        exportedBefore = exportedUntil.getOrDefault(instance, 0L);
-        inThisPush.clear();
-        pushing = instance;
-        before = pushes.getOrDefault(instance, new Pushes(BigInteger.ZERO, BigInteger.ZERO));
-        BigInteger firstStart = intervalStarts(push).min(BigInteger::compareTo).orElse(BigInteger.ZERO);
-        if (before.end != null && firstStart.compareTo(before.end) > 0) {
-            before = new Pushes(before.end, firstStart);
+        Instance state = instances.computeIfAbsent(instance, absent -> new Instance());
+        state.taken = state.time;
+        state.time = Math.max(now, state.taken + 3 * MILLISECOND);
+        state.pushInterval = instance.pushIntervalNanos();
+        state.lostUntil = BigInteger.ZERO;
+        BigInteger firstStart = intervalStarts(received).min(BigInteger::compareTo).orElse(BigInteger.ZERO);
+        if (state.end != null && firstStart.compareTo(state.end) > 0) {
+            state.unbrokenSince = firstStart;
+        }
+
+        MetricsData limited = ReferenceAttributeLimits.apply(received, this::drop);
+        MetricsData allowed = new ReferenceAllowList(settings.temporality()).apply(limited, this::drop);
+        List<Point> points = points(allowed, ReferenceLabels.labels(settings, instance, client), state);
+        List<BigInteger> times = times(received).sorted().toList();
+        if (!times.isEmpty()) {
+            dropIfRepeated(points, state);
+            state.previousTimes = times;
         }
         MetricsData.Builder result = MetricsData.newBuilder();
-        for (ResourceMetrics resource : push.getResourceMetricsList()) {
-            Resource.Builder labelled = resource.getResource().toBuilder();
-            labelled.clearAttributes()
-                    .addAllAttributes(honest(resource.getResource().getAttributesList()));
-            labelled.addAllAttributes(ReferenceLabels.labels(settings, instance, client));
-            ResourceMetrics.Builder under =
-                    resource.toBuilder().clearScopeMetrics().setResource(labelled);
-            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
-                InstrumentationScope.Builder own = scope.getScope().toBuilder();
-                own.clearAttributes().addAllAttributes(honest(scope.getScope().getAttributesList()));
-                ScopeMetrics.Builder with = scope.toBuilder().clearMetrics().setScope(own);
-                for (Metric metric : scope.getMetricsList()) {
-                    Metric converted = metric(instance, under.build(), with.build(), metric);
-                    if (converted != null) {
-                        result.addResourceMetrics(
-                                under.clone().addScopeMetrics(with.clone().addMetrics(converted)));
-                    }
-                }
+        state.omitsStarts = state.startsInFuture;
+        for (Point point : oneForEachSeries(points)) {
+            Metric metric = isConverted(point.metric) ? accumulated(point, state) : passedOn(point, state);
+            if (metric != null) {
+                result.addResourceMetrics(
+                        point.resource.toBuilder().addScopeMetrics(point.scope.toBuilder().addMetrics(metric)));
             }
         }
-        pushes.put(
-                instance,
-                new Pushes(
-                        times(push).max(BigInteger::compareTo).orElse(null),
-                        lostDeltas(push).reduce(before.unbrokenSince.max(overflowedUntil), BigInteger::max)));
-        state.getOrDefault(instance, new HashMap<>()).values().removeIf(series -> minute() - series.seenMinute > 60);
+
+        state.exported = result.getResourceMetricsCount() > 0 ? state.time : state.exported;
+        state.end = times.isEmpty() ? null : times.get(times.size() - 1);
+        state.unbrokenSince = state.unbrokenSince.max(state.lostUntil);
+        state.series.values().removeIf(series -> minute - series.seenMinute > 60);
         return result.build();
     }
 
-    private long minute() {
-        return (nowNanos - firstNanos) / (60 * SECOND);
+    void forget(ClientInstance instance) {
+        instances.remove(instance);
     }
 
-    void forget(ClientInstance instance) {
-        state.remove(instance);
-        pushes.remove(instance);
+    /** Keeps the next push from being recognized as a repeat. */
+    void forgetPreviousPush(ClientInstance instance) {
+        Instance state = instances.computeIfAbsent(instance, absent -> new Instance());
+        state.previousContent = Map.of();
+        state.previousTimes = List.of();
+    }
+
+    int series(ClientInstance instance) {
+        return instances.getOrDefault(instance, new Instance()).series.size();
+    }
+
+    private void drop(PointDropReason reason) {
+        dropped.add(EnumSet.of(reason));
     }
 
     /** Returns the metrics whose points are read. */
     private static Stream<Metric> readable(MetricsData push) {
-        return push.getResourceMetricsList().stream()
-                .flatMap(resource -> resource.getScopeMetricsList().stream())
-                .flatMap(scope -> scope.getMetricsList().stream())
-                .filter(ReferenceAllowList::isRead);
+        return ConverterFixture.metrics(push).stream().filter(ReferenceAllowList::isRead);
     }
 
     private static Stream<BigInteger> times(MetricsData push) {
@@ -222,7 +211,7 @@ final class ReferenceConversion {
 
     private static Stream<BigInteger> intervalStarts(MetricsData push) {
         return readable(push)
-                .flatMap(metric -> metric.hasSum() && isDelta(metric.getSum())
+                .flatMap(metric -> metric.hasSum() && ReferenceAllowList.isDelta(metric)
                         ? metric.getSum().getDataPointsList().stream()
                         : metric.getGauge().getDataPointsList().stream())
                 .filter(point -> point.getTimeUnixNano() != 0)
@@ -230,260 +219,237 @@ final class ReferenceConversion {
                 .filter(start -> start.signum() != 0);
     }
 
-    private Stream<BigInteger> lostDeltas(MetricsData push) {
-        return readable(push)
-                .filter(this::isConverted)
-                .flatMap(metric -> metric.getSum().getDataPointsList().stream())
-                .filter(point -> !finite(point))
-                .map(point -> unsigned(point.getTimeUnixNano()));
-    }
-
     private boolean isConverted(Metric metric) {
         return metric.hasSum()
-                && isDelta(metric.getSum())
+                && ReferenceAllowList.isDelta(metric)
                 && (!metric.getSum().getIsMonotonic() || settings.temporality() == Temporality.CUMULATIVE);
     }
 
-    private static boolean isDelta(Sum sum) {
-        return sum.getAggregationTemporality() == AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA;
-    }
-
-    int series(ClientInstance instance) {
-        return state.getOrDefault(instance, Map.of()).size();
-    }
-
-    private Metric metric(ClientInstance instance, ResourceMetrics resource, ScopeMetrics scope, Metric metric) {
-        if (DecodedPoints.dataField(metric) == null) {
-            Set<PointDropReason> reasons = EnumSet.of(PointDropReason.NO_DATA);
-            if (metric.getName().isEmpty()) {
-                reasons.add(PointDropReason.NO_NAME);
+    /** Returns the points that are read, with the labels and without forged attributes. */
+    private List<Point> points(MetricsData push, List<KeyValue> labels, Instance state) {
+        List<Point> points = new ArrayList<>();
+        for (ResourceMetrics resource : push.getResourceMetricsList()) {
+            Resource.Builder labelled = resource.getResource().toBuilder();
+            labelled.clearAttributes()
+                    .addAllAttributes(honest(resource.getResource().getAttributesList()));
+            labelled.addAllAttributes(labels);
+            ResourceMetrics under =
+                    resource.toBuilder().clearScopeMetrics().setResource(labelled).build();
+            for (ScopeMetrics scope : resource.getScopeMetricsList()) {
+                InstrumentationScope.Builder own = scope.getScope().toBuilder();
+                own.clearAttributes().addAllAttributes(honest(scope.getScope().getAttributesList()));
+                ScopeMetrics with = scope.toBuilder().clearMetrics().setScope(own).build();
+                for (Metric metric : scope.getMetricsList()) {
+                    for (Message point : read(metric)) {
+                        points.add(new Point(under, with, metric, point, isBaseline(metric, point, state)));
+                    }
+                }
             }
-            dropped.add(reasons);
-            return null;
         }
-        boolean convert = isConverted(metric);
+        return points;
+    }
+
+    private List<Message> read(Metric metric) {
+        Set<PointDropReason> ofMetric = EnumSet.noneOf(PointDropReason.class);
+        if (metric.getName().isEmpty()) {
+            ofMetric.add(PointDropReason.NO_NAME);
+        }
+        if (DecodedPoints.dataField(metric) == null) {
+            ofMetric.add(PointDropReason.NO_DATA);
+            dropped.add(ofMetric);
+        } else if (!ReferenceAllowList.isRead(metric)) {
+            ofMetric.add(PointDropReason.UNSPECIFIED_TEMPORALITY);
+        }
         List<Message> points = new ArrayList<>();
         for (Message point : DecodedPoints.points(metric)) {
-            Set<PointDropReason> reasons = EnumSet.noneOf(PointDropReason.class);
-            if (metric.getName().isEmpty()) {
-                reasons.add(PointDropReason.NO_NAME);
-            }
+            Set<PointDropReason> reasons = EnumSet.copyOf(ofMetric);
             if (DecodedPoints.time(point) == 0) {
                 reasons.add(PointDropReason.NO_TIME);
             }
-            if (!ReferenceAllowList.isRead(metric)) {
-                reasons.add(PointDropReason.UNSPECIFIED_TEMPORALITY);
-            }
-            if (settings.dropNanGauges()
-                    && metric.hasGauge()
-                    && point instanceof NumberDataPoint number
-                    && number.hasAsDouble()
-                    && Double.isNaN(number.getAsDouble())) {
-                reasons.add(PointDropReason.NAN_GAUGE);
-            }
-            if (point instanceof NumberDataPoint number
-                    && isDelta(metric.getSum())
-                    && !(convert ? finite(number) : Double.isFinite(number.getAsDouble()))) {
-                reasons.add(PointDropReason.NON_FINITE);
-            }
-            if (!convert && ReferenceAllowList.isDelta(metric) && allowList.isBaseline(point)) {
-                reasons.add(PointDropReason.BASELINE);
-            }
-            if (!reasons.isEmpty()) {
-                dropped.add(reasons);
-                continue;
-            }
-            Message honest = DecodedPoints.withAttributes(point, honest(DecodedPoints.attributes(point)));
-            forged += DecodedPoints.attributes(point).size()
-                    - DecodedPoints.attributes(honest).size();
-            List<Message> converted = new ArrayList<>();
-            if (convert) {
-                sum(instance, resource, scope, metric, (NumberDataPoint) honest, converted);
+            if (reasons.isEmpty()) {
+                List<KeyValue> honest = honest(DecodedPoints.attributes(point));
+                forged += DecodedPoints.attributes(point).size() - honest.size();
+                points.add(DecodedPoints.withAttributes(point, honest));
             } else {
-                converted.add(honest);
-            }
-            if (!converted.isEmpty() && isDistinct(identity(resource, scope, metric, honest), metric, converted)) {
-                points.addAll(converted);
-                passedThrough += metric.hasSum() || metric.hasGauge() ? 0 : 1;
+                dropped.add(reasons);
             }
         }
-        if (points.isEmpty()) {
+        return points;
+    }
+
+    private static boolean isBaseline(Metric metric, Message point, Instance state) {
+        long start = DecodedPoints.startTime(point);
+        List<BigInteger> previous = state.previousTimes;
+        boolean inPreviousPush = !previous.isEmpty()
+                && unsigned(start).compareTo(previous.get(0)) >= 0
+                && unsigned(start).compareTo(previous.get(previous.size() - 1)) <= 0;
+        return ReferenceAllowList.isDelta(metric)
+                && start != 0
+                && DecodedPoints.time(point) - start > DAY
+                && !inPreviousPush;
+    }
+
+    private void dropIfRepeated(List<Point> points, Instance state) {
+        Map<List<Object>, Long> content = points.stream()
+                .map(point -> List.<Object>of(point.metric.getName(), point.time(), DecodedPoints.value(point.data)))
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        if (content.equals(state.previousContent)) {
+            points.forEach(point -> drop(PointDropReason.REPEAT));
+            points.clear();
+        }
+        state.previousContent = content;
+    }
+
+    private List<Point> oneForEachSeries(List<Point> points) {
+        Map<Object, Point> kept = new LinkedHashMap<>();
+        for (Point point : points) {
+            Object key = point.isDeltaSum() && !finite(point.data) ? new Object() : point.series();
+            kept.merge(key, point, this::merged);
+        }
+        return List.copyOf(kept.values());
+    }
+
+    private Point merged(Point first, Point second) {
+        if (!first.isDeltaSum() || !second.isDeltaSum()) {
+            drop(PointDropReason.REPEAT);
+            boolean sameTemporality =
+                    ReferenceAllowList.isDelta(first.metric) == ReferenceAllowList.isDelta(second.metric);
+            return sameTemporality && after(second.time(), first.time()) ? second : first;
+        }
+        NumberDataPoint one = (NumberDataPoint) first.data;
+        NumberDataPoint other = (NumberDataPoint) second.data;
+        boolean secondStartsFirst = first.start() == 0 || (second.start() != 0 && after(first.start(), second.start()));
+        NumberDataPoint.Builder sum = one.toBuilder()
+                .setStartTimeUnixNano(secondStartsFirst ? second.start() : first.start())
+                .setTimeUnixNano(after(second.time(), first.time()) ? second.time() : first.time());
+        if (one.hasAsInt() && other.hasAsInt() && !overflows(one.getAsInt(), other.getAsInt())) {
+            sum.setAsInt(one.getAsInt() + other.getAsInt());
+        } else {
+            sum.setAsDouble(DecodedPoints.value(one) + DecodedPoints.value(other));
+        }
+        return new Point(first.resource, first.scope, first.metric, sum.build(), first.baseline || second.baseline);
+    }
+
+    /** Returns the metric of a point whose value is not changed, or null if the point is dropped. */
+    private Metric passedOn(Point point, Instance state) {
+        long start = 0;
+        if (ReferenceAllowList.isDelta(point.metric)) {
+            start = state.exported != 0 && state.followsPreviousPush(point.start())
+                    ? state.exported
+                    : Math.max(state.taken, state.time - Math.max(1, point.length() / MILLISECOND) * MILLISECOND);
+        } else if (!point.metric.hasGauge()) {
+            state.startsInFuture |= after(point.start(), state.time);
+            start = state.omitsStarts || after(point.start(), state.time) ? 0 : point.start();
+        }
+        if (point.baseline) {
+            drop(PointDropReason.BASELINE);
+        } else if (point.isDeltaSum() && !finite(point.data)) {
+            drop(PointDropReason.NON_FINITE);
+        } else if (settings.dropNanGauges() && point.metric.hasGauge() && Double.isNaN(DecodedPoints.value(point.data))) {
+            drop(PointDropReason.NAN_GAUGE);
+        } else {
+            passedThrough += point.data instanceof NumberDataPoint ? 0 : 1;
+            return DecodedPoints.withPoints(
+                    point.metric, List.of(DecodedPoints.withTimes(point.data, start, state.time)));
+        }
+        return null;
+    }
+
+    /** Returns the cumulative metric for a delta, or null if the delta is dropped. */
+    private Metric accumulated(Point point, Instance state) {
+        NumberDataPoint delta = (NumberDataPoint) point.data;
+        if (!finite(delta)) {
+            return lost(point, state);
+        }
+        boolean isNew = !state.series.containsKey(point.series());
+        Series series = state.series.computeIfAbsent(point.series(), absent -> new Series());
+        series.seenMinute = minute;
+        if (point.time() == series.last) {
+            drop(PointDropReason.REPEAT);
             return null;
         }
-        Metric result = DecodedPoints.withPoints(metric, points);
-        if (convert) {
-            Metric.Builder cumulative = result.toBuilder();
-            cumulative
-                    .getSumBuilder()
-                    .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
-            return cumulative.build();
+        if (Double.isInfinite(series.realSum + delta.getAsDouble())) {
+            return lost(point, state);
         }
-        return result;
+        if (delta.hasAsDouble() && !series.real) {
+            series.real = true;
+            series.realSum = series.integerSum;
+        }
+        SequenceRestart restart = restart(point, series, isNew, state);
+        if (restart != null) {
+            restarts.merge(restart, 1L, Long::sum);
+        }
+        List<Message> out = new ArrayList<>();
+        if (isNew || restart != null) {
+            begin(series, point, state, out);
+        }
+        if (restart != SequenceRestart.NEGATIVE_DELTA) {
+            series.realSum += series.real ? DecodedPoints.value(delta) : 0;
+            series.integerSum += delta.getAsInt();
+        }
+        series.last = point.time();
+        out.add(total(delta.toBuilder(), series, state.time));
+        Metric.Builder cumulative = DecodedPoints.withPoints(point.metric, out).toBuilder();
+        cumulative.getSumBuilder().setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE);
+        return cumulative.build();
     }
 
-    /** Returns whether a point, which may follow a zero, is the first of its series and time. */
-    private boolean isDistinct(SeriesIdentity series, Metric metric, List<Message> zeroAndPoint) {
-        long time = DecodedPoints.time(zeroAndPoint.get(zeroAndPoint.size() - 1));
-        boolean early = time / MILLISECOND <= exportedBefore / MILLISECOND;
-        boolean repeated = early && allowList.isInPreviousPush(time);
-        if (early && !repeated && !ReferenceAllowList.isDelta(metric)) {
-            dropped.add(EnumSet.of(PointDropReason.CLOCK_BACK));
-            return false;
-        }
-        for (int i = zeroAndPoint.size() - 1; i >= 0 && !repeated; i--) {
-            repeated = !inThisPush.add(List.of(series, DecodedPoints.time(zeroAndPoint.get(i)) / MILLISECOND));
-        }
-        if (repeated) {
-            dropped.add(EnumSet.of(PointDropReason.REPEAT));
-        } else {
-            exportedUntil.merge(pushing, time, Math::max);
-        }
-        return !repeated;
+    private Metric lost(Point point, Instance state) {
+        drop(PointDropReason.NON_FINITE);
+        state.lostUntil = state.lostUntil.max(unsigned(point.time()));
+        return null;
     }
 
-    private long sent(Series series) {
-        return Math.max(series.sent, exportedBefore);
+    private static SequenceRestart restart(Point point, Series series, boolean isNew, Instance state) {
+        if (point.metric.getSum().getIsMonotonic() && DecodedPoints.value(point.data) < 0) {
+            return SequenceRestart.NEGATIVE_DELTA;
+        }
+        if (isNew) {
+            return null;
+        }
+        long start = point.start() == 0 ? series.last : point.start();
+        if (after(series.last, start)) {
+            return SequenceRestart.OVERLAP;
+        }
+        boolean wasLeftOut =
+                unsigned(series.last).compareTo(state.unbrokenSince) >= 0 && state.followsPreviousPush(start);
+        if (start != series.last && !wasLeftOut) {
+            return SequenceRestart.GAP;
+        }
+        return !series.real && overflows(series.integerSum, ((NumberDataPoint) point.data).getAsInt())
+                ? SequenceRestart.OVERFLOW
+                : null;
     }
 
-    private static SeriesIdentity identity(ResourceMetrics resource, ScopeMetrics scope, Metric metric, Message point) {
-        return new SeriesIdentity(
-                DecodedPoints.canonical(resource.getResource()).toByteString(),
-                DecodedPoints.canonical(scope.getScope()).toByteString(),
-                metric.getName(),
-                metric.getUnit(),
-                metric.getDataCase(),
-                metric.getSum().getIsMonotonic(),
-                DecodedPoints.Attributes.of(point));
+    private void begin(Series series, Point point, Instance state, List<Message> out) {
+        long ageMs = Math.min(Math.min(point.length(), state.pushInterval) / 2, 300 * SECOND) / MILLISECOND;
+        series.start = Math.max(state.time - Math.max(ageMs, 2) * MILLISECOND, state.taken + MILLISECOND);
+        series.realSum = 0;
+        series.integerSum = 0;
+        if (!point.baseline) {
+            NumberDataPoint zero = total(
+                    NumberDataPoint.newBuilder().addAllAttributes(DecodedPoints.attributes(point.data)),
+                    series,
+                    series.start + MILLISECOND);
+            out.add(zero);
+            zeros.add(zero);
+        }
     }
 
-    private static boolean finite(NumberDataPoint point) {
+    private static NumberDataPoint total(NumberDataPoint.Builder point, Series series, long time) {
+        point.setStartTimeUnixNano(series.start).setTimeUnixNano(time);
+        return (series.real ? point.setAsDouble(series.realSum) : point.setAsInt(series.integerSum)).build();
+    }
+
+    private static boolean finite(Message number) {
+        NumberDataPoint point = (NumberDataPoint) number;
         boolean noRecordedValue =
                 (point.getFlags() & DataPointFlags.DATA_POINT_FLAGS_NO_RECORDED_VALUE_MASK_VALUE) != 0;
         return !noRecordedValue && (point.hasAsInt() || Double.isFinite(point.getAsDouble()) && point.hasAsDouble());
     }
 
-    private void sum(
-            ClientInstance instance,
-            ResourceMetrics resource,
-            ScopeMetrics scope,
-            Metric metric,
-            NumberDataPoint point,
-            List<Message> out) {
-        Map<SeriesIdentity, Series> known = state.computeIfAbsent(instance, i -> new HashMap<>());
-        SeriesIdentity identity = identity(resource, scope, metric, point);
-        long time = point.getTimeUnixNano();
-        long start = point.getStartTimeUnixNano();
-        Series series = known.get(identity);
-        boolean isNew = series == null;
-        if (!isNew) {
-            series.seenMinute = minute();
-        }
-        if (isNew) {
-
-            series = new Series();
-            series.seenMinute = minute();
-            series.real = point.hasAsDouble();
-            known.put(identity, series);
-            if (start == 0) {
-                start = assumedStart(time);
-            }
-        } else if (time == series.last) {
-            dropped.add(EnumSet.of(PointDropReason.REPEAT));
-            return;
-        } else if (Double.isInfinite(series.realSum + (series.realHeld + point.getAsDouble()))) {
-            dropped.add(EnumSet.of(PointDropReason.NON_FINITE));
-            overflowedUntil = overflowedUntil.max(unsigned(time));
-            return;
-        } else if (start == 0) {
-            start = series.last;
-        }
-
-        boolean hold = after(start, time) || time / MILLISECOND <= sent(series) / MILLISECOND;
-        if (after(start, time)) {
-            start = time;
-        }
-        SequenceRestart restart = null;
-        if (metric.getSum().getIsMonotonic() && negative(point)) {
-            restart = SequenceRestart.NEGATIVE_DELTA;
-            series.turnReal(point.hasAsDouble());
-        } else if (!series.hold(point)) {
-            restart = SequenceRestart.OVERFLOW;
-        } else if (!isNew && !hold && start != series.last && !leftOut(series.last, start)) {
-            restart = after(start, series.last) ? SequenceRestart.GAP : SequenceRestart.OVERLAP;
-        }
-        if (restart != null) {
-            restart(restart);
-        }
-        if (isNew || restart != null) {
-            series.begin(start);
-        }
-        series.last = time;
-        if (hold) {
-            dropped.add(EnumSet.of(PointDropReason.CLOCK_BACK));
-            if (series.unsent) {
-                // Whatever is sent of it at last ends after what was sent and not before where the client is now.
-                BigInteger possible = unsigned(start).max(unsigned(sent(series)));
-                series.start = unsigned(series.start).min(possible).longValue();
-            }
-            return;
-        }
-        if (!series.addHeld()) {
-            restart(SequenceRestart.OVERFLOW);
-            series.begin(start);
-            series.addHeld();
-        }
-        if (series.zeroDue) {
-            zero(series, point, out);
-        }
-        NumberDataPoint.Builder cumulative = point.toBuilder().setStartTimeUnixNano(series.start);
-        NumberDataPoint sent = series.real
-                ? cumulative.setAsDouble(series.realSum).build()
-                : cumulative.setAsInt(series.integerSum).build();
-        out.add(sent);
-        sums.add(sent);
-        series.sent = time;
-        series.unsent = false;
-    }
-
-    private long assumedStart(long time) {
-        if (before.end != null && before.end.signum() != 0 && before.end.compareTo(unsigned(time)) < 0) {
-            return before.end.longValue();
-        }
-        long assumed = Math.min(SECOND, pushing.pushIntervalNanos() / 2);
-        return after(time, assumed) ? time - assumed : 0;
-    }
-
-    /** Returns whether a client that leaves out zeros may have left the series out between two times. */
-    private boolean leftOut(long last, long start) {
-        return after(start, last)
-                && unsigned(last).compareTo(before.unbrokenSince) >= 0
-                && (before.end == null || unsigned(start).compareTo(before.end) <= 0);
-    }
-
-    private void zero(Series series, NumberDataPoint point, List<Message> out) {
-        series.zeroDue = false;
-        long oldest = nowNanos - ReferenceAllowList.TEN_MINUTES;
-        long later = Math.max(Math.max(series.start, oldest), sent(series)) + MILLISECOND;
-        if (allowList.isBaseline(point) || later / MILLISECOND >= point.getTimeUnixNano() / MILLISECOND) {
-            zeroLeftOut++;
-            return;
-        }
-        NumberDataPoint.Builder zero = NumberDataPoint.newBuilder()
-                .addAllAttributes(point.getAttributesList())
-                .setStartTimeUnixNano(series.start)
-                .setTimeUnixNano(later);
-        NumberDataPoint written =
-                series.real ? zero.setAsDouble(0).build() : zero.setAsInt(0).build();
-        out.add(written);
-        zeros.add(written);
-    }
-
-    private void restart(SequenceRestart why) {
-        restarts.merge(why, 1L, Long::sum);
-    }
-
-    private static boolean negative(NumberDataPoint point) {
-        return point.hasAsInt() ? point.getAsInt() < 0 : point.getAsDouble() < 0;
+    private static boolean overflows(long one, long other) {
+        return BigInteger.valueOf(one).add(BigInteger.valueOf(other)).bitLength() >= 64;
     }
 
     private static BigInteger unsigned(long time) {

@@ -37,6 +37,7 @@ public final class SequenceFuzz {
     private static final Client CLIENT = new Client("c", "s", "1", "192.0.2.1", "1", "User:a", "L", "PLAINTEXT");
     private static final int MAX_PUSHES = 40;
 
+    private long nanos = RandomPushes.EPOCH;
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     /** So many that none is evicted: of one that is, no state is kept, and with this clock it may be the newest. */
     private final ClientInstances instances = Unrestricted.instances(() -> 0);
@@ -51,14 +52,14 @@ public final class SequenceFuzz {
                     true,
                     Unrestricted.EXCLUSION,
                     ApplicationRules.BUILT_IN),
-            metrics);
+            metrics,
+            ConverterFixture.timestamps(() -> nanos, () -> nanos));
     private final PushSequences.Life life = new PushSequences.Life();
     private final Map<List<Object>, NumberDataPoint> sent = new HashMap<>();
     private final StrictBackend backend = new StrictBackend(false);
     private final List<byte[]> payloads = new ArrayList<>();
     private final byte[] program;
     private int at;
-    private long nanos = RandomPushes.EPOCH;
     private long nextId;
     private ClientInstance instance = instance();
     /** How often a push was converted with series that had state, over all runs of this process. */
@@ -174,19 +175,17 @@ public final class SequenceFuzz {
     }
 
     private void convert(byte[] payload) {
-        long zerosLeftOut = metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).total();
         ConvertedPush push = converter.convert(instance, CLIENT, payload.clone(), nanos);
         require(WireRules.fault(push.bytes()).isEmpty(), "the output is not valid");
         PushFuzz.requireAccepted(backend, push, nanos);
         MetricsData data = parsed(push.bytes());
         require(DecodedPoints.count(data) == push.points(), "the points are miscounted");
-        boolean zeroLeftOut = metrics.counter(Instrument.ZERO_POINTS_LEFT_OUT).total() > zerosLeftOut;
         Set<String> cumulativeBefore = cumulative(parsed(payload));
         for (ResourceMetrics resource : data.getResourceMetricsList()) {
             for (ScopeMetrics scope : resource.getScopeMetricsList()) {
                 for (Metric metric : scope.getMetricsList()) {
                     if (metric.hasSum() && !cumulativeBefore.contains(metric.getName())) {
-                        sum(resource, scope, metric, zeroLeftOut);
+                        sum(resource, scope, metric);
                     }
                 }
             }
@@ -209,7 +208,7 @@ public final class SequenceFuzz {
         return names;
     }
 
-    private void sum(ResourceMetrics resource, ScopeMetrics scope, Metric metric, boolean zeroLeftOut) {
+    private void sum(ResourceMetrics resource, ScopeMetrics scope, Metric metric) {
         boolean monotonic = metric.getSum().getIsMonotonic();
         require(
                 metric.getSum().getAggregationTemporality()
@@ -231,7 +230,7 @@ public final class SequenceFuzz {
             NumberDataPoint last = sent.put(series, point);
             if (last != null) {
                 known++;
-                follows(last, point, monotonic, zeroLeftOut);
+                follows(last, point, monotonic);
             }
         }
     }
@@ -242,12 +241,13 @@ public final class SequenceFuzz {
         return set;
     }
 
-    private void follows(NumberDataPoint last, NumberDataPoint point, boolean monotonic, boolean zeroLeftOut) {
+    private void follows(NumberDataPoint last, NumberDataPoint point, boolean monotonic) {
         require(point.getTimeUnixNano() > last.getTimeUnixNano(), "time goes back");
         boolean sameStart = point.getStartTimeUnixNano() == last.getStartTimeUnixNano();
-        // A sequence may begin where the one before it did: then by its zero, if there is room for that.
-        if (monotonic && sameStart && !zeroLeftOut) {
-            require(!(value(point) < value(last)) || value(point) == 0, "a total falls");
+        if (!sameStart) {
+            require(point.getStartTimeUnixNano() > last.getTimeUnixNano(), "sequences overlap");
+        } else if (monotonic) {
+            require(value(point) >= value(last), "a total falls");
         }
     }
 

@@ -307,15 +307,4 @@ class ClientInstancesTest {
     private static Client client(String id) {
         return new Client(id, null, null, null, null, null, null, null);
     }
-
-    /** Readers of the telemetry topic take two records with one time for the same push. */
-    @Test
-    void theTimesOfAnInstanceRiseThoughTheClockDoesNot() {
-        ClientInstance instance = new ClientInstance(1, 2, ALICE, 0);
-
-        assertThat(instance.nextEpochMillis(100)).isEqualTo(100);
-        assertThat(instance.nextEpochMillis(100)).isEqualTo(101);
-        assertThat(instance.nextEpochMillis(50)).isEqualTo(102);
-        assertThat(instance.nextEpochMillis(200)).isEqualTo(200);
-    }
 }

@@ -233,13 +233,23 @@ class ClientKindsIT {
     }
 
     @Test
-    void aProducerThatIsTwoHoursOldAtItsFirstPush() throws Exception {
+    void aProducerThatIsTwoDaysOldAtItsFirstPush() throws Exception {
         Instant now = Instant.now();
 
-        assertThat(recordsSent("old", now.minus(Duration.ofHours(2)), now))
+        assertThat(recordsSent("old", now.minus(Duration.ofDays(2)), now))
                 .as("a baseline without a zero point")
                 .singleElement()
-                .satisfies(point -> assertThat(point.timeUnixNano()).isEqualTo(epochNanos(now)));
+                .satisfies(point -> assertThat(point.timeUnixNano()).isGreaterThanOrEqualTo(epochNanos(now.truncatedTo(ChronoUnit.MILLIS))));
+    }
+
+    @Test
+    void aProducerWhoseFirstPushCoversAnOutageOfTwelveMinutes() throws Exception {
+        Instant now = Instant.now();
+
+        assertThat(recordsSent("cut-off", now.minus(Duration.ofMinutes(12)), now))
+                .map(ReceivedPoint::value)
+                .hasSize(2)
+                .startsWith(0.0);
     }
 
     @Test
@@ -249,7 +259,6 @@ class ClientKindsIT {
         assertThat(recordsSent("ahead", ahead.minusSeconds(60), ahead))
                 .hasSize(2)
                 .allMatch(point -> point.timeUnixNano() < epochNanos(ahead));
-        assertThat(broker.node().log()).containsPattern("The clock of .*ahead.* s ahead of this host's");
     }
 
     /** Pushes a recorded interval, and returns the points of its counter that the strict receiver accepted. */

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.convert.Timestamps;
+import dev.clienttelemetry.instance.HostClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -78,7 +80,7 @@ class WarmUpTest {
                         .getMetricsCount())
                 .isEqualTo(50);
         TelemetryMetrics metrics = new TelemetryMetrics();
-        PushConverter converter = new PushConverter(SETTINGS, metrics);
+        PushConverter converter = new PushConverter(SETTINGS, metrics, new Timestamps(HostClock.system()));
         ClientInstances instances = Unrestricted.instances(() -> 0);
         PushPayload payloads = new PushPayload(1 << 20, false);
         for (int number = 0; number < 4; number++) {
@@ -88,7 +90,7 @@ class WarmUpTest {
                         instance,
                         instance.client(),
                         payloads.read(ByteBuffer.wrap(push)),
-                        SyntheticPush.epochNanos(number));
+                        System.nanoTime());
                 assertThat(converted.points()).isGreaterThan(40);
             }
         }

@@ -62,8 +62,8 @@ class OddClientsTest {
     }
 
     @Test
-    void aProducerThatIsTwoHoursOldStartsWithABaseline() {
-        sendBesideAHealthyClient(PRODUCER.push(now - 120 * MINUTE, now));
+    void aProducerThatIsTwoDaysOldStartsWithABaseline() {
+        sendBesideAHealthyClient(PRODUCER.push(now - 48 * 60 * MINUTE, now));
 
         assertThat(values("odd", SENT)).hasSize(1).doesNotContain(0.0);
         assertThat(values("odd", "kafka.application." + SENT)).allMatch(value -> value == 0);
@@ -72,7 +72,15 @@ class OddClientsTest {
     }
 
     @Test
-    void aClockThatIsFifteenMinutesAheadIsShifted() {
+    void theFirstDeltaAfterAnOutageOfTwelveMinutesIsCounted() {
+        sendBesideAHealthyClient(PRODUCER.push(now - 12 * MINUTE, now));
+
+        assertThat(values("odd", SENT)).isEqualTo(values("healthy", SENT));
+        await().until(() -> values("odd", "kafka.application." + SENT).containsAll(values("healthy", SENT)));
+    }
+
+    @Test
+    void aClockThatIsFifteenMinutesAheadDoesNotMatter() {
         sendBesideAHealthyClient(PRODUCER.push(now + 14 * MINUTE, now + 15 * MINUTE));
 
         assertThat(values("odd", SENT)).isEqualTo(values("healthy", SENT));

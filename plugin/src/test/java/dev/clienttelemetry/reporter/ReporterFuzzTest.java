@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.reporter;
 
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -72,8 +73,8 @@ class ReporterFuzzTest {
 
     private static Output undisturbed;
 
-    /** The victim's points of instances, the latest values of its applications in OTLP, and its lines of a scrape. */
-    private record Output(Set<ReceivedPoint> instances, Map<String, Double> applications, List<String> scraped) {}
+    /** How often each point of the victim's instances occurs, the latest values of its applications in OTLP, and its lines of a scrape. */
+    private record Output(Map<List<Object>, Long> instances, Map<String, Double> applications, List<String> scraped) {}
 
     private record Context(AuthorizableRequestContext authorizableRequestContext, int pushIntervalMs)
             implements ClientTelemetryContext {}
@@ -123,11 +124,12 @@ class ReporterFuzzTest {
 
             assertThat(run.receiver.firstRefusal()).isEmpty();
             Output output = run.output();
-            assertSameElements(output.instances(), undisturbed.instances());
+            assertSameElements(output.instances().entrySet(), undisturbed.instances().entrySet());
             assertSameElements(
                     output.applications().entrySet(), undisturbed.applications().entrySet());
             assertSameElements(output.scraped(), undisturbed.scraped());
             run.instances.clear();
+            output.instances().clear();
             assertThat(run.heapBetweenExports() - idleHeap).as("retained heap").isLessThan(STATE_BYTES + WORKING_BYTES);
             assertThat(run.reporter.metrics().stateDropped().total(StateDropReason.EVICTED))
                     .isPositive();
@@ -256,13 +258,17 @@ class ReporterFuzzTest {
                     .as("families and series")
                     .doesNotHaveDuplicates();
             return new Output(
-                    instances,
+                    instances.stream().collect(Collectors.groupingBy(Run::withoutTimes, Collectors.counting())),
                     Map.copyOf(applications),
                     lines.stream()
                             .filter(line -> line.contains("principal=\"User:" + VICTIM + "\""))
                             .filter(line -> isIndependentOfTiming(line.substring(0, line.indexOf('{'))))
                             .sorted()
                             .toList());
+        }
+
+        private static List<Object> withoutTimes(ReceivedPoint point) {
+            return List.of(point.resource(), point.name(), point.attributes(), point.value());
         }
 
         private static boolean isIndependentOfTiming(String name) {

@@ -90,17 +90,16 @@ final class Payloads {
     }
 
     private static double rate(PushedMetric metric, PushedPoint point, @Nullable Value before) {
-        double sinceStart = point.doubleValue() / seconds(point.startTime(), point.time());
         if (metric.isDelta()) {
-            return sinceStart;
+            return point.doubleValue() / seconds(point.startTime(), point.time());
         }
         if (before == null) {
             return Double.NaN;
         }
         double increase = point.doubleValue() - before.metric().value();
-        return increase < 0 || point.startTime() != before.startNanos()
-                ? sinceStart
-                : increase / seconds(before.timeNanos(), point.time());
+        // A new sequence starts shortly before its push, but its total covers the time since the previous push.
+        boolean restarted = increase < 0 || point.startTime() != before.startNanos();
+        return (restarted ? point.doubleValue() : increase) / seconds(before.timeNanos(), point.time());
     }
 
     private static double seconds(long fromNanos, long toNanos) {

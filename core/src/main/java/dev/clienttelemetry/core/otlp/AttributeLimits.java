@@ -33,7 +33,6 @@ public final class AttributeLimits {
         int scope = -1;
         Omission ofResource = null;
         Omission ofScope = null;
-        boolean dropped = false;
         for (int i = 0; i < push.metrics.size(); i++) {
             PushedMetric metric = push.metrics.at(i);
             if (metric.resource != resource) {
@@ -49,12 +48,8 @@ public final class AttributeLimits {
                 if (violation != null) {
                     point.drop();
                     push.omit(violation);
-                    dropped = true;
                 }
             }
-        }
-        if (dropped) {
-            push.updateTimes();
         }
     }
 

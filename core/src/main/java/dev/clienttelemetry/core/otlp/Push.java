@@ -75,6 +75,11 @@ public final class Push implements AutoCloseable {
         return metrics;
     }
 
+    /** Returns the point with this {@linkplain PushedPoint#position position}. */
+    public PushedPoint point(int position) {
+        return points.at(position);
+    }
+
     /** Returns the size of the payload in bytes. */
     public int size() {
         return bytes.length;
@@ -93,16 +98,6 @@ public final class Push implements AutoCloseable {
     /** Returns the latest time of a point, including dropped points; 0 if there is none. */
     public long latestTime() {
         return latestTime;
-    }
-
-    /** Computes the earliest and latest times again, from the points that are not dropped now. */
-    public void updateTimes() {
-        clearTimes();
-        for (PushedPoint point : points) {
-            if (!point.dropped) {
-                includeTimes(metrics.at(point.metric), point);
-            }
-        }
     }
 
     /** Returns whether the reader omitted any point. */
@@ -160,7 +155,9 @@ public final class Push implements AutoCloseable {
         bytes = payload;
         ownsBytes = false;
         hasReservedKeys = false;
-        clearTimes();
+        earliestStart = 0;
+        earliestTime = 0;
+        latestTime = 0;
         if (hasOmissions) {
             Arrays.fill(omitted, 0);
             hasOmissions = false;
@@ -176,12 +173,6 @@ public final class Push implements AutoCloseable {
         hasOmissions = true;
     }
 
-    private void clearTimes() {
-        earliestStart = 0;
-        earliestTime = 0;
-        latestTime = 0;
-    }
-
     void includeTimes(PushedMetric metric, PushedPoint point) {
         if (Long.compareUnsigned(point.time, latestTime) > 0) {
             latestTime = point.time;
@@ -193,7 +184,7 @@ public final class Push implements AutoCloseable {
         }
     }
 
-    private static long earlier(long time, long other) {
+    static long earlier(long time, long other) {
         // Subtracting 1 makes 0, the absent time, later than all others.
         return Long.compareUnsigned(time - 1, other - 1) < 0 ? time : other;
     }

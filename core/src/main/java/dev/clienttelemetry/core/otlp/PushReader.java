@@ -281,6 +281,7 @@ public final class PushReader {
     private void append(PushedMetric metric, PushedPoint point) {
         push.includeTimes(metric, point);
         int added = push.points.commit();
+        point.position = added;
         point.metric = metric.index;
         if (metric.firstPoint < 0) {
             metric.firstPoint = added;

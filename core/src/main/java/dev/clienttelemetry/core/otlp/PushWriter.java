@@ -150,7 +150,7 @@ public final class PushWriter {
         }
     }
 
-    /** Copies adjacent intact metrics at once, up to the first sum, which it patches. Returns the next metric. */
+    /** Copies adjacent intact metrics at once, and patches their points. Returns the next metric. */
     private int copyIntactMetrics(int first, int limit) {
         int start = push.metrics.at(first).fieldStart;
         int end = start;
@@ -162,18 +162,17 @@ public final class PushWriter {
             }
             end = metric.end;
             next++;
-            if (metric.dataTag == Tag.SUM) {
-                break;
-            }
         }
         int shift = at - start;
         copy(start, end);
-        PushedMetric last = push.metrics.at(next - 1);
-        if (last.dataTag == Tag.SUM) {
-            for (PushedPoint point = last.firstPoint(); point != null; point = point.next()) {
-                patch(point, shift);
+        for (int i = first; i < next; i++) {
+            PushedMetric metric = push.metrics.at(i);
+            for (int point = metric.firstPoint; point <= metric.lastPoint; point++) {
+                patch(push.points.at(point), shift);
             }
-            patchTemporality(last, last.suffixStart + shift);
+            if (metric.dataTag == Tag.SUM) {
+                patchTemporality(metric, metric.suffixStart + shift);
+            }
         }
         return next;
     }
@@ -216,19 +215,21 @@ public final class PushWriter {
         if (gainsStartTime(point)) {
             at = putField(at, Tag.START_TIME, point.startTime);
         }
-        int shift = at - point.start;
+        int headShift = at - point.start;
         copy(point.start, point.attributesEnd);
+        int tailShift = at - point.tailStart;
         copy(point.tailStart, point.end);
-        patch(point, shift);
+        // Only in an exponential histogram do the times follow the attributes.
+        patch(point, point.timeAt < point.attributesStart ? headShift : tailShift);
     }
 
-    /** Overwrites the changed fields of a copied point; {@code shift} maps positions in the payload to the output. */
+    /** Overwrites the times and the value of a copied point; {@code shift} maps positions in the payload to the output. */
     private void patch(PushedPoint point, int shift) {
-        if (point.changed) {
-            if (point.startTimeAt >= 0) {
-                putField(point.startTimeAt + shift, Tag.START_TIME, point.startTime);
-            }
-            putField(point.timeAt + shift, Tag.TIME, point.time);
+        if (point.startTimeAt >= 0) {
+            Wire.putFixed64(out, point.startTimeAt + shift + 1, point.startTime);
+        }
+        Wire.putFixed64(out, point.timeAt + shift + 1, point.time);
+        if (point.valueChanged) {
             putField(point.valueAt + shift, valueTag(point), point.value);
         }
     }

@@ -22,6 +22,7 @@ public final class PushedPoint extends Attributed {
     // Positions in the lists of the push; -1 for none.
     int metric;
     int next;
+    int position;
 
     long startTime;
     long time;
@@ -32,9 +33,14 @@ public final class PushedPoint extends Attributed {
     /** The time of a point of value 0 that is written before this one; 0 for none. */
     long zeroTime;
 
+    // The identity of its series, which SeriesIdentity computes only once.
+    long identityHigh;
+    long identityLow;
+    boolean identified;
+
     byte form;
     boolean isDouble;
-    boolean changed;
+    boolean valueChanged;
     boolean dropped;
     boolean noRecordedValue;
     private boolean baseline;
@@ -53,8 +59,9 @@ public final class PushedPoint extends Attributed {
         countAt = -1;
         next = -1;
         zeroTime = 0;
-        changed = false;
+        valueChanged = false;
         dropped = false;
+        identified = false;
         noRecordedValue = false;
         baseline = false;
         hasInvalidKey = false;
@@ -73,6 +80,16 @@ public final class PushedPoint extends Attributed {
     /** Returns the metric's next point that is not dropped. */
     public @Nullable PushedPoint next() {
         return next < 0 ? null : push.pointFrom(next);
+    }
+
+    /** Returns the metric that contains this point. */
+    public PushedMetric metric() {
+        return push.metrics.at(metric);
+    }
+
+    /** Returns the argument of {@link Push#point} that finds this point. */
+    public int position() {
+        return position;
     }
 
     /** Returns the attributes. All points of a push share one reader. */
@@ -98,11 +115,6 @@ public final class PushedPoint extends Attributed {
         return time;
     }
 
-    /** Returns the time of the {@linkplain #precedeWithZero zero} before this point; 0 if there is none. */
-    public long zeroTime() {
-        return zeroTime;
-    }
-
     /** Returns whether each key has an ASCII letter or digit. */
     public boolean hasValidKeys() {
         return !hasInvalidKey;
@@ -116,16 +128,6 @@ public final class PushedPoint extends Attributed {
     /** See {@link #isBaseline}. */
     public void markBaseline() {
         baseline = true;
-    }
-
-    /** Adds offsets to the times of a point of any kind. An absent start time stays absent. */
-    public void shift(long startOffset, long timeOffset) {
-        if (startTimeAt >= 0) {
-            startTime += startOffset;
-            Wire.putFixed64(push.ownBytes(), startTimeAt + 1, startTime);
-        }
-        time += timeOffset;
-        Wire.putFixed64(push.ownBytes(), timeAt + 1, time);
     }
 
     /** Returns whether the point has a recorded value. The value of a histogram or a summary is its sum. */
@@ -164,19 +166,41 @@ public final class PushedPoint extends Attributed {
         resized();
     }
 
+    /** Changes the times of a point of any kind. A start time of 0 is unknown. */
+    public void setTimes(long newStartTime, long newTime) {
+        startTime = newStartTime;
+        time = newTime;
+        if (startTimeAt < 0 && newStartTime != 0) {
+            resized();
+        }
+    }
+
     /**
      * Changes a point of a sum that {@linkplain #hasValue has a value}.
      *
      * @param bits the new value: an integer, or the bits of a double
      */
-    public void set(long newStartTime, long newTime, long bits, boolean bitsOfDouble) {
-        startTime = newStartTime;
-        time = newTime;
+    public void setValue(long bits, boolean bitsOfDouble) {
         value = bits;
         isDouble = bitsOfDouble;
-        changed = true;
-        if (startTimeAt < 0) {
-            resized();
+        valueChanged = true;
+    }
+
+    /**
+     * Adds the value of another point of a sum, and extends the interval to cover both. Both points must
+     * {@linkplain #hasValue have a value}. Integers that would overflow are added as doubles.
+     */
+    public void add(PushedPoint addend) {
+        setTimes(
+                Push.earlier(startTime, addend.startTime),
+                Long.compareUnsigned(addend.time, time) > 0 ? addend.time : time);
+        baseline |= addend.baseline;
+        long sum = value + addend.value;
+        boolean overflow = ((value ^ sum) & (addend.value ^ sum)) < 0;
+        if (isDouble || addend.isDouble || overflow) {
+            setValue(Double.doubleToRawLongBits(doubleValue() + addend.doubleValue()), true);
+        } else {
+            setValue(sum, false);
         }
     }
 

@@ -23,9 +23,10 @@ public final class SeriesIdentity {
     private int resource = -1;
     private int scope = -1;
     private int metric = -1;
-    private @Nullable PushedPoint identified;
+    private long high;
+    private long low;
 
-    /** Prepares for a push. The attributes of a message must not change after they were identified. */
+    /** Prepares for a push. Each point keeps its identity, so labels and attributes must not change once it is identified. */
     public SeriesIdentity(Push push, LabelBlock labels) {
         this.push = push;
         this.labels = labels;
@@ -33,25 +34,28 @@ public final class SeriesIdentity {
 
     /** Computes the identity of a point's series, which {@link #high} and {@link #low} then return. */
     public void identify(PushedPoint point) {
-        if (point == identified) {
-            return;
+        if (!point.identified) {
+            if (metric != point.metric) {
+                metric = point.metric;
+                identifyMetric(push.metrics.at(metric));
+            }
+            chain(pointHash, metricHash.high, metricHash.low, point, point.attributesStart, point.tailStart);
+            point.identityHigh = pointHash.high;
+            point.identityLow = pointHash.low;
+            point.identified = true;
         }
-        identified = point;
-        if (metric != point.metric) {
-            metric = point.metric;
-            identifyMetric(push.metrics.at(metric));
-        }
-        chain(pointHash, metricHash.high, metricHash.low, point, point.attributesStart, point.tailStart);
+        high = point.identityHigh;
+        low = point.identityLow;
     }
 
     /** Returns the upper half of the identity. */
     public long high() {
-        return pointHash.high;
+        return high;
     }
 
     /** Returns the lower half of the identity. */
     public long low() {
-        return pointHash.low;
+        return low;
     }
 
     private void identifyMetric(PushedMetric next) {
@@ -86,15 +90,15 @@ public final class SeriesIdentity {
             return;
         }
         byte[] b = push.bytes;
-        long high = 0;
-        long low = 0;
+        long highSum = 0;
+        long lowSum = 0;
         for (int at = message.attributesStart; at < message.attributesEnd; ) {
             int content = Wire.content(b, at + 1);
             at = Wire.fieldEnd(b, at + 1);
             hash.hash(ATTRIBUTE_DOMAIN, b, content, at);
-            high += hash.high;
-            low += hash.low;
+            highSum += hash.high;
+            lowSum += hash.low;
         }
-        hash.hash(parentHigh, parentLow, high, low, b, start, message.attributesStart, message.tailStart, end);
+        hash.hash(parentHigh, parentLow, highSum, lowSum, b, start, message.attributesStart, message.tailStart, end);
     }
 }

@@ -59,7 +59,7 @@ public final class SyntheticPush {
     }
 
     /** Returns the time of a push. */
-    public static long epochNanos(int number) {
+    private static long epochNanos(int number) {
         return FIRST_EPOCH_NANOS + number * INTERVAL_NANOS;
     }
 

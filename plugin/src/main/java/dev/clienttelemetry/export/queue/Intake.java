@@ -181,7 +181,9 @@ public final class Intake {
     /** Queues the end of an instance that has no terminating push to export, and no other unconverted push. */
     public void ended(ClientInstance instance) {
         long nanos = nanoClock.getAsLong();
-        buffer.add(OutgoingPush.endOf(instance, nanos, instance.nextEpochMillis(System.currentTimeMillis())), nanos);
+        // Consumers of the telemetry topic take a record for a repeat unless it is later than the previous one.
+        long epochMillis = Math.max(System.currentTimeMillis(), instance.previousPush().exportedEpochMillis() + 1);
+        buffer.add(OutgoingPush.endOf(instance, nanos, epochMillis), nanos);
     }
 
     /** Replaces a taken push by its conversion. Without a result or without any queue, the push counts as empty. */

@@ -33,14 +33,9 @@ public record ReceivedPush(
         return ExportBuffer.cost(size(), client);
     }
 
-    /** Returns when it was received, by the wall clock. */
-    public long receivedEpochMillis() {
-        return System.currentTimeMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - receivedNanos);
-    }
-
     /** Returns the item that replaces this push. Only for the worker of its instance. */
     public OutgoingPush converted(ExportItem.Kind kind, byte[] bytes, int points) {
-        long epochMillis = instance.nextEpochMillis(receivedEpochMillis());
+        long epochMillis = instance.previousPush().exportedEpochMillis();
         int intervalMs = (int) TimeUnit.NANOSECONDS.toMillis(instance.pushIntervalNanos());
         return new OutgoingPush(
                 kind, instance, client, bytes, points, receivedNanos, epochMillis, intervalMs, terminating);
