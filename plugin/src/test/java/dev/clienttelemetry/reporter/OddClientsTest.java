@@ -11,6 +11,7 @@ import dev.clienttelemetry.metrics.ApplicationDropReason;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
+import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -95,6 +96,21 @@ class OddClientsTest {
                 .setAsInt(1)
                 .addAttributesBuilder()
                 .setKey("地区");
+
+        sendBesideAHealthyClient(producerWith(metric));
+
+        assertThat(values("odd", SENT)).isEqualTo(values("healthy", SENT));
+    }
+
+    @Test
+    void aDuplicateKeyCostsOnlyItsPoint() throws IOException {
+        Metric.Builder metric = Metric.newBuilder().setName("org.apache.kafka.orders");
+        metric.getGaugeBuilder()
+                .addDataPointsBuilder()
+                .setTimeUnixNano(now)
+                .setAsInt(1)
+                .addAttributes(KeyValue.newBuilder().setKey("shop"))
+                .addAttributes(KeyValue.newBuilder().setKey("shop"));
 
         sendBesideAHealthyClient(producerWith(metric));
 

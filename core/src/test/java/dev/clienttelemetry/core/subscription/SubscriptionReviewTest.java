@@ -6,6 +6,7 @@ package dev.clienttelemetry.core.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +37,26 @@ class SubscriptionReviewTest {
                             .contains("Subscription s0: ", "consumers and producers", "aborts", "2.5.0 to 2.5.2")
                             .contains("2.5.3 to 2.10.0", "the recommended client-metrics.yaml");
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "org.apache.kafka., org.apache.kafka.producer., ",
+        "org.apache.kafka., org., ",
+        "org.apache.kafka., *, ",
+        "*, my.app., ",
+        "*, client, ",
+        "org.apache.kafka., my.app., Add the prefix to client.telemetry.metrics.include",
+        "*, kafka.producer., are reserved"
+    })
+    void warnsIfNoneOfTheRequestedMetricsIsIncluded(String included, String requested, String remedy) {
+        List<SubscriptionWarning> warnings =
+                SubscriptionReview.of(set(Map.of("metrics", requested)), 0, new IncludedMetrics(List.of(included)));
+
+        assertThat(warnings)
+                .filteredOn(warning -> warning.kind() == Kind.NOT_INCLUDED)
+                .hasSize(remedy == null ? 0 : 1)
+                .allMatch(warning -> warning.remedy().contains(remedy));
     }
 
     @Test
