@@ -4,15 +4,15 @@
  */
 package dev.clienttelemetry.benchmarks;
 
-import dev.clienttelemetry.metrics.TelemetryMetrics;
-import dev.clienttelemetry.convert.PushConverter;
-import dev.clienttelemetry.convert.Timestamps;
-import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.instance.HostClock;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.EnumSet;
 
 /** What every benchmark assumes of the host: its default settings and a client as brokers see one. */

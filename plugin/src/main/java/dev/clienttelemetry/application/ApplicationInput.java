@@ -37,7 +37,6 @@ public final class ApplicationInput {
     /** Clients count in 64-bit integers. Sums of values in that range stay finite. */
     private static final double MAX_VALUE = 0x1p63;
 
-
     private final ApplicationMetrics applications;
     private final MetricSelection selection;
     private final List<AttributeKey<String>> keys;

@@ -118,12 +118,14 @@ final class ApplicationSeries {
         // After the host's clock has stepped back, the zero can lie in the future, and the backend has rejected it.
         boolean repeatsZero = zeroEpochNanos >= interval.endEpochNanos();
         if (previous == null || repeatsZero) {
-            startEpochNanos = Math.min(startEpochNanos, repeatsZero ? interval.startEpochNanos() : interval.endEpochNanos());
+            startEpochNanos =
+                    Math.min(startEpochNanos, repeatsZero ? interval.startEpochNanos() : interval.endEpochNanos());
             zeroEpochNanos = repeatsZero ? interval.repeatedZeroEpochNanos() : interval.endEpochNanos();
         }
         double min = recent(minimum, samples.getMin(), interval);
         double max = recent(maximum, samples.getMax(), interval);
-        cell.values = new SeriesValues(metric, resource, attributes, startEpochNanos, repeatsZero, total, samples, min, max, after, before);
+        cell.values = new SeriesValues(
+                metric, resource, attributes, startEpochNanos, repeatsZero, total, samples, min, max, after, before);
         return !zeroFirst;
     }
 

@@ -52,10 +52,7 @@ record IntervalData(InstrumentationScopeInfo scope, Interval interval, boolean d
                 switch (aggregate.kind) {
                     case COUNTER -> SumData.createDoubleSumData(true, temporality, numbers(aggregate, series));
                     case GAUGE -> GaugeData.createDoubleGaugeData(numbers(aggregate, series));
-                    case HISTOGRAM ->
-                        ExponentialHistogramData.create(
-                                temporality,
-histograms(series));
+                    case HISTOGRAM -> ExponentialHistogramData.create(temporality, histograms(series));
                 };
         return new Metric(series.get(0).resource(), scope, name, "", "", type, data);
     }
@@ -65,7 +62,8 @@ histograms(series));
         for (SeriesValues values : series) {
             long start = aggregate == Aggregate.TOTAL ? start(values) : 0;
             if (aggregate == Aggregate.TOTAL && !delta && values.repeatsZero()) {
-                points.add(DoublePointData.create(start, interval.repeatedZeroEpochNanos(), values.attributes(), 0, List.of()));
+                points.add(DoublePointData.create(
+                        start, interval.repeatedZeroEpochNanos(), values.attributes(), 0, List.of()));
             }
             points.add(DoublePointData.create(
                     start, interval.endEpochNanos(), values.attributes(), values.value(aggregate, delta), List.of()));

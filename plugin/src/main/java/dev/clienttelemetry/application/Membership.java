@@ -12,4 +12,5 @@ final class Membership {
     static final int BYTES = 40;
 
     /** The series of {@code kafka.application.instances} in which the instance counts while it lives. */
-    volatile ApplicationSeries.@Nullable Cell cell;}
+    volatile ApplicationSeries.@Nullable Cell cell;
+}

@@ -8,7 +8,6 @@ import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.label.Redaction;
-import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.core.otlp.AttributeLimits;
 import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.otlp.PushReader;
@@ -16,8 +15,6 @@ import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
-import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a client's push once, for application metrics and for {@link PushConverter}. It skips excluded metrics, removes

@@ -39,7 +39,9 @@ final class DistinctPoints {
                     identity.identify(point);
                     int earlier = kept.put(identity.low(), point.position());
                     if (earlier >= 0) {
-                        kept.put(identity.low(), merge(push.point(earlier), point).position());
+                        kept.put(
+                                identity.low(),
+                                merge(push.point(earlier), point).position());
                     }
                 }
             }

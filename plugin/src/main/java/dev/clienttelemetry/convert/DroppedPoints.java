@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.convert;
 
-import dev.clienttelemetry.core.otlp.PushedMetric;
-import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.RateLimitedLog;
+import dev.clienttelemetry.core.otlp.Push;
+import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.PointDropReason;

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.convert;
 
 import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.core.otlp.HashIndex;
 import dev.clienttelemetry.core.otlp.LabelBlock;
 import dev.clienttelemetry.core.otlp.MetricKind;
 import dev.clienttelemetry.core.otlp.Push;
@@ -114,8 +113,7 @@ public final class PushConverter {
         return state == null ? 0 : state.series();
     }
 
-    private void convertMetric(
-            PushedMetric metric, SumConverter sums, PushTimes times, boolean beyondMaxResources) {
+    private void convertMetric(PushedMetric metric, SumConverter sums, PushTimes times, boolean beyondMaxResources) {
         boolean accumulates = metric.isDelta()
                 && metric.isNumber()
                 && (settings.temporality() == Temporality.CUMULATIVE || !metric.isMonotonic());

@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import dev.clienttelemetry.convert.Timestamps;
-import dev.clienttelemetry.instance.HostClock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.application.ApplicationInput;
 import dev.clienttelemetry.application.ApplicationMetrics;
@@ -15,6 +13,7 @@ import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.otlp.LibraryLogs;
@@ -22,6 +21,7 @@ import dev.clienttelemetry.export.otlp.OtelProperties;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.export.queue.MetricsSnapshot;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.ServiceIdentity;

@@ -4,16 +4,16 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import dev.clienttelemetry.convert.Timestamps;
-import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.PushConverter;
+import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.otlp.SyntheticPush;
 import dev.clienttelemetry.export.queue.ExportBuffer;
 import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.nio.ByteBuffer;

@@ -4,13 +4,12 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.convert.Timestamps;
-import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.convert.ClientPushReader;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
@@ -19,6 +18,7 @@ import dev.clienttelemetry.core.otlp.Push;
 import dev.clienttelemetry.export.ApplicationSnapshot;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.ServiceIdentity;

@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.application;
 
-import dev.clienttelemetry.metrics.PointDropReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.ApplicationDropReason;
+import dev.clienttelemetry.metrics.PointDropReason;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.proto.metrics.v1.Sum;
@@ -128,7 +128,8 @@ class ApplicationMetricsTest {
         ClientInstance instance = fixture.instance("app");
         fixture.push(instance, new TestPush(100).delta("c", 5));
         fixture.push(instance, new TestPush(100).delta("c", 5));
-        assertThat(fixture.metrics.pointsDropped().total(PointDropReason.REPEAT)).isEqualTo(1);
+        assertThat(fixture.metrics.pointsDropped().total(PointDropReason.REPEAT))
+                .isEqualTo(1);
         // A clock that was set back, and another push at the same time.
         fixture.push(instance, new TestPush(50).delta("c", 5));
         fixture.push(instance, new TestPush(50).delta("c", 6));

@@ -78,8 +78,7 @@ class ApplicationTimesTest {
         fixture.clockErrorNanos = 0;
 
         assertThat(endInterval("c.total", "g.histogram"))
-                .containsExactlyInAnyOrder(
-"0..120001:0", "0..180000:5", "0..120001:0", "0..180000:1");
+                .containsExactlyInAnyOrder("0..120001:0", "0..180000:5", "0..120001:0", "0..180000:1");
         assertThat(fixture.scrape().values()).contains(5.0);
         assertThat(endInterval("c.total")).containsExactly("0..240000:5");
     }

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.convert;
 
-import java.util.concurrent.TimeUnit;
 import static dev.clienttelemetry.convert.ConverterFixture.MS;
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.gauge;
@@ -21,6 +20,7 @@ import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

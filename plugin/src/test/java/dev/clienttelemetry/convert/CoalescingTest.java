@@ -57,8 +57,7 @@ class CoalescingTest {
         MetricsData converted = fixture.convert(push);
         assertThat(converted.getResourceMetricsCount()).isEqualTo(1);
         assertThat(converted.getResourceMetrics(0).getScopeMetricsCount()).isEqualTo(1);
-        assertThat(metrics(converted))
-                .containsExactly(gauge("a", POINT, SECOND, THIRD), gauge("b", POINT));
+        assertThat(metrics(converted)).containsExactly(gauge("a", POINT, SECOND, THIRD), gauge("b", POINT));
     }
 
     @Test
@@ -106,7 +105,9 @@ class CoalescingTest {
                         .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE)
                         .addDataPoints(HistogramDataPoint.newBuilder().setTimeUnixNano(NOW * ConverterFixture.MS))
                         .addDataPoints(HistogramDataPoint.newBuilder().setCount(1))
-                        .addDataPoints(HistogramDataPoint.newBuilder().setTimeUnixNano(NOW * ConverterFixture.MS).addAttributes(attribute("a", "1"))))
+                        .addDataPoints(HistogramDataPoint.newBuilder()
+                                .setTimeUnixNano(NOW * ConverterFixture.MS)
+                                .addAttributes(attribute("a", "1"))))
                 .build();
         Metric summary = Metric.newBuilder()
                 .setName("s")
@@ -134,8 +135,7 @@ class CoalescingTest {
                 push(counter("a", delta(2000, 3000, 2L))));
         MetricsData converted = fixture.convert(push);
         assertThat(metrics(converted)).hasSize(1);
-        assertThat(totals(converted))
-                .containsExactly("0", "3", "0", "50");
+        assertThat(totals(converted)).containsExactly("0", "3", "0", "50");
     }
 
     @Test
@@ -236,11 +236,17 @@ class CoalescingTest {
         fixture.temporality = Temporality.DELTA;
         MetricsData.Builder push = alternating(change, false, false, true, false, false, true, true).toBuilder();
         for (int i = 0; i < push.getResourceMetricsCount(); i++) {
-            metric(push.getResourceMetricsBuilder(i)).getSumBuilder().getDataPointsBuilder(0).setAsInt(i).addAttributes(attribute("i", "" + i));
+            metric(push.getResourceMetricsBuilder(i))
+                    .getSumBuilder()
+                    .getDataPointsBuilder(0)
+                    .setAsInt(i)
+                    .addAttributes(attribute("i", "" + i));
         }
 
         assertThat(metrics(fixture.convert(push.build())))
-                .map(metric -> metric.getSum().getDataPointsList().stream().map(NumberDataPoint::getAsInt).toList())
+                .map(metric -> metric.getSum().getDataPointsList().stream()
+                        .map(NumberDataPoint::getAsInt)
+                        .toList())
                 .containsExactly(List.of(0L, 1L), List.of(2L), List.of(3L, 4L), List.of(5L, 6L));
     }
 
@@ -248,15 +254,13 @@ class CoalescingTest {
     @MethodSource("differencesWithinDeltas")
     void theDeltasOfAllVariantsAreAddedUp(Consumer<ResourceMetrics.Builder> change) {
         assertThat(totals(fixture.convert(alternating(change, false, true, false, true, true))))
-                .containsExactly(
-                        "0", "5");
+                .containsExactly("0", "5");
     }
 
     /** Other series are merged independently of alternating ones. */
     @Test
     void turnsOfOneSeriesSeparateNoOther() {
-        Metric described =
-                gauge("a", SECOND).toBuilder().setDescription("d").build();
+        Metric described = gauge("a", SECOND).toBuilder().setDescription("d").build();
         assertThat(metrics(fixture.convert(concat(
                         push(gauge("b", POINT)),
                         push(gauge("a", POINT)),
@@ -340,8 +344,7 @@ class CoalescingTest {
     @ParameterizedTest
     @MethodSource("differencesThatAreRemoved")
     void removedFieldsMakeNoOtherSeries(Consumer<ResourceMetrics.Builder> change) {
-        assertThat(totals(fixture.convert(alternating(change, false, true))))
-                .containsExactly("0", "2");
+        assertThat(totals(fixture.convert(alternating(change, false, true)))).containsExactly("0", "2");
     }
 
     private static MetricsData concat(MetricsData... pushes) {

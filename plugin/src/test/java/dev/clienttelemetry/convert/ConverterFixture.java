@@ -4,15 +4,13 @@
  */
 package dev.clienttelemetry.convert;
 
-import java.util.function.LongSupplier;
-import java.util.Random;
-import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -29,8 +27,10 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** A converter with a clock that stands still unless told, one client, and the official classes at both ends. */
 final class ConverterFixture {
@@ -52,6 +52,7 @@ final class ConverterFixture {
     long nanos = NOW * MS;
     /** How far the broker's wall clock is ahead of {@link #nanos}. */
     long clockErrorNanos;
+
     private Timestamps timestamps;
     private PushConverter converter;
     private ConvertedPush previous;
@@ -172,7 +173,9 @@ final class ConverterFixture {
 
     /** Returns the values of the points of all sums. A new sequence shows as a zero before its total. */
     static List<String> totals(MetricsData data) {
-        return sums(data).stream().map(point -> point.substring(point.indexOf(':') + 1)).toList();
+        return sums(data).stream()
+                .map(point -> point.substring(point.indexOf(':') + 1))
+                .toList();
     }
 
     private static String text(NumberDataPoint point) {

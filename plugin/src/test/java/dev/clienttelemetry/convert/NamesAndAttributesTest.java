@@ -277,7 +277,9 @@ class NamesAndAttributesTest {
     private MetricsData convert(byte[] payload) {
         Client client = Client.of(clientId, "test", "1.0");
         PushConverter converter = new PushConverter(
-                new ClientTelemetryConfig(settings).conversion("1", "cluster", Temporality.CUMULATIVE), metrics, ConverterFixture.timestamps(() -> NOW, () -> NOW));
+                new ClientTelemetryConfig(settings).conversion("1", "cluster", Temporality.CUMULATIVE),
+                metrics,
+                ConverterFixture.timestamps(() -> NOW, () -> NOW));
         try {
             PushCheck.check(payload, payload.length);
             byte[] bytes = converter

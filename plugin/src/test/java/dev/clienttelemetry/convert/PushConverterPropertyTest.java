@@ -35,7 +35,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Conversion against the plain reference. */
@@ -222,7 +221,8 @@ class PushConverterPropertyTest {
 
         Scene(ConversionSettings settings) {
             this.settings = settings;
-            this.converter = new PushConverter(settings, metrics, ConverterFixture.timestamps(this::nanos, this::nanos));
+            this.converter =
+                    new PushConverter(settings, metrics, ConverterFixture.timestamps(this::nanos, this::nanos));
             this.reference = new ReferenceConversion(settings, nanos);
             this.backend = new StrictBackend(settings.temporality() != Temporality.CUMULATIVE);
         }
@@ -280,7 +280,8 @@ class PushConverterPropertyTest {
         private void assertStartsAreNotAfterTimes(MetricsData actual) {
             assertThat(ConverterFixture.metrics(actual))
                     .flatMap(DecodedPoints::points)
-                    .allMatch(point -> Long.compareUnsigned(DecodedPoints.startTime(point), DecodedPoints.time(point)) <= 0);
+                    .allMatch(point ->
+                            Long.compareUnsigned(DecodedPoints.startTime(point), DecodedPoints.time(point)) <= 0);
         }
 
         private void assertCounted() {

@@ -4,13 +4,13 @@
  */
 package dev.clienttelemetry.convert;
 
-import dev.clienttelemetry.instance.HostClock;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.testing.client.RecordedPush;
@@ -22,7 +22,6 @@ import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
 import io.opentelemetry.proto.metrics.v1.Sum;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Converts recorded pushes of real clients. */
@@ -123,7 +122,8 @@ class RealPushesTest {
 
     private static Sum withoutTimes(Sum sum) {
         Sum.Builder result = sum.toBuilder();
-        result.getDataPointsBuilderList().forEach(point -> point.clearStartTimeUnixNano().clearTimeUnixNano());
+        result.getDataPointsBuilderList()
+                .forEach(point -> point.clearStartTimeUnixNano().clearTimeUnixNano());
         return result.build();
     }
 

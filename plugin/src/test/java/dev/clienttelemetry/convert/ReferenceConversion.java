@@ -4,9 +4,6 @@
  */
 package dev.clienttelemetry.convert;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import java.util.LinkedHashMap;
 import static dev.clienttelemetry.convert.ReferenceLabels.attribute;
 import static dev.clienttelemetry.convert.ReferenceLabels.countForged;
 import static dev.clienttelemetry.convert.ReferenceLabels.reserved;
@@ -26,17 +23,18 @@ import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
-import io.opentelemetry.proto.metrics.v1.Sum;
 import io.opentelemetry.proto.resource.v1.Resource;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Specifies conversion with decoded objects and maps. It does not coalesce, and ignores speed and memory. */
@@ -148,7 +146,8 @@ final class ReferenceConversion {
         state.time = Math.max(now, state.taken + 3 * MILLISECOND);
         state.pushInterval = instance.pushIntervalNanos();
         state.lostUntil = BigInteger.ZERO;
-        BigInteger firstStart = intervalStarts(received).min(BigInteger::compareTo).orElse(BigInteger.ZERO);
+        BigInteger firstStart =
+                intervalStarts(received).min(BigInteger::compareTo).orElse(BigInteger.ZERO);
         if (state.end != null && firstStart.compareTo(state.end) > 0) {
             state.unbrokenSince = firstStart;
         }
@@ -166,8 +165,8 @@ final class ReferenceConversion {
         for (Point point : oneForEachSeries(points)) {
             Metric metric = isConverted(point.metric) ? accumulated(point, state) : passedOn(point, state);
             if (metric != null) {
-                result.addResourceMetrics(
-                        point.resource.toBuilder().addScopeMetrics(point.scope.toBuilder().addMetrics(metric)));
+                result.addResourceMetrics(point.resource.toBuilder()
+                        .addScopeMetrics(point.scope.toBuilder().addMetrics(metric)));
             }
         }
 
@@ -233,12 +232,15 @@ final class ReferenceConversion {
             labelled.clearAttributes()
                     .addAllAttributes(honest(resource.getResource().getAttributesList()));
             labelled.addAllAttributes(labels);
-            ResourceMetrics under =
-                    resource.toBuilder().clearScopeMetrics().setResource(labelled).build();
+            ResourceMetrics under = resource.toBuilder()
+                    .clearScopeMetrics()
+                    .setResource(labelled)
+                    .build();
             for (ScopeMetrics scope : resource.getScopeMetricsList()) {
                 InstrumentationScope.Builder own = scope.getScope().toBuilder();
                 own.clearAttributes().addAllAttributes(honest(scope.getScope().getAttributesList()));
-                ScopeMetrics with = scope.toBuilder().clearMetrics().setScope(own).build();
+                ScopeMetrics with =
+                        scope.toBuilder().clearMetrics().setScope(own).build();
                 for (Metric metric : scope.getMetricsList()) {
                     for (Message point : read(metric)) {
                         points.add(new Point(under, with, metric, point, isBaseline(metric, point, state)));
@@ -345,7 +347,9 @@ final class ReferenceConversion {
             drop(PointDropReason.BASELINE);
         } else if (point.isDeltaSum() && !finite(point.data)) {
             drop(PointDropReason.NON_FINITE);
-        } else if (settings.dropNanGauges() && point.metric.hasGauge() && Double.isNaN(DecodedPoints.value(point.data))) {
+        } else if (settings.dropNanGauges()
+                && point.metric.hasGauge()
+                && Double.isNaN(DecodedPoints.value(point.data))) {
             drop(PointDropReason.NAN_GAUGE);
         } else {
             passedThrough += point.data instanceof NumberDataPoint ? 0 : 1;

@@ -13,7 +13,6 @@ import dev.clienttelemetry.core.otlp.PushCheck;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.instance.Unrestricted;
-import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.testing.receiver.StrictBackend;
 import io.opentelemetry.proto.common.v1.KeyValue;

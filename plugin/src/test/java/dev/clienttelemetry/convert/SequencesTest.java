@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.convert;
 
-import static dev.clienttelemetry.convert.ConverterFixture.totals;
 import static dev.clienttelemetry.convert.ConverterFixture.MS;
 import static dev.clienttelemetry.convert.ConverterFixture.attribute;
 import static dev.clienttelemetry.convert.ConverterFixture.counter;
@@ -12,9 +11,9 @@ import static dev.clienttelemetry.convert.ConverterFixture.delta;
 import static dev.clienttelemetry.convert.ConverterFixture.point;
 import static dev.clienttelemetry.convert.ConverterFixture.push;
 import static dev.clienttelemetry.convert.ConverterFixture.sum;
+import static dev.clienttelemetry.convert.ConverterFixture.totals;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.SequenceRestart;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
@@ -130,7 +129,11 @@ class SequencesTest {
                         .addAllAttributes(point.getAttributesList())
                         .build());
         assertThat(sum.getDataPoints(1))
-                .isEqualTo(point.toBuilder().setStartTimeUnixNano(fixture.nanos - 500 * MS).setTimeUnixNano(fixture.nanos).clearExemplars().build());
+                .isEqualTo(point.toBuilder()
+                        .setStartTimeUnixNano(fixture.nanos - 500 * MS)
+                        .setTimeUnixNano(fixture.nanos)
+                        .clearExemplars()
+                        .build());
     }
 
     @Test
@@ -156,8 +159,8 @@ class SequencesTest {
     }
 
     private java.util.List<String> upDown(NumberDataPoint point) {
-        return totals(convert(
-                push(sum("in.flight", false, AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA, point))));
+        return totals(
+                convert(push(sum("in.flight", false, AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA, point))));
     }
 
     @Test
@@ -267,8 +270,8 @@ class SequencesTest {
     void aMetricThatIsMadeAgainBetweenTwoPushesIsAGap() {
         NumberDataPoint other = delta(1000, 2000, 1L);
         convert(push(counter("a", other), counter("sent.total", delta(1000, 2000, 5L))));
-        MetricsData converted = convert(
-                push(counter("a", delta(2000, 3000, 1L)), counter("sent.total", delta(2300, 3000, 5L))));
+        MetricsData converted =
+                convert(push(counter("a", delta(2000, 3000, 1L)), counter("sent.total", delta(2300, 3000, 5L))));
         assertThat(totals(converted)).containsExactly("2", "0", "5");
         assertThat(restarts(SequenceRestart.GAP)).isEqualTo(1);
     }
@@ -319,7 +322,8 @@ class SequencesTest {
 
     @Test
     void aCumulativeSumKeepsItsValue() {
-        MetricsData push = push(sum("a", true, AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE, delta(1, 3, Double.NaN)));
+        MetricsData push = push(
+                sum("a", true, AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE, delta(1, 3, Double.NaN)));
 
         assertThat(totals(convert(push))).containsExactly("NaN");
         assertThat(PushConverter.series(fixture.instance)).isZero();

@@ -150,8 +150,8 @@ class TimestampsTest {
         pass(MINUTE);
         assertThat(count(0, MINUTE + step, 7)).containsExactly("-30000..60000:12");
         pass(MINUTE);
-        MetricsData next = export(push(
-                counter("c", over(MINUTE + step, 2 * MINUTE + step, 1)), gauge("g", at(2 * MINUTE + step, 1))));
+        MetricsData next = export(
+                push(counter("c", over(MINUTE + step, 2 * MINUTE + step, 1)), gauge("g", at(2 * MINUTE + step, 1))));
 
         assertThat(sums(next)).containsExactly("-30000..120000:13");
         assertThat(metrics(next)).hasSize(2);
@@ -222,8 +222,8 @@ class TimestampsTest {
                 .addAttributes(attribute("topic", "b"))
                 .build();
 
-        MetricsData exported = export(push(
-                counter("c", over(-MINUTE, -1000, 1), other, over(-1000, 0, 2)), counter("c", over(-1000, 0, 4))));
+        MetricsData exported = export(
+                push(counter("c", over(-MINUTE, -1000, 1), other, over(-1000, 0, 2)), counter("c", over(-1000, 0, 4))));
 
         assertThat(sums(exported))
                 .containsExactly("-30000..-29999:0", "-30000..0:7", "-30000..-29999:0", "-30000..0:100");
@@ -280,7 +280,9 @@ class TimestampsTest {
         pass(1000);
         assertThat(count(HOUR, HOUR + MINUTE, 6)).as("a repeat").isEmpty();
         pass(MINUTE - 1500);
-        assertThat(count(HOUR + MINUTE, 0, 7)).as("the client's clock steps back").containsExactly("60300..119800:7");
+        assertThat(count(HOUR + MINUTE, 0, 7))
+                .as("the client's clock steps back")
+                .containsExactly("60300..119800:7");
         pass(2 * MINUTE);
         assertThat(count(MINUTE, 2 * MINUTE, 8)).as("after a lost push").containsExactly("179800..239800:8");
     }

@@ -239,7 +239,8 @@ class ClientKindsIT {
         assertThat(recordsSent("old", now.minus(Duration.ofDays(2)), now))
                 .as("a baseline without a zero point")
                 .singleElement()
-                .satisfies(point -> assertThat(point.timeUnixNano()).isGreaterThanOrEqualTo(epochNanos(now.truncatedTo(ChronoUnit.MILLIS))));
+                .satisfies(point -> assertThat(point.timeUnixNano())
+                        .isGreaterThanOrEqualTo(epochNanos(now.truncatedTo(ChronoUnit.MILLIS))));
     }
 
     @Test

@@ -99,7 +99,8 @@ class IncidentSimulationTest {
 
             assertThat(increases("kafka.application." + COUNTER)).isEqualTo(accepted);
             // Evicted pushes can take increments of the instances' series with them, but nothing may count twice.
-            increases(COUNTER).forEach((name, increase) -> assertThat(increase).as(name).isLessThanOrEqualTo(accepted.get(name)));
+            increases(COUNTER)
+                    .forEach((name, increase) -> assertThat(increase).as(name).isLessThanOrEqualTo(accepted.get(name)));
             assertThat(evictedPushes).as("pushes that an outage evicted").isPositive();
         }
 
@@ -137,11 +138,17 @@ class IncidentSimulationTest {
         private Map<String, Double> increases(String name) {
             Map<String, Double> increases = new TreeMap<>();
             stored.forEach((series, points) -> {
-                // Prometheus does not count a first value. A broker whose clock is hours behind can lose the zero before it.
-                double previous = seriesWithTooOldPoints.contains(series) ? 0 : points.get(points.firstKey()).value();
+                // Prometheus does not count a first value. A broker whose clock is hours behind can lose the zero
+                // before it.
+                double previous = seriesWithTooOldPoints.contains(series)
+                        ? 0
+                        : points.get(points.firstKey()).value();
                 for (ReceivedPoint point : series.get(0).equals(name) ? points.values() : List.<ReceivedPoint>of()) {
                     boolean startsAtZero = temporality == Temporality.DELTA || point.value() < previous;
-                    increases.merge(point.resource().get("client_application"), point.value() - (startsAtZero ? 0 : previous), Double::sum);
+                    increases.merge(
+                            point.resource().get("client_application"),
+                            point.value() - (startsAtZero ? 0 : previous),
+                            Double::sum);
                     previous = point.value();
                 }
             });
@@ -163,7 +170,8 @@ class IncidentSimulationTest {
 
             Producer(String application, int end) {
                 String principal = random.oneOf("User:ANONYMOUS", "User:" + application);
-                this.client = new Client(application, "apache-kafka-java", "4.4.0", "192.0.2." + id, "1", principal, "L", "SSL");
+                this.client = new Client(
+                        application, "apache-kafka-java", "4.4.0", "192.0.2." + id, "1", principal, "L", "SSL");
                 this.end = end;
             }
 
@@ -243,7 +251,11 @@ class IncidentSimulationTest {
             void tick() {
                 if (plugin == null && now >= incidentEnd) {
                     plugin = new SimulatedBroker(
-                            nodeId, temporality, () -> TimeUnit.NANOSECONDS.toMillis(epochNanos(clockErrorSeconds)), this::nanos, this);
+                            nodeId,
+                            temporality,
+                            () -> TimeUnit.NANOSECONDS.toMillis(epochNanos(clockErrorSeconds)),
+                            this::nanos,
+                            this);
                 }
                 wrongClock.set(now, Math.abs(clockErrorSeconds) > HOUR);
                 if (plugin != null) {
@@ -286,7 +298,9 @@ class IncidentSimulationTest {
 
             private void rejected(ExportItem item, ExportMetricsServiceRequest request, String reason) {
                 int created = (int) TimeUnit.NANOSECONDS.toSeconds(item.createdNanos());
-                assertThat(wrongClock.get(created)).as("the clock was wrong at %d, because %s", created, reason).isTrue();
+                assertThat(wrongClock.get(created))
+                        .as("the clock was wrong at %d, because %s", created, reason)
+                        .isTrue();
                 for (ReceivedPoint point : ReceivedPoint.of(request)) {
                     if (temporality == Temporality.DELTA) {
                         // No later point repeats a rejected delta, so these are the permitted exception.
@@ -299,8 +313,10 @@ class IncidentSimulationTest {
 
             private void store(ReceivedPoint point) {
                 assertThat(point.startTimeUnixNano()).isLessThanOrEqualTo(point.timeUnixNano());
-                // A rejected delta can have the time of an accepted point, so deltas are stored in the order of arrival.
-                SortedMap<Long, ReceivedPoint> points = stored.computeIfAbsent(series(point), absent -> new TreeMap<>());
+                // A rejected delta can have the time of an accepted point, so deltas are stored in the order of
+                // arrival.
+                SortedMap<Long, ReceivedPoint> points =
+                        stored.computeIfAbsent(series(point), absent -> new TreeMap<>());
                 points.put(temporality == Temporality.DELTA ? points.size() : point.timeUnixNano(), point);
             }
 

@@ -49,11 +49,13 @@ final class SimulatedBroker {
     private final SteppedLoop delivery;
     private long intervalStartNanos;
 
-    SimulatedBroker(String nodeId, Temporality temporality, LongSupplier wallMillis, LongSupplier nanoClock, Exporter backend) {
+    SimulatedBroker(
+            String nodeId, Temporality temporality, LongSupplier wallMillis, LongSupplier nanoClock, Exporter backend) {
         this.nanoClock = nanoClock;
         HostClock clock = new HostClock(wallMillis, nanoClock);
         ConversionSettings conversion = config.conversion(nodeId, "cluster", temporality);
-        instances = new ClientInstances(new StateBudget(config.stateMaxBytes(), metrics, nanoClock), nanoClock, metrics);
+        instances =
+                new ClientInstances(new StateBudget(config.stateMaxBytes(), metrics, nanoClock), nanoClock, metrics);
         applications = new ApplicationMetrics(
                 config.applications(),
                 conversion,

@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import dev.clienttelemetry.convert.Timestamps;
-import dev.clienttelemetry.instance.HostClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,12 +11,14 @@ import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
+import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.otlp.SyntheticPush;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
+import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.metrics.InstanceEnd;
 import dev.clienttelemetry.metrics.Instrument;
@@ -87,10 +87,7 @@ class WarmUpTest {
             for (byte[] push : new byte[][] {SyntheticPush.ofJava(number), SyntheticPush.ofLibrdkafka(number)}) {
                 ClientInstance instance = instances.pushed(1, push.length, Client.of("made-up", "s", "1"), 0, false);
                 ConvertedPush converted = converter.convert(
-                        instance,
-                        instance.client(),
-                        payloads.read(ByteBuffer.wrap(push)),
-                        System.nanoTime());
+                        instance, instance.client(), payloads.read(ByteBuffer.wrap(push)), System.nanoTime());
                 assertThat(converted.points()).isGreaterThan(40);
             }
         }

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.reporter;
 
-import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,6 +36,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -124,7 +124,8 @@ class ReporterFuzzTest {
 
             assertThat(run.receiver.firstRefusal()).isEmpty();
             Output output = run.output();
-            assertSameElements(output.instances().entrySet(), undisturbed.instances().entrySet());
+            assertSameElements(
+                    output.instances().entrySet(), undisturbed.instances().entrySet());
             assertSameElements(
                     output.applications().entrySet(), undisturbed.applications().entrySet());
             assertSameElements(output.scraped(), undisturbed.scraped());

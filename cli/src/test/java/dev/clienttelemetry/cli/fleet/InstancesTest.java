@@ -75,9 +75,12 @@ class InstancesTest {
     @Test
     void theRateOfARestartedCounterCoversTheTimeSinceThePreviousPush() {
         fleet.add(client.at(T, PushBytes.cumulative(1, T).sum("own", 10).bytes()));
-        fleet.add(client.at(T + 10_000, PushBytes.cumulative(T + 5_000, T + 10_000).sum("own", 40).bytes()));
+        fleet.add(client.at(
+                T + 10_000,
+                PushBytes.cumulative(T + 5_000, T + 10_000).sum("own", 40).bytes()));
 
-        assertThat(instance(T + 10_000).metrics()).singleElement().satisfies(metric -> assertThat(metric.rate()).isEqualTo(4));
+        assertThat(instance(T + 10_000).metrics()).singleElement().satisfies(metric -> assertThat(metric.rate())
+                .isEqualTo(4));
     }
 
     @Test

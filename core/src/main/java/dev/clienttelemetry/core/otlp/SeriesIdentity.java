@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.core.otlp;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Computes the 128-bit identities of the series of one push, from the labels, the resource, the scope, the metric (name,
  * unit, kind, monotonicity) and the point's attributes. The order of attributes does not matter. If points come in the

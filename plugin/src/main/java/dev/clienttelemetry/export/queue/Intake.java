@@ -182,7 +182,8 @@ public final class Intake {
     public void ended(ClientInstance instance) {
         long nanos = nanoClock.getAsLong();
         // Consumers of the telemetry topic take a record for a repeat unless it is later than the previous one.
-        long epochMillis = Math.max(System.currentTimeMillis(), instance.previousPush().exportedEpochMillis() + 1);
+        long epochMillis =
+                Math.max(System.currentTimeMillis(), instance.previousPush().exportedEpochMillis() + 1);
         buffer.add(OutgoingPush.endOf(instance, nanos, epochMillis), nanos);
     }
 
