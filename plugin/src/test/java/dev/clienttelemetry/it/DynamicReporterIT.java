@@ -146,12 +146,18 @@ class DynamicReporterIT {
         }
     }
 
-    /** Points that arrived more than once: the same series at the same time. */
+    /**
+     * Returns the pushes that were exported more than once. Each reporter would give a push its own timestamp, so a push is
+     * identified by an average of nanoseconds, which differs from push to push.
+     */
     private static List<List<Object>> duplicates() {
-        Map<List<Object>, Long> arrivals =
-                broker.points(point -> point.resource().containsKey("client_instance_id")).stream()
-                        .map(DynamicReporterIT::identity)
-                        .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        Map<List<Object>, Long> arrivals = broker
+                .points(point -> point.name().startsWith("org.apache.kafka.")
+                        && point.name().endsWith(".io.time.ns.avg"))
+                .stream()
+                .map(DynamicReporterIT::identity)
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        assertThat(arrivals).isNotEmpty();
         return arrivals.entrySet().stream()
                 .filter(entry -> entry.getValue() > 1)
                 .map(Map.Entry::getKey)
@@ -159,7 +165,7 @@ class DynamicReporterIT {
     }
 
     private static List<Object> identity(ReceivedPoint point) {
-        return Arrays.asList(point.resource(), point.name(), point.attributes(), point.timeUnixNano());
+        return Arrays.asList(point.resource(), point.name(), point.value());
     }
 
     private static int total(Map<String, Long> threads) {

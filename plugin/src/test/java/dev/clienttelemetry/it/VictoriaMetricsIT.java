@@ -155,7 +155,10 @@ class VictoriaMetricsIT {
             Map<RecordedPushes.Counter, Long> found = new HashMap<>();
             counters(backend, "tlast_over_time", clients)
                     .forEach((counter, seconds) -> found.put(counter, Math.round(seconds * 1_000)));
-            assertThat(found).containsAllEntriesOf(pushed);
+            // A point has the time of its reception, which lies between the client's times of that push and of the
+            // next.
+            pushed.forEach((counter, time) ->
+                    assertThat(found.get(counter)).as("%s", counter).isGreaterThanOrEqualTo(time));
         });
     }
 
