@@ -27,6 +27,9 @@ public final class Timestamps {
     /** Limits how far a flood of pushes can move timestamps into the future. */
     static final long MAX_AHEAD_MS = 10_000;
 
+    /** The ids that share a slot with a flood can each move it a few milliseconds beyond {@link #MAX_AHEAD_MS}. */
+    private static final long MAX_FLOODED_MS = MAX_AHEAD_MS + 100;
+
     private static final int SLOT_BITS = 14;
 
     private final HostClock clock;
@@ -59,7 +62,7 @@ public final class Timestamps {
         int slot = (int) (hash >>> (Long.SIZE - SLOT_BITS));
         long now = clock.nowMillis();
         // Only a step back of the host's clock can leave a time this far ahead.
-        long taken = latest[slot] - now > 2 * MAX_AHEAD_MS ? 0 : latest[slot];
+        long taken = latest[slot] - now > MAX_FLOODED_MS ? 0 : latest[slot];
         long own = instance.previousPush().exportedEpochMillis();
         boolean floodIsOfAnotherId = own != 0 && own <= now;
         if (taken - now > MAX_AHEAD_MS && !floodIsOfAnotherId) {

@@ -5,9 +5,11 @@
 package dev.clienttelemetry.pipeline;
 
 import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.otlp.SyntheticPush;
 import dev.clienttelemetry.export.queue.ExportBuffer;
 import dev.clienttelemetry.export.queue.Intake;
@@ -61,9 +63,23 @@ final class WarmUp {
 
     WarmUp(ConversionSettings settings, Duration delay) {
         this.delay = delay;
-        this.converter = new PushConverter(settings, metrics, new Timestamps(HostClock.system()));
+        this.converter = new PushConverter(includingAllMetrics(settings), metrics, new Timestamps(HostClock.system()));
         thread.setDaemon(true);
         thread.setPriority(Thread.MIN_PRIORITY);
+    }
+
+    /** A narrow {@code client.telemetry.metrics.include} would drop the synthetic metrics, and warn about them. */
+    private static ConversionSettings includingAllMetrics(ConversionSettings settings) {
+        Exclusion exclusion = settings.exclusion();
+        return new ConversionSettings(
+                settings.labels(),
+                settings.serviceName(),
+                settings.brokerId(),
+                settings.clusterId(),
+                settings.temporality(),
+                settings.dropNanGauges(),
+                new Exclusion(IncludedMetrics.ALL, exclusion.metrics(), exclusion.attributes(), exclusion.redaction()),
+                settings.applicationRules());
     }
 
     void start() {

@@ -329,6 +329,18 @@ class TimestampsTest {
     }
 
     @Test
+    void aStepBackToJustBeforeThePluginsStartIsNotTakenForAFlood() {
+        fixture.clockErrorNanos = 7 * MINUTE * MS;
+        fixture.restart();
+        pass(7 * MINUTE - 15_000);
+        fixture.convert(push(gauge("g", at(0, 1))));
+        fixture.clockErrorNanos = 0;
+        fixture.newInstance();
+
+        assertThat(count(0, MINUTE, 5)).endsWith("375000..405000:5");
+    }
+
+    @Test
     void timestampsKeepTheirOrderIfTheBrokersClockStepsBackALittle() {
         count(-MINUTE, 0, 5);
         fixture.clockErrorNanos = -2 * MINUTE * MS;

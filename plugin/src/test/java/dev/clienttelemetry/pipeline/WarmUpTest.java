@@ -7,6 +7,7 @@ package dev.clienttelemetry.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.convert.ConversionSettings;
 import dev.clienttelemetry.convert.ConvertedPush;
 import dev.clienttelemetry.convert.PushConverter;
@@ -15,6 +16,7 @@ import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.otlp.SyntheticPush;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
@@ -57,6 +59,20 @@ class WarmUpTest {
         assertThat(metrics.instancesEnded().total(InstanceEnd.TERMINATED)).isEqualTo(WarmUp.PUSHES / 8);
         assertThat(metrics.instancesEnded().total()).isEqualTo(WarmUp.PUSHES / 8);
         assertThat(metrics.sequenceRestarts().total()).isZero();
+    }
+
+    @Test
+    void theWarmUpIgnoresTheIncludedPrefixes() throws Exception {
+        ClientTelemetryConfig config =
+                new ClientTelemetryConfig(Map.of(IncludedMetrics.KEY, "org.apache.kafka.producer."));
+        WarmUp warmUp = new WarmUp(config.conversion("1", "cluster", Temporality.CUMULATIVE), Duration.ZERO);
+
+        warmUp.start();
+        warmUp.join();
+
+        assertThat(warmUp.metrics.counter(Instrument.PUSHES).total()).isEqualTo(WarmUp.PUSHES);
+        assertThat(warmUp.metrics.pointsDropped().total(PointDropReason.NOT_INCLUDED))
+                .isZero();
     }
 
     @Test
