@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.fleet;
 
 import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
@@ -36,6 +37,7 @@ final class ClusterHistory {
     private Set<String> groupIds = Set.of();
     private Set<String> topicNames = Set.of();
     private String clusterId = "";
+    private List<BrokerSample> brokers = List.of();
     private long bytes;
     private long evicted;
     private boolean complete;
@@ -73,6 +75,7 @@ final class ClusterHistory {
         groupIds = sample.groupIds();
         topicNames = sample.topicNames();
         clusterId = sample.clusterId();
+        brokers = sample.brokers();
     }
 
     private void addGroups(ClusterSample sample, SharedTimes times) {
@@ -181,6 +184,12 @@ final class ClusterHistory {
 
     String clusterId() {
         return clusterId;
+    }
+
+    Map<Integer, BrokerSample> nodes() {
+        Map<Integer, BrokerSample> nodes = new TreeMap<>();
+        brokers.forEach(broker -> nodes.put(broker.id(), broker));
+        return Collections.unmodifiableMap(nodes);
     }
 
     boolean isVerified(String groupId, String instanceId) {

@@ -52,7 +52,8 @@ final class Exclusions {
                 null,
                 sample.clusterId(),
                 sample.deferred(),
-                selection);
+                selection,
+                sample.brokers());
     }
 
     private static boolean reads(GroupSample group) {

@@ -231,7 +231,8 @@ public final class Fleet {
                 coverage,
                 cluster.groupIds(),
                 cluster.topicNames(),
-                cluster.clusterId());
+                cluster.clusterId(),
+                cluster.nodes());
     }
 
     private static boolean isStale(SourceState source) {

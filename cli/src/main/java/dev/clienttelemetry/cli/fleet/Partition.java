@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * are empty if the offsets were never read, for example because the partition had no leader. Immutable.
  *
  * @param leader -1 if the partition has none
+ * @param replicas the ids of the assigned brokers, of which the first is the preferred leader
+ * @param described whether the leader and the replicas are from a recent sample, which is also possible without offsets
  * @param current whether the offsets were read when they were last due, and that sample is recent
  * @param earlierEnds coarse end offsets before the window, sampled or estimated from the timestamps of records
  * @param producers present if producer ids are requested at a high rate and the principal may read the topic
@@ -25,6 +27,8 @@ public record Partition(
         TopicPartition id,
         int leader,
         List<Integer> replicas,
+        List<Integer> inSyncReplicas,
+        boolean described,
         boolean current,
         Series start,
         Series lastStable,
@@ -36,17 +40,31 @@ public record Partition(
     private static final double AGE_PRECISION = 0.2;
 
     static Partition empty(TopicPartition id) {
-        return new Partition(id, -1, List.of(), false, Series.EMPTY, Series.EMPTY, Series.EMPTY, Series.EMPTY, null);
+        return new Partition(
+                id, -1, List.of(), List.of(), false, false, Series.EMPTY, Series.EMPTY, Series.EMPTY, Series.EMPTY, null);
     }
 
     Partition stale() {
-        return current ? new Partition(id, leader, replicas, false, start, lastStable, end, earlierEnds, null) : this;
+        return described
+                ? new Partition(
+                        id, leader, replicas, inSyncReplicas, false, false, start, lastStable, end, earlierEnds, null)
+                : this;
     }
 
     Partition plus(long timeMs, PartitionSample sample, Retention retention, SharedTimes times) {
         if (!sample.hasOffsets()) {
             return new Partition(
-                    id, sample.leader(), sample.replicas(), false, start, lastStable, end, earlierEnds, null);
+                    id,
+                    sample.leader(),
+                    sample.replicas(),
+                    sample.inSyncReplicas(),
+                    true,
+                    false,
+                    start,
+                    lastStable,
+                    end,
+                    earlierEnds,
+                    null);
         }
         Series ends = retention.append(end, timeMs, (double) sample.end()).compact(times);
         Series stable = retention.append(lastStable, timeMs, (double) sample.lastStable());
@@ -54,6 +72,8 @@ public record Partition(
                 id,
                 sample.leader(),
                 sample.replicas(),
+                sample.inSyncReplicas(),
+                true,
                 true,
                 retention.append(start, timeMs, (double) sample.start()).compact(times),
                 // They differ only if a sample has seen an open transaction.

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.Set;
  * @param groupIds all groups that are not known to be deleted, also unreadable ones and those dropped for memory
  * @param topicNames all topics that are not known to be deleted
  * @param clusterId empty if unknown
+ * @param nodes the address and rack of each broker in the last successful sample of the Admin API, by node id. Stopped and
+ *     fenced brokers are missing
  */
 public record Snapshot(
         long timeMs,
@@ -36,4 +39,5 @@ public record Snapshot(
         Coverage coverage,
         Set<String> groupIds,
         Set<String> topicNames,
-        String clusterId) {}
+        String clusterId,
+        Map<Integer, BrokerSample> nodes) {}

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId empty if unknown
  * @param deferred what was not due this time. All other groups and topics without a sample could not be read
  * @param selection what the user selected. Excluded groups are missing. Excluded topics are only named, also by groups
+ * @param brokers the brokers in the cluster's metadata, which omits stopped and fenced brokers; empty in older recordings
  */
 public record ClusterSample(
         long timeMs,
@@ -36,13 +37,15 @@ public record ClusterSample(
         @Nullable Gap failure,
         String clusterId,
         Resources deferred,
-        Selection selection)
+        Selection selection,
+        List<BrokerSample> brokers)
         implements Observation {
-    /** Accepts recordings without the last three fields. */
+    /** Accepts recordings without the last four fields. */
     public ClusterSample {
         clusterId = Objects.requireNonNullElse(clusterId, "");
         deferred = Objects.requireNonNullElse(deferred, Resources.NONE);
         selection = Objects.requireNonNullElse(selection, Selection.ALL);
+        brokers = Objects.requireNonNullElse(brokers, List.of());
     }
 
     /** Creates a sample in which everything was due. */
@@ -66,13 +69,38 @@ public record ClusterSample(
                 failure,
                 "",
                 Resources.NONE,
-                Selection.ALL);
+                Selection.ALL,
+                List.of());
+    }
+
+    /** Returns a copy of this sample with the given brokers. */
+    public ClusterSample withBrokers(List<BrokerSample> newBrokers) {
+        return new ClusterSample(
+                timeMs,
+                groupIds,
+                groups,
+                topicNames,
+                topics,
+                transactions,
+                gaps,
+                failure,
+                clusterId,
+                deferred,
+                selection,
+                newBrokers);
     }
 
     /** Returns the sample of a cluster that did not answer. */
     public static ClusterSample failed(long timeMs, Gap failure) {
         return new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(), failure);
     }
+
+    /**
+     * A broker, with the address that it advertises to this client.
+     *
+     * @param rack the broker's {@code broker.rack}; empty if it has none
+     */
+    public record BrokerSample(int id, String host, int port, String rack) {}
 
     /**
      * A group with its members and offsets.
@@ -119,6 +147,8 @@ public record ClusterSample(
      * @param leader -1 if the partition has none
      * @param earlierEnds estimates of earlier end offsets by time, from the timestamps of records; usually empty
      * @param producers present if the producers were described this time
+     * @param replicas the ids of the assigned brokers, of which the first is the preferred leader; empty in older recordings
+     * @param inSyncReplicas the ids of the brokers whose replica is in sync; empty in older recordings
      */
     public record PartitionSample(
             int partition,
@@ -128,10 +158,14 @@ public record ClusterSample(
             long end,
             Map<Long, Long> earlierEnds,
             @Nullable Producers producers,
-            List<Integer> replicas) {
-        /** Accepts recordings without the last field. */
+            List<Integer> replicas,
+            List<Integer> inSyncReplicas) {
+        /** Accepts recordings without the last two fields. */
         public PartitionSample {
             replicas = Objects.requireNonNullElse(replicas, List.of());
+            // Most partitions are fully replicated, and then one list serves as both.
+            inSyncReplicas =
+                    replicas.equals(inSyncReplicas) ? replicas : Objects.requireNonNullElse(inSyncReplicas, List.of());
         }
 
         public PartitionSample(
@@ -142,12 +176,18 @@ public record ClusterSample(
                 long end,
                 Map<Long, Long> earlierEnds,
                 @Nullable Producers producers) {
-            this(partition, leader, start, lastStable, end, earlierEnds, producers, List.of());
+            this(partition, leader, start, lastStable, end, earlierEnds, producers, List.of(), List.of());
         }
 
         /** Returns a partition without a leader, or whose leader did not answer. */
         public static PartitionSample unread(int partition, int leader, List<Integer> replicas) {
-            return new PartitionSample(partition, leader, -1, -1, -1, Map.of(), null, replicas);
+            return new PartitionSample(partition, leader, -1, -1, -1, Map.of(), null, replicas, List.of());
+        }
+
+        /** Returns a copy of this sample with the given replicas. */
+        public PartitionSample withReplicas(List<Integer> assigned, List<Integer> inSync) {
+            return new PartitionSample(
+                    partition, leader, start, lastStable, end, earlierEnds, producers, assigned, inSync);
         }
 
         public boolean hasOffsets() {

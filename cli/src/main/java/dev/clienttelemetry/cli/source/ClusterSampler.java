@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.core.message.Quoted;
@@ -184,7 +185,12 @@ final class ClusterSampler implements AutoCloseable {
                 null,
                 Objects.requireNonNullElse(Connection.get(cluster.clusterId()), ""),
                 new Resources(deferredGroups, topicsByDue.getOrDefault(false, Set.of())),
-                selection);
+                selection,
+                brokers.stream().map(ClusterSampler::broker).toList());
+    }
+
+    private static BrokerSample broker(Node node) {
+        return new BrokerSample(node.id(), node.host(), node.port(), Objects.requireNonNullElse(node.rack(), ""));
     }
 
     private Resources deadUnlessDue(Request request) {

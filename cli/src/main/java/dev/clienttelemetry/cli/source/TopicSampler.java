@@ -123,6 +123,7 @@ final class TopicSampler {
                 int leader = hasLeader(partition) ? partition.leader().id() : -1;
                 List<Integer> replicas =
                         partition.replicas().stream().map(Node::id).toList();
+                List<Integer> inSync = partition.isr().stream().map(Node::id).toList();
                 if (start != null && stable != null && end != null) {
                     TimeSearch search = searches.get(id);
                     Map<Long, Long> earlier =
@@ -136,9 +137,11 @@ final class TopicSampler {
                             end.offset(),
                             earlier,
                             producers.get(id),
-                            replicas));
+                            replicas,
+                            inSync));
                 } else {
-                    partitions.add(PartitionSample.unread(id.partition(), leader, replicas));
+                    partitions.add(PartitionSample.unread(id.partition(), leader, replicas)
+                            .withReplicas(replicas, inSync));
                 }
             }
             samples.add(new TopicSample(

@@ -86,7 +86,8 @@ class AgedClusterTest {
                 null,
                 "cluster",
                 deferred,
-                selection));
+                selection,
+                List.of()));
         return fleet.snapshot(nowMs);
     }
 

@@ -38,6 +38,25 @@ public final class Samples {
         return this;
     }
 
+    /** Sets the leader and the replicas of all partitions of a topic. A leader of -1 makes their offsets unreadable. */
+    public Samples replicas(String name, int leader, List<Integer> assigned, List<Integer> inSync) {
+        TopicSample topic = topics.get(name);
+        List<PartitionSample> partitions = topic.partitions().stream()
+                .map(each -> new PartitionSample(
+                        each.partition(),
+                        leader,
+                        each.start(),
+                        each.lastStable(),
+                        each.end(),
+                        Map.of(),
+                        null,
+                        assigned,
+                        inSync))
+                .toList();
+        topics.put(name, new TopicSample(name, topic.id(), partitions, topic.configs()));
+        return this;
+    }
+
     /** Adds a group whose n-th member owns the n-th partition of a topic. */
     public Samples group(String id, String topic, List<String> memberIds, long... committed) {
         List<MemberSample> members = IntStream.range(0, memberIds.size())

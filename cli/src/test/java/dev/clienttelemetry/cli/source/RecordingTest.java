@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.cli.fleet.PushBytes;
 import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Samples;
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +26,26 @@ class RecordingTest {
                 new Samples()
                         .topic("a-1", "id", 9)
                         .group("g", "a-1", List.of("m"), 5)
-                        .at(3));
+                        .replicas("a-1", 1, List.of(2, 1), List.of(1))
+                        .at(3)
+                        .withBrokers(List.of(new BrokerSample(1, "kafka-1", 9092, "zone-a"))));
         Path file = Recordings.write(directory.resolve("recording"), observations);
 
         assertThat(Recordings.read(Files.newInputStream(file)))
                 .usingRecursiveComparison()
                 .ignoringFieldsMatchingRegexes(".*hash")
                 .isEqualTo(observations);
+    }
+
+    @Test
+    void readsASampleWithoutBrokersAndInSyncReplicas() throws IOException {
+        String json = """
+                {"timeMs": 3, "groupIds": [], "groups": [], "topicNames": ["t"], "transactions": [], "gaps": [],
+                 "topics": [{"name": "t", "id": "id", "configs": {}, "partitions": [
+                   {"partition": 0, "leader": 1, "start": 0, "lastStable": 9, "end": 9, "earlierEnds": {}}]}]}
+                """;
+
+        assertThat(Recording.MAPPER.readValue(json, ClusterSample.class))
+                .isEqualTo(new Samples().topic("t", "id", 9).at(3));
     }
 }
