@@ -5,10 +5,15 @@
 package dev.clienttelemetry.cli;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.clienttelemetry.cli.doctor.harm.Harms;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +61,25 @@ class LayersTest {
                         .check(CLASSES);
             }
         }));
+    }
+
+    @Test
+    void theClassesThatJudgeConsumersHaveNoCircularDependencies() {
+        SliceAssignment byTopLevelClass = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getPackageName().equals(Harms.class.getPackageName())
+                        ? SliceIdentifier.of(type.getName().split("\\$")[0])
+                        : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "top-level classes";
+            }
+        };
+
+        slices().assignedFrom(byTopLevelClass).should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test

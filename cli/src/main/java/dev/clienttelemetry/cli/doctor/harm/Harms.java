@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Follows the pauses of all readers through successive snapshots, and judges each partition. For one thread. */
@@ -47,7 +46,9 @@ public final class Harms {
         current = new LinkedHashMap<>();
         for (Reader reader : all) {
             examination.guard(reader.subject(), () -> {
+                reader.partitions().forEach(partition -> stalls.noteTakeover(reader, partition));
                 reader.partitions().forEach(partition -> partition.judge(stalls.judge(reader, partition)));
+                reader.partitions().forEach(stalls::remember);
                 reader.byConsumer().forEach(partitions -> Backlogs.judge(examination, partitions));
                 current.put(reader.id(), reader);
             });
@@ -57,11 +58,13 @@ public final class Harms {
 
     private static void update(Reader reader) {
         Map<String, Long> oldestReadMs = new HashMap<>();
-        reader.partitions().stream()
-                .collect(Collectors.groupingBy(ReaderPartition::memory, LinkedHashMap::new, Collectors.toList()))
-                .forEach((memory, partitions) -> memory.update(reader, partitions)
-                        .forEach(moved ->
-                                oldestReadMs.merge(moved.consumerId(), moved.ageMs(moved.offset() - 1), Math::max)));
+        reader.byTopic().forEach((topic, partitions) -> {
+            List<ConsumerOffsets> offsets =
+                    partitions.stream().map(ReaderPartition::offsets).toList();
+            for (ConsumerOffsets moved : partitions.get(0).memory().update(offsets, reader.membership(topic))) {
+                oldestReadMs.merge(moved.consumerId(), moved.ageMs(moved.sampledOffset() - 1), Math::max);
+            }
+        });
         reader.partitions()
                 .forEach(each -> each.pause().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L)));
     }

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.harm;
 
 import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.fleet.Series;
 
 /**
  * Measures for how long records have waited in one partition while its reader's offset did not move. Only the time
@@ -43,14 +44,14 @@ final class Pause {
     private boolean stalled;
 
     /** Takes a sample, and returns whether the reader has moved. */
-    boolean update(ReaderPartition partition, UsualPauses usual, Reader reader) {
+    boolean update(ConsumerOffsets partition, UsualPauses usual, Membership members) {
         long nowMs = partition.sampleMs();
-        if (!partition.isCurrent() || nowMs <= sampledMs) {
-            interrupted |= !partition.isCurrent();
+        if (!partition.current() || nowMs <= sampledMs) {
+            interrupted |= !partition.current();
             return false;
         }
         boolean first = sampledMs == 0;
-        long stepMs = first || interrupted || (nowMs - sampledMs > Limits.MAX_STEP_MS && !reader.isDead())
+        long stepMs = first || interrupted || (nowMs - sampledMs > Limits.MAX_STEP_MS && !members.inactive())
                 ? 0
                 : nowMs - sampledMs;
         sampledMs = nowMs;
@@ -63,23 +64,23 @@ final class Pause {
             mark = partition.mark();
             offset = partition.sampledOffset();
         }
-        if (partition.lag() <= Limits.MARKER_LAG) {
+        if (partition.lag(offset) <= Limits.MARKER_LAG) {
             clear();
         } else if (startMs == 0) {
             startMs = nowMs;
             inherited = first;
-            inheritedWithMembers = first && reader.hasMembers();
+            inheritedWithMembers = first && members.hasMembers();
         } else {
-            waitedMs += partition.waits() ? stepMs : 0;
-            readMs = Math.max(readMs, waitedMs - partition.msSincePushedProgress(startMs));
+            waitedMs += waits(partition) ? stepMs : 0;
+            readMs = Math.max(readMs, waitedMs - msSincePushedProgress(partition));
         }
-        if (startMs != 0 && partition.rests()) {
+        if (startMs != 0 && rests(partition)) {
             restingEnd = partition.log().end().latest();
         }
         return moved;
     }
 
-    private void end(ReaderPartition partition, UsualPauses usual, long stepMs) {
+    private void end(ConsumerOffsets partition, UsualPauses usual, long stepMs) {
         // The pause ended somewhere within the last step.
         long lengthMs = waitedMs - queuedMs + stepMs / 2;
         if (startMs != 0 && !inheritedWithMembers) {
@@ -111,8 +112,41 @@ final class Pause {
         queuedMs = Math.max(queuedMs, Math.min(waitedMs, ageMs));
     }
 
-    double restingEnd() {
-        return restingEnd;
+    /** Returns whether there are unconsumed records. After a consumer has come to rest at the end, there are none until the end moves. */
+    boolean waits(ConsumerOffsets partition) {
+        return startMs != 0
+                && !rests(partition)
+                && restingEnd != partition.log().end().latest();
+    }
+
+    /**
+     * Returns whether a verified consumer is at the end, and has read nothing since the push before. The uncommitted offsets may
+     * then be markers or aborted records. A commit since that push is enough only if the lag is small, because a consumer that
+     * seeks back also pushes a position at the end.
+     */
+    private boolean rests(ConsumerOffsets partition) {
+        if (!partition.isAtEnd()) {
+            return false;
+        }
+        Series lead = partition.pushed().orElseThrow().lead().last(2);
+        return !(lead.increase() > 0) || (movedMs > lead.timeMs(0) && partition.lag(offset) <= Limits.RESTING_LAG);
+    }
+
+    /** Returns how long ago the push was due that would continue the progress which pushes have shown since the last commit. */
+    long msSincePushedProgress(ConsumerOffsets partition) {
+        boolean atEnd = partition.isAtEnd();
+        return partition
+                .verified()
+                .filter(each -> atEnd || hasAdvanced(partition, each.lead().last(2)))
+                .map(each -> (atEnd ? 0 : partition.sampleMs() - each.instance().lastMs())
+                        - each.instance().pushIntervalMs())
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private boolean hasAdvanced(ConsumerOffsets partition, Series lead) {
+        return lead.increase() > 0
+                && (lead.timeMs(0) >= startMs
+                        || partition.ageMs(offset) - partition.ageMs(partition.position()) > Limits.READ_AHEAD_MS);
     }
 
     long queuedMs() {

@@ -12,6 +12,7 @@ import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.GroupState;
@@ -44,6 +45,10 @@ public record Reader(
         return !members().isEmpty();
     }
 
+    Membership membership(String topic) {
+        return new Membership(isDead(), hasMembers(), attends(topic));
+    }
+
     boolean isDead() {
         return group.filter(Group::dead).isPresent();
     }
@@ -63,7 +68,7 @@ public record Reader(
     }
 
     /** Returns whether a consumer is there for a topic. Absent during a rebalance, when no member has a partition. */
-    Optional<Boolean> attends(String topic) {
+    private Optional<Boolean> attends(String topic) {
         if (group.isEmpty()) {
             return Optional.of(instances.stream()
                     .anyMatch(each -> each.isPushing() && !each.memberIds().isEmpty()));
@@ -83,6 +88,11 @@ public record Reader(
         return partitions.stream()
                 .collect(Collectors.groupingBy(ReaderPartition::consumerId, LinkedHashMap::new, Collectors.toList()))
                 .values();
+    }
+
+    Map<String, List<ReaderPartition>> byTopic() {
+        return partitions.stream()
+                .collect(Collectors.groupingBy(each -> each.id().topic(), LinkedHashMap::new, Collectors.toList()));
     }
 
     /** Returns whether the group has a committed offset. Kafka omits those of topics that the principal may not describe. */

@@ -145,7 +145,9 @@ final class Readers {
         if (!examination.settings().silences(null, scope)) {
             reader.partitions()
                     .add(new ReaderPartition(
-                            log, offsets, position, memory.topic(log.id().topic()), current, scope));
+                            new ConsumerOffsets(log, offsets, Optional.ofNullable(position), current),
+                            memory.topic(log.id().topic()),
+                            scope));
         }
     }
 

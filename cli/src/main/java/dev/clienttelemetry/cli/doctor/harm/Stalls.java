@@ -25,6 +25,7 @@ final class Stalls {
         this.readers = readers;
     }
 
+    /** Returns the verdict for a partition, without changing anything that has been learned. */
     Verdict judge(Reader reader, ReaderPartition partition) {
         Pause pause = partition.pause();
         if (!partition.isCurrent() || !partition.waits()) {
@@ -38,23 +39,17 @@ final class Stalls {
         if (pause.lengthMs() <= limitMs && !pause.isStalled()) {
             return Verdict.OK;
         }
-        if (!partition.isAttended() && partition.isEstablished() && isHandedOver(reader, partition)) {
-            partition.memory().handOver();
-        }
         if (!pause.isStalled() && !partition.isAttended() && !partition.isEstablished()) {
             return Verdict.harmless(Harm.UNKNOWN, false);
         }
-        partition.memory().usual().overdue(partition.sampleMs());
         // Pushes show a standstill late, so one usual pause without their progress is enough.
         if (pause.standstillMs() <= Math.max(leastMs(partition), limitMs / Limits.PAUSE_FACTOR)
                 && (!pause.isStalled() || partition.readsOn())) {
-            pause.setStalled(false);
             return Verdict.harmless(Harm.OK, true);
         }
         if (!pause.isStalled() && !isProven(reader, partition, limitMs)) {
             return Verdict.harmless(Harm.UNKNOWN, true);
         }
-        pause.setStalled(true);
         return stalled(
                 partition,
                 partition.memory().usual().isKnown()
@@ -66,6 +61,33 @@ final class Stalls {
                         : "Its usual pauses are not known yet.");
     }
 
+    /** Stores what the verdict of {@link #judge} means for later snapshots. */
+    void remember(ReaderPartition partition) {
+        if (usesBaseline(partition)) {
+            partition.pause().setStalled(partition.verdict().harm() == Harm.STALLED);
+            if (partition.verdict().overdue()) {
+                partition.memory().usual().overdue(partition.sampleMs());
+            }
+        }
+    }
+
+    /** Stops expecting progress from a group whose topic a deployment has taken away. */
+    void noteTakeover(Reader reader, ReaderPartition partition) {
+        if (usesBaseline(partition)
+                && !partition.isAttended()
+                && partition.isEstablished()
+                && (partition.pauseMs() > limitMs(partition) || partition.pause().isStalled())
+                && isHandedOver(reader, partition)) {
+            partition.memory().handOver();
+        }
+    }
+
+    private boolean usesBaseline(ReaderPartition partition) {
+        return partition.isCurrent()
+                && partition.waits()
+                && examination.settings().maxLag(partition.scope()).isEmpty();
+    }
+
     private long limitMs(ReaderPartition partition) {
         UsualPauses usual = partition.memory().usual();
         long usualMs = Math.max(usual.longestMs(), partition.pause().expectedMs());
@@ -74,7 +96,7 @@ final class Stalls {
                 leastMs(partition),
                 Limits.PAUSE_FACTOR * usualMs - partition.pause().queuedMs());
         // Consumers notice an added partition only after metadata.max.age.ms.
-        boolean known = usual.isKnown() && partition.mark() != ReaderPartition.NO_COMMIT;
+        boolean known = usual.isKnown() && partition.offsets().mark() != ConsumerOffsets.NO_COMMIT;
         return known ? limitMs : Math.max(limitMs, Limits.LONG_PAUSE_MS);
     }
 

@@ -21,10 +21,10 @@ final class TopicMemory {
     private boolean handedOver;
 
     /** Takes a sample of the reader's partitions of this topic. Returns those in which it has moved. */
-    List<ReaderPartition> update(Reader reader, List<ReaderPartition> partitions) {
-        List<ReaderPartition> moved = new ArrayList<>();
-        for (ReaderPartition partition : partitions) {
-            if (partition.pause().update(partition, usual, reader)) {
+    List<ConsumerOffsets> update(List<ConsumerOffsets> partitions, Membership members) {
+        List<ConsumerOffsets> moved = new ArrayList<>();
+        for (ConsumerOffsets partition : partitions) {
+            if (pauses.get(partition.log().id().partition()).update(partition, usual, members)) {
                 moved.add(partition);
             }
         }
@@ -33,7 +33,7 @@ final class TopicMemory {
             handedOver = false;
         }
         boolean before = attended;
-        attended = reader.attends(partitions.get(0).id().topic()).orElse(attended);
+        attended = members.assigned().orElse(attended);
         if (attended && !before && !usual.isEstablished()) {
             pauses.values().forEach(Pause::restartLimit);
         }
