@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.command;
 
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.state.StateFormat;
 import dev.clienttelemetry.cli.source.PrivateFile;
 import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.message.Quoted;
@@ -26,6 +27,10 @@ final class StateFile implements AutoCloseable {
     private final String name;
     private long savedMs;
     private boolean failing;
+    private boolean incomplete;
+
+    /** The cluster that the content of the file belongs to; empty if it is unknown. */
+    private String clusterId = "";
 
     /** Restores the doctor from the file, if it exists. A file that cannot be read is renamed. */
     StateFile(Path file, Doctor doctor, Consumer<String> log) {
@@ -42,16 +47,17 @@ final class StateFile implements AutoCloseable {
 
     private void restore() {
         try {
-            doctor.restore(Files.readAllBytes(file));
+            doctor.restore(Files.readAllBytes(file)).forEach(note -> log.accept(name + ": " + note));
+            clusterId = doctor.clusterId();
         } catch (IOException | RuntimeException e) {
             log.accept(name + " cannot be read: " + Causes.text(e) + ". The console starts without saved state. "
-                    + setAside());
+                    + setAside(".damaged"));
         }
     }
 
-    private String setAside() {
+    private String setAside(String suffix) {
         try {
-            return "The file was renamed to " + Files.move(file, sibling(".damaged"), StandardCopyOption.ATOMIC_MOVE);
+            return "The file was renamed to " + Files.move(file, sibling(suffix), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             return "The file cannot be renamed: " + Causes.text(e);
         }
@@ -66,10 +72,16 @@ final class StateFile implements AutoCloseable {
     }
 
     private void save() {
+        if (!clusterId.isEmpty() && !clusterId.equals(doctor.clusterId())) {
+            log.accept(name + " belongs to the cluster " + Quoted.text(clusterId) + ", but this is the cluster "
+                    + Quoted.text(doctor.clusterId()) + ". The console continues without saved state. "
+                    + setAside(".other-cluster"));
+        }
+        clusterId = doctor.clusterId();
         Path temporary = sibling(".tmp");
         try {
             try (FileOutputStream out = PrivateFile.create(temporary)) {
-                out.write(doctor.save());
+                out.write(doctor.save(this::logOmitted));
                 out.getFD().sync();
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
@@ -84,6 +96,15 @@ final class StateFile implements AutoCloseable {
             }
             failing = true;
         }
+    }
+
+    private void logOmitted(int entries) {
+        if (entries > 0 && !incomplete) {
+            log.accept(name + " has reached its limit of " + (StateFormat.MAX_BYTES >> 20) + " MiB of JSON, so "
+                    + entries + " consumers and findings are not saved. Open findings of groups are saved first."
+                    + " To save everything, divide the groups among several consoles with --include-groups.");
+        }
+        incomplete = entries > 0;
     }
 
     private Path sibling(String suffix) {

@@ -12,6 +12,8 @@ import dev.clienttelemetry.cli.doctor.harm.Reader;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.doctor.lifecycle.Lifecycle;
 import dev.clienttelemetry.cli.doctor.lifecycle.Visibility;
+import dev.clienttelemetry.cli.doctor.state.SavedState;
+import dev.clienttelemetry.cli.doctor.state.StateFormat;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.RuleSettings;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
@@ -42,7 +45,8 @@ import org.apache.kafka.common.GroupType;
 public final class Doctor {
     private RuleSettings settings;
     private Harms harms = new Harms(Map.of());
-    private Lifecycle lifecycle = new Lifecycle(new Lifecycle.State(List.of(), List.of()));
+    private Lifecycle lifecycle = new Lifecycle(List.of(), List.of());
+    private String clusterId = "";
 
     public Doctor(RuleSettings settings) {
         this.settings = settings;
@@ -53,20 +57,43 @@ public final class Doctor {
         settings = changed;
     }
 
-    /** Returns the usual pauses and the findings, for {@link #restore}. */
+    /** Returns the baselines and the findings, for {@link #restore}. */
     public byte[] save() {
-        return new SavedState(SavedState.VERSION, harms.memories(), lifecycle.state()).bytes();
+        return save(omitted -> {});
     }
 
     /**
-     * Continues from a saved state.
+     * Returns the baselines and the findings, for {@link #restore}.
      *
+     * @param omitted receives the number of consumers and findings that exceed the size limit of a state, also if it is 0
+     */
+    public byte[] save(IntConsumer omitted) {
+        return StateFormat.write(
+                new SavedState(clusterId, harms.save(), lifecycle.saveOpen(), lifecycle.saveResolved()), omitted);
+    }
+
+    /**
+     * Continues from a saved state, without the parts that this release cannot understand. The doctor discards the state
+     * as soon as a snapshot shows that it belongs to another cluster.
+     *
+     * @return sentences for the operator about what was dropped
      * @throws IOException if the state is damaged or has another version; the doctor is then unchanged
      */
-    public void restore(byte[] saved) throws IOException {
-        SavedState state = SavedState.read(saved);
-        lifecycle = new Lifecycle(state.findings());
-        harms = new Harms(state.readers());
+    public List<String> restore(byte[] saved) throws IOException {
+        List<String> notes = new ArrayList<>();
+        continueFrom(StateFormat.read(saved, notes::add));
+        return notes;
+    }
+
+    private void continueFrom(SavedState state) {
+        lifecycle = new Lifecycle(state.open(), state.resolved());
+        harms = new Harms(state.consumers());
+        clusterId = state.clusterId();
+    }
+
+    /** Returns the id of the cluster that the baselines and findings belong to; empty if it is unknown. */
+    public String clusterId() {
+        return clusterId;
     }
 
     /** Returns whether a snapshot has a group, or an instance with the two pushes that a rate needs. */
@@ -80,6 +107,11 @@ public final class Doctor {
 
     /** Returns the findings of a snapshot, and what the snapshot cannot decide. */
     public Diagnosis examine(Snapshot snapshot) {
+        if (clusterId.isEmpty()) {
+            clusterId = snapshot.clusterId();
+        } else if (!snapshot.clusterId().isEmpty() && !snapshot.clusterId().equals(clusterId)) {
+            continueFrom(new SavedState(snapshot.clusterId(), Map.of(), List.of(), List.of()));
+        }
         Examination examination = new Examination(snapshot, settings);
         for (Reader reader : harms.assess(examination)) {
             examination.guard(reader.subject(), () -> Causes.explain(examination, reader, lifecycle.open(reader.id())));
@@ -99,7 +131,7 @@ public final class Doctor {
 
     /** Returns the groups that are not dead even if they rest, because of an open finding or a known cycle. */
     public Set<String> watchedGroups() {
-        Stream<String> alarmed = lifecycle.state().open().stream().flatMap(open -> open.finding().groupIds().stream());
+        Stream<String> alarmed = lifecycle.open().flatMap(finding -> finding.groupIds().stream());
         return Stream.concat(alarmed, harms.establishedGroups()).collect(Collectors.toUnmodifiableSet());
     }
 

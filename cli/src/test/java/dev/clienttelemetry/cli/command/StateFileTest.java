@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.SavedFleet;
+import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.source.Recordings;
 import java.io.IOException;
@@ -74,6 +76,29 @@ class StateFileTest {
         assertThat(log).singleElement().asString().contains("cannot be read", "state.damaged");
         assertThat(directory.resolve("state.damaged")).hasBinaryContent(damaged);
         doctor.restore(Files.readAllBytes(file));
+    }
+
+    @Test
+    void aFindingOfAnUnknownRuleIsReportedAndTheFileStaysInUse() throws IOException {
+        byte[] state = SavedFleet.editedState(root ->
+                root.withObject("/findings/resolved/0").put("rule", "of-a-later-release"));
+
+        new StateFile(Files.write(directory.resolve("state"), state), doctor, log::add).close();
+
+        assertThat(log).singleElement().asString().contains("cannot understand 1 finding", "the rest was restored");
+        assertThat(doctor.watchedGroups()).contains("stuck", "nightly");
+    }
+
+    @Test
+    void theFileOfAnotherClusterIsReportedAndSetAside() throws IOException {
+        byte[] foreign = new Story().clusterId("staging").to(0).savedState();
+
+        try (StateFile state = new StateFile(Files.write(directory.resolve("state"), foreign), doctor, log::add)) {
+            state.update(doctor.examine(new Story().clusterId("production").to(0).snapshot()), Story.ms(0));
+        }
+
+        assertThat(log).singleElement().asString().contains("staging", "production", "state.other-cluster");
+        assertThat(directory.resolve("state.other-cluster")).hasBinaryContent(foreign);
     }
 
     @Test

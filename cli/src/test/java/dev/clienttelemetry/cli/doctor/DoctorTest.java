@@ -12,7 +12,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
-import dev.clienttelemetry.cli.doctor.lifecycle.Lifecycle;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.RuleSettings;
@@ -22,8 +21,6 @@ import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,12 +63,8 @@ class DoctorTest {
         Doctor doctor = new Doctor(RuleSettings.defaults());
         byte[] state = doctor.save();
         state[state.length - 6] ^= 1;
-        byte[] newer = new SavedState(2, Map.of(), new Lifecycle.State(List.of(), List.of())).bytes();
 
         assertThatThrownBy(() -> doctor.restore(state)).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> doctor.restore(newer))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("version 2");
     }
 
     @ParameterizedTest

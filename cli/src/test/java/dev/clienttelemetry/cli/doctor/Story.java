@@ -22,6 +22,8 @@ import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.Resources;
+import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.label.Label;
@@ -63,6 +65,7 @@ public final class Story {
     private List<Transaction> transactions = List.of();
     private LongPredicate away = second -> false;
     private LongPredicate telemetryAway = second -> false;
+    private String clusterId = "";
     private long stepSeconds = 15;
     private long next;
     private long pushedUntil = -1;
@@ -152,6 +155,11 @@ public final class Story {
         return this;
     }
 
+    public Story clusterId(String id) {
+        clusterId = id;
+        return this;
+    }
+
     public Story step(long seconds) {
         stepSeconds = seconds;
         return this;
@@ -174,7 +182,11 @@ public final class Story {
 
     /** Starts a new process with the saved state. */
     public Story restartAt(long second) throws IOException {
-        byte[] state = doctor.save();
+        return restartAt(second, doctor.save());
+    }
+
+    /** Starts a new process with the content of a state file. */
+    public Story restartAt(long second, byte[] state) throws IOException {
         startAt(second).doctor.restore(state);
         return this;
     }
@@ -224,7 +236,11 @@ public final class Story {
                         .toList(),
                 transactions,
                 readable.size() < existing.size() ? List.of(AWAY) : List.of(),
-                null);
+                null,
+                clusterId,
+                Resources.NONE,
+                Selection.ALL,
+                List.of());
     }
 
     public Snapshot snapshot() {

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.harm;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Group;
@@ -23,14 +24,15 @@ public final class Harms {
     private final Readers readers;
     private Map<String, Reader> current = Map.of();
 
-    /** Starts with the result of an earlier {@link #memories()}, or with none. */
-    public Harms(Map<String, ReaderMemory> saved) {
+    /** Starts with the result of an earlier {@link #save()}, or with none. */
+    public Harms(Map<String, SavedConsumer> saved) {
         readers = new Readers(saved);
     }
 
-    /** Returns the state to save. It is valid until the next assessment. A dead group has nothing to remember. */
-    public Map<String, ReaderMemory> memories() {
-        Map<String, ReaderMemory> memories = new TreeMap<>(readers.memories());
+    /** Returns the state to save. An inactive group has nothing to remember. */
+    public Map<String, SavedConsumer> save() {
+        Map<String, SavedConsumer> memories = new TreeMap<>();
+        readers.memories().forEach((id, memory) -> memories.put(id, memory.save()));
         current.values().stream()
                 .filter(reader ->
                         reader.isDead() && reader.partitions().stream().noneMatch(ReaderPartition::wasActive))

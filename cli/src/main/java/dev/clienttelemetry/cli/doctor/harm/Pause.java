@@ -4,12 +4,13 @@
  */
 package dev.clienttelemetry.cli.doctor.harm;
 
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.fleet.Series;
 
 /**
  * Measures for how long records have waited in one partition while its reader's offset did not move. Only the time
- * between two current samples counts. Its fields are the saved state.
+ * between two current samples counts.
  */
 final class Pause {
     /** The value that changes if the reader moves: the committed offset, or the pushed lead. */
@@ -42,6 +43,43 @@ final class Pause {
 
     private boolean inheritedWithMembers;
     private boolean stalled;
+
+    Pause() {}
+
+    Pause(SavedConsumer.Progress saved) {
+        mark = saved.mark();
+        offset = saved.offset();
+        sampledMs = saved.sampledMs();
+        interrupted = saved.interrupted();
+        movedMs = saved.movedMs();
+        startMs = saved.startMs();
+        waitedMs = saved.waitedMs();
+        queuedMs = saved.queuedMs();
+        readMs = saved.readMs();
+        expectedMs = saved.expectedMs();
+        restingEnd = saved.restingEnd();
+        inherited = saved.inherited();
+        inheritedWithMembers = saved.inheritedWithMembers();
+        stalled = saved.stalled();
+    }
+
+    SavedConsumer.Progress save() {
+        return new SavedConsumer.Progress(
+                mark,
+                offset,
+                sampledMs,
+                interrupted,
+                movedMs,
+                startMs,
+                waitedMs,
+                queuedMs,
+                readMs,
+                expectedMs,
+                restingEnd,
+                inherited,
+                inheritedWithMembers,
+                stalled);
+    }
 
     /** Takes a sample, and returns whether the reader has moved. */
     boolean update(ConsumerOffsets partition, UsualPauses usual, Membership members) {

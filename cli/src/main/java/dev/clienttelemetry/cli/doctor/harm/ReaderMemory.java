@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.harm;
 
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,9 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Holds what is remembered about one reader. Its fields are the saved state. */
-public final class ReaderMemory {
-    private Map<String, TopicMemory> topics = new TreeMap<>();
+/** Holds what is remembered about one reader. */
+final class ReaderMemory {
+    private final Map<String, TopicMemory> topics = new TreeMap<>();
 
     /** Whether the last members were console consumers, which people start and stop at will. */
     private boolean interactive;
@@ -29,6 +30,27 @@ public final class ReaderMemory {
         ReaderMemory memory = new ReaderMemory();
         memory.application = application;
         return memory;
+    }
+
+    static ReaderMemory restore(SavedConsumer saved) {
+        ReaderMemory memory = new ReaderMemory();
+        saved.topics().forEach((name, topic) -> memory.topics.put(name, new TopicMemory(topic)));
+        memory.interactive = saved.interactive();
+        SavedConsumer.Application application = saved.application();
+        memory.application =
+                application == null ? null : new ApplicationId(application.name(), application.principal());
+        memory.lastPushMs = saved.lastPushMs();
+        return memory;
+    }
+
+    SavedConsumer save() {
+        Map<String, SavedConsumer.Topic> saved = new TreeMap<>();
+        topics.forEach((name, topic) -> saved.put(name, topic.save()));
+        return new SavedConsumer(
+                saved,
+                interactive,
+                application == null ? null : new SavedConsumer.Application(application.name(), application.principal()),
+                lastPushMs);
     }
 
     Map<String, TopicMemory> topics() {

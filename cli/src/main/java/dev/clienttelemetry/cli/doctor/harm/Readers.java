@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.harm;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.fleet.ClientKind;
@@ -33,14 +34,21 @@ import org.jspecify.annotations.Nullable;
 /** Finds the readers of each snapshot, and remembers them until they are deleted or expire. For one thread. */
 final class Readers {
     private static final List<String> CONSOLE_CONSUMERS = List.of("console-consumer", "console-share-consumer");
+
+    /** These two prefixes start the ids of consumers and their findings in state files, so they must not change. */
     static final String GROUP = "group ";
+
     static final String APPLICATION = "consumers of ";
 
-    private final Map<String, ReaderMemory> memories;
+    private final Map<String, ReaderMemory> memories = new TreeMap<>();
     private Set<String> listedGroups = Set.of();
 
-    Readers(Map<String, ReaderMemory> saved) {
-        memories = new TreeMap<>(saved);
+    Readers(Map<String, SavedConsumer> saved) {
+        saved.forEach((id, consumer) -> {
+            if (id.startsWith(consumer.application() == null ? GROUP : APPLICATION)) {
+                memories.put(id, ReaderMemory.restore(consumer));
+            }
+        });
     }
 
     Map<String, ReaderMemory> memories() {

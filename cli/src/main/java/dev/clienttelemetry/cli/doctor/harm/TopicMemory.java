@@ -4,21 +4,37 @@
  */
 package dev.clienttelemetry.cli.doctor.harm;
 
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Holds what is remembered about one reader in one topic. Its fields are the saved state. */
+/** Holds what is remembered about one reader in one topic. */
 final class TopicMemory {
     private UsualPauses usual = new UsualPauses();
-    private Map<Integer, Pause> pauses = new TreeMap<>();
+    private final Map<Integer, Pause> pauses = new TreeMap<>();
 
     /** Whether a consumer is there for this topic, by the last sample outside a rebalance. */
     private boolean attended = true;
 
     /** Whether a deployment has moved the topic to another group, or has dropped it. */
     private boolean handedOver;
+
+    TopicMemory() {}
+
+    TopicMemory(SavedConsumer.Topic saved) {
+        usual = new UsualPauses(saved.baseline());
+        saved.partitions().forEach((number, progress) -> pauses.put(number, new Pause(progress)));
+        attended = saved.hasActiveConsumer();
+        handedOver = saved.handedOver();
+    }
+
+    SavedConsumer.Topic save() {
+        Map<Integer, SavedConsumer.Progress> partitions = new TreeMap<>();
+        pauses.forEach((number, pause) -> partitions.put(number, pause.save()));
+        return new SavedConsumer.Topic(usual.save(), partitions, attended, handedOver);
+    }
 
     /** Takes a sample of the reader's partitions of this topic. Returns those in which it has moved. */
     List<ConsumerOffsets> update(List<ConsumerOffsets> partitions, Membership members) {

@@ -13,10 +13,11 @@ import static dev.clienttelemetry.cli.finding.Limits.PAUSE_FACTOR;
 import static dev.clienttelemetry.cli.finding.Limits.STEADY_MS;
 import static dev.clienttelemetry.cli.finding.Limits.STEADY_PAUSE_MS;
 
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import java.util.Arrays;
 
-/** Learns for how long one reader usually leaves the records of one topic waiting. Its fields are the saved state. */
+/** Learns for how long one reader usually leaves the records of one topic waiting. */
 final class UsualPauses {
     private static final int DAYS_PER_WEEK = 7;
     private static final long MEMORY_MS = MEMORY_WEEKS * DAYS_PER_WEEK * DAY_MS;
@@ -50,6 +51,41 @@ final class UsualPauses {
         Ended followedBy(long otherMs, long otherStartMs, long nowMs) {
             return new Ended(otherStartMs < endMs ? Math.max(lengthMs, otherMs) : otherMs, nowMs);
         }
+    }
+
+    UsualPauses() {}
+
+    UsualPauses(SavedConsumer.Baseline saved) {
+        shortMs = saved.shortMs().stream().mapToLong(Long::longValue).toArray();
+        longMs = saved.longMs().stream().mapToLong(Long::longValue).toArray();
+        activeDays = saved.activeDays();
+        moves = saved.moves();
+        firstMoveMs = saved.firstMoveMs();
+        lastMoveMs = saved.lastMoveMs();
+        steadyMs = saved.steadyMs();
+        runningMs = saved.runningMs();
+        continuousUntilMs = saved.continuousUntilMs();
+        overdueMs = saved.overdueMs();
+        established = saved.established();
+        lastCycle = new Ended(saved.lastCycle().lengthMs(), saved.lastCycle().endMs());
+        lastOutage = new Ended(saved.lastOutage().lengthMs(), saved.lastOutage().endMs());
+    }
+
+    SavedConsumer.Baseline save() {
+        return new SavedConsumer.Baseline(
+                Arrays.stream(shortMs).boxed().toList(),
+                Arrays.stream(longMs).boxed().toList(),
+                activeDays,
+                moves,
+                firstMoveMs,
+                lastMoveMs,
+                steadyMs,
+                runningMs,
+                continuousUntilMs,
+                overdueMs,
+                established,
+                new SavedConsumer.Interval(lastCycle.lengthMs(), lastCycle.endMs()),
+                new SavedConsumer.Interval(lastOutage.lengthMs(), lastOutage.endMs()));
     }
 
     /** Notes that the reader has moved in at least one partition, after the pauses that this has ended. */

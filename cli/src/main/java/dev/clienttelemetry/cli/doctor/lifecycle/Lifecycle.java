@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.lifecycle;
 
+import dev.clienttelemetry.cli.doctor.state.SavedFinding;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Report;
@@ -39,18 +40,32 @@ public final class Lifecycle {
      * @param reportedMs the last time that it was reported with its severity
      * @param observedMs the time since which it is seen to be better; 0 if it is not
      */
-    public record Open(Finding finding, Finding worst, boolean event, long reportedMs, long observedMs) {}
+    private record Open(Finding finding, Finding worst, boolean event, long reportedMs, long observedMs) {}
 
-    /** The part of a lifecycle that outlives the process. */
-    public record State(List<Open> open, List<Finding> resolved) {}
-
-    public Lifecycle(State state) {
-        state.open().forEach(each -> open.put(each.finding().id(), each));
-        resolved.addAll(state.resolved());
+    /** Starts with the results of an earlier {@link #saveOpen()} and {@link #saveResolved()}, or with empty lists. */
+    public Lifecycle(List<SavedFinding.Open> savedOpen, List<SavedFinding> savedResolved) {
+        for (SavedFinding.Open each : savedOpen) {
+            Finding finding = each.finding().toFinding();
+            open.put(
+                    finding.id(),
+                    new Open(finding, each.worst().toFinding(), each.event(), each.reportedMs(), each.observedMs()));
+        }
+        savedResolved.forEach(each -> resolved.add(each.toFinding()));
     }
 
-    public State state() {
-        return new State(List.copyOf(open.values()), resolved());
+    public List<SavedFinding.Open> saveOpen() {
+        return open.values().stream()
+                .map(each -> new SavedFinding.Open(
+                        SavedFinding.of(each.finding()),
+                        SavedFinding.of(each.worst()),
+                        each.event(),
+                        each.reportedMs(),
+                        each.observedMs()))
+                .toList();
+    }
+
+    public List<SavedFinding> saveResolved() {
+        return resolved.stream().map(SavedFinding::of).toList();
     }
 
     /** Takes the reports about a snapshot, which have distinct ids, and returns what has changed. */
@@ -149,11 +164,14 @@ public final class Lifecycle {
         return Optional.ofNullable(open.get(id)).map(Open::finding);
     }
 
+    /** Returns the open warnings and critical findings. */
+    public Stream<Finding> open() {
+        return open.values().stream().map(Open::finding);
+    }
+
     /** Returns the open findings and the current advice, worst first. */
     public List<Finding> findings() {
-        return Stream.concat(open.values().stream().map(Open::finding), advice.stream())
-                .sorted(Finding.WORST_FIRST)
-                .toList();
+        return Stream.concat(open(), advice.stream()).sorted(Finding.WORST_FIRST).toList();
     }
 
     /** Returns the findings that resolved within {@link Limits#HISTORY_MS}, the latest first. */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LifecycleTest {
-    private final Lifecycle lifecycle = new Lifecycle(new Lifecycle.State(List.of(), List.of()));
+    private final Lifecycle lifecycle = new Lifecycle(List.of(), List.of());
     private Visibility visibility = Visibility.OBSERVED;
 
     private static FindingBuilder harm(Rule rule, Severity severity) {
@@ -165,7 +165,7 @@ class LifecycleTest {
         visibility = Visibility.GONE;
         at(20);
 
-        assertThat(new Lifecycle(lifecycle.state()).resolved()).hasSize(1);
+        assertThat(new Lifecycle(lifecycle.saveOpen(), lifecycle.saveResolved()).resolved()).hasSize(1);
     }
 
     @Test

@@ -1,0 +1,186 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import static dev.clienttelemetry.cli.doctor.SavedFleet.SAVED;
+import static dev.clienttelemetry.cli.doctor.SavedFleet.editedState;
+import static dev.clienttelemetry.cli.doctor.SavedFleet.json;
+import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static dev.clienttelemetry.cli.doctor.Story.ms;
+import static dev.clienttelemetry.cli.doctor.Story.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.RuleSettings;
+import dev.clienttelemetry.cli.finding.Severity;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SavedStateTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Doctor doctor = new Doctor(RuleSettings.defaults());
+
+    /** Returns the subject and severity of each alert, and when it started relative to the time of the state. */
+    private static List<String> alerts(List<Finding> findings) {
+        return findings.stream()
+                .filter(each -> each.severity() != Severity.ADVICE)
+                .map(each -> each.subject() + " " + each.severity() + " "
+                        + (each.start().toEpochMilli() - ms(SAVED)) / 1000)
+                .toList();
+    }
+
+    @Test
+    void theFirstStateFileKeepsItsFindingsAndBaselines() throws IOException {
+        Story story = SavedFleet.story().restartAt(SAVED + 15, SavedFleet.file("state"));
+
+        assertThat(alerts(story.to(SAVED + 60).diagnosis().findings()))
+                .containsExactlyInAnyOrder(
+                        "client checkout critical -1710",
+                        "consumers of cache critical -435",
+                        "group stuck critical -450",
+                        "group gone critical -450",
+                        "group slow warning -825",
+                        "group rewound warning -300");
+        assertThat(alerts(story.diagnosis().resolved()))
+                .containsExactly("group recovering critical -450", "group repaired critical -2850");
+        assertThat(story.diagnosis().watchedGroups()).contains("nightly").doesNotContain("blue", "debugging");
+        // Only its baseline says that the group "checkpoints" is expected to commit every five minutes.
+        assertThat(alerts(story.to(SAVED + 900).diagnosis().findings()))
+                .contains("group checkpoints critical 585")
+                .noneMatch(alert -> alert.matches("group (nightly|blue|debugging) .*"));
+    }
+
+    @Test
+    void everyValueOfTheFirstStateFileIsWrittenAgainUnderItsName() throws IOException {
+        doctor.restore(SavedFleet.file("state"));
+
+        assertContains(json(doctor.save()), json(SavedFleet.file("state")), "");
+    }
+
+    private static void assertContains(JsonNode written, JsonNode original, String path) {
+        if (original.isObject()) {
+            original.fieldNames()
+                    .forEachRemaining(
+                            name -> assertContains(written.path(name), original.get(name), path + "/" + name));
+        } else if (original.isArray()) {
+            for (int i = 0; i < original.size(); i++) {
+                assertContains(written.path(i), original.get(i), path + "/" + i);
+            }
+        } else {
+            assertThat((Object) written).as(path).isEqualTo(original);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    rule       | "of-a-later-release"
+                    severity   | "FATAL"
+                    start      | null
+                    since      | "yesterday"
+                    subject    | null
+                    clientIds  | [null]
+                    partition  | {}
+                    """)
+    void aFindingThatCannotBeUnderstoodIsDroppedAlone(String name, String value) throws IOException {
+        JsonNode invalid = JSON.readTree(value);
+        byte[] state = editedState(root -> root.get("findings").findParents("rule").stream()
+                .filter(finding -> finding.get("subject").asText().matches("group (rewound|repaired)"))
+                .forEach(finding -> ((ObjectNode) finding).set(name, invalid)));
+
+        Story story = SavedFleet.story().restartAt(SAVED + 15, state).to(SAVED + 60);
+
+        assertThat(alerts(story.diagnosis().findings()))
+                .hasSize(5)
+                .contains("group stuck critical -450")
+                .noneMatch(alert -> alert.contains("rewound"));
+        assertThat(alerts(story.diagnosis().resolved())).containsExactly("group recovering critical -450");
+    }
+
+    @Test
+    void aFindingStaysOpenIfOnlyItsEarlierRuleIsUnknown() throws IOException {
+        byte[] state = editedState(root -> root.findValues("worst").forEach(worst -> ((ObjectNode) worst).put("rule", "x")));
+
+        Story story = SavedFleet.story().restartAt(SAVED + 15, state).to(SAVED + 60);
+
+        assertThat(alerts(story.diagnosis().findings())).hasSize(6).contains("group stuck critical -450");
+        assertThat(story.diagnosis().resolved()).extracting(Finding::rule).containsOnly("partition-stuck");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    /topics/orders/usual  | shortMs    | [1]
+                    /topics/orders/usual  | activeDays | -7
+                    /topics/orders/usual  | lastCycle  | null
+                    /topics/orders        | usual      | null
+                    /topics/orders/pauses | 0          | null
+                    /topics/orders/pauses | first      | {}
+                    /topics               | orders     | null
+                    ''                    | topics     | 7
+                    """)
+    void aConsumerThatCannotBeUnderstoodIsDroppedAlone(String path, String name, String value) throws IOException {
+        JsonNode invalid = JSON.readTree(value);
+
+        doctor.restore(editedState(root -> ((ObjectNode) root.at("/readers/group nightly" + path)).set(name, invalid)));
+
+        assertThat(doctor.watchedGroups()).contains("checkpoints").doesNotContain("nightly");
+    }
+
+    @Test
+    void propertiesOfALaterReleaseAreIgnored() throws IOException {
+        Doctor unedited = new Doctor(RuleSettings.defaults());
+        unedited.restore(SavedFleet.file("state"));
+
+        doctor.restore(editedState(root -> List.of("version", "open", "worst", "rule", "topics", "usual", "moves", "mark")
+                .forEach(name -> root.findParents(name).forEach(parent -> ((ObjectNode) parent).putArray("later")))));
+
+        assertThat(json(doctor.save())).isEqualTo(json(unedited.save()));
+    }
+
+    @Test
+    void aStateOfAnotherVersionIsRejected() {
+        assertThatThrownBy(() -> doctor.restore(editedState(root -> root.put("version", 2))))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("version 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, a, critical group-empty", "'', b, critical group-empty", "a, '', critical group-empty", "a, b, ''"})
+    void theStateOfAnotherClusterIsNotUsed(String saved, String found, String alerts) throws IOException {
+        Story story = new Story().clusterId(saved);
+        story.group("billing", until(900)).leavesAt(900);
+
+        story.to(1200).clusterId(found).restartAt(1215).to(1230);
+
+        assertThat(story.verdicts().replace("advice group-empty", "")).isEqualTo(alerts);
+    }
+
+    @Test
+    void aStateThatIsTooLargeIsCutSoThatItCanBeRead() throws IOException {
+        Story story = new Story();
+        story.group("stuck", until(60));
+        story.to(300);
+        for (int i = 0; i < 2200; i++) {
+            story.group(i + "x".repeat(32_000), until(NEVER)).clientId("other");
+        }
+
+        doctor.restore(story.to(315).savedState());
+
+        assertThat(doctor.watchedGroups()).contains("stuck");
+    }
+}
