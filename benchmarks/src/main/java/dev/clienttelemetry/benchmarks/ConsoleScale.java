@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * Measures the console with 10,000 instances of 1,000 applications. Run it with the launcher's options, {@code -Xmx1g
- * -XX:+UseSerialGC}, and one of these arguments:
+ * Measures the console with 10,000 instances of 1,000 applications. The measurement runs in a second JVM, which has
+ * the launcher's options. It takes one of these arguments:
  *
  * <ul>
  *   <li>{@code replay}: the time to read ten minutes of pushes from a real broker;
@@ -68,6 +68,21 @@ public final class ConsoleScale {
 
     /** Runs one measurement and prints the result. */
     public static void main(String[] args) throws Exception {
+        List<String> command = Launcher.java("console", Measured.class, args);
+        System.exit(new ProcessBuilder(command).inheritIO().start().waitFor());
+    }
+
+    /** The measured process. */
+    public static final class Measured {
+        private Measured() {}
+
+        /** Takes the same arguments as {@link ConsoleScale}. */
+        public static void main(String[] args) throws Exception {
+            measure(args);
+        }
+    }
+
+    private static void measure(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
         if (args[0].equals("replay")) {
             replay();

@@ -5,7 +5,6 @@
 package dev.clienttelemetry.benchmarks;
 
 import dev.clienttelemetry.cli.command.RootCommand;
-import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
@@ -14,7 +13,6 @@ import java.io.StringWriter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +28,10 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * Compares {@code client-metrics doctor} on a large fleet with a process that only reads the same records and offsets.
- * Arguments: {@code APPLICATIONS ROUNDS}. Each application has ten instances, one group and ten partitions.
+ * Arguments: {@code APPLICATIONS ROUNDS}. Each application has ten instances, one group and ten partitions. Both
+ * processes run with the launcher's options.
  */
 public final class DoctorScale {
-    /** The options of the launcher. */
-    private static final List<String> JVM = List.of("-Xmx512m", "-XX:+UseParallelGC", "-XX:TieredStopAtLevel=1");
-
     private DoctorScale() {}
 
     /** Runs the comparison and prints the result. */
@@ -58,14 +54,7 @@ public final class DoctorScale {
     }
 
     private static double run(String mode, KafkaCluster cluster) throws Exception {
-        List<String> command = new ArrayList<>(List.of(JavaProcess.javaCommand()));
-        command.addAll(JVM);
-        command.addAll(List.of(
-                "-cp",
-                System.getProperty("java.class.path"),
-                Measured.class.getName(),
-                mode,
-                cluster.bootstrapServers()));
+        List<String> command = Launcher.java("doctor", Measured.class, mode, cluster.bootstrapServers());
         long start = System.nanoTime();
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IllegalStateException(mode + " failed");
