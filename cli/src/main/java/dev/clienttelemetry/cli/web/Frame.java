@@ -35,15 +35,16 @@ final class Frame {
         Document document = new Document("");
         document.outputSettings().prettyPrint(false);
         document.appendChild(new DocumentType("html", "", ""));
-        document.appendChild(tag("html", head(page), body).attr("lang", "en"));
+        document.appendChild(tag("html", head(page, location), body).attr("lang", "en"));
         return Reply.of(page.status(), "text/html", document.outerHtml());
     }
 
-    private static Element head(Page page) {
+    private static Element head(Page page, Location location) {
         return tag(
                 "head",
                 tag("meta").attr("name", "viewport").attr("content", "width=device-width, initial-scale=1"),
                 tag("title", page.title() + " · " + PRODUCT),
+                location.path().isEmpty() ? FinalSlash.script() : null,
                 tag("link").attr("rel", "icon").attr("href", "icon.svg"),
                 tag("link").attr("rel", "stylesheet").attr("href", "uPlot.css"),
                 tag("link").attr("rel", "stylesheet").attr("href", "console.css"),

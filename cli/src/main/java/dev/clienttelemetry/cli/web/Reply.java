@@ -8,8 +8,17 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Holds an HTTP response. Its body is streamed, so that a slow reader holds no copy of it. */
-record Reply(int status, String contentType, Body body) {
+/**
+ * Holds an HTTP response. Its body is streamed, so that a slow client holds no copy of it.
+ *
+ * @param compressible whether the body is sent with gzip to clients that accept it. This must be false for a body that
+ *     repeats a part of the request, because its compressed size would reveal the rest (BREACH)
+ */
+record Reply(int status, String contentType, boolean compressible, Body body) {
+    Reply(int status, String contentType, Body body) {
+        this(status, contentType, false, body);
+    }
+
     interface Body {
         void writeTo(OutputStream out) throws IOException;
     }

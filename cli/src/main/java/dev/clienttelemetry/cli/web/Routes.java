@@ -42,7 +42,7 @@ final class Routes {
         return switch (path) {
             case "healthz" -> probe(state.updated().plus(HUNG_AFTER).isAfter(clock.instant()), "The evaluation hangs.");
             case "readyz" -> probe(evaluation != null, "The console is still replaying the telemetry topic.");
-            case "metrics" -> new Reply(200, Scrape.CONTENT_TYPE, out -> Scrape.write(metrics.get(), out));
+            case "metrics" -> new Reply(200, Scrape.CONTENT_TYPE, true, out -> Scrape.write(metrics.get(), out));
             default ->
                 Frame.reply(
                         evaluation == null ? Page.loading(state.coverage()) : page(location, evaluation),

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.io.Content;
@@ -48,7 +49,8 @@ final class WebServer implements AutoCloseable {
             Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[(::|0:0:0:0:0:0:0:)1]");
     private static final Map<String, String> HEADERS = Map.of(
             "Content-Security-Policy",
-                    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                    "default-src 'none'; script-src 'self' " + FinalSlash.POLICY_SOURCE + ";"
+                            + " style-src 'self'; img-src 'self'; connect-src 'self';"
                             + " form-action 'self'; base-uri 'none'; frame-ancestors 'none';"
                             + " require-trusted-types-for 'script'",
             "X-Content-Type-Options", "nosniff",
@@ -106,7 +108,7 @@ final class WebServer implements AutoCloseable {
         server.setHandler(new Handler.Abstract() {
             @Override
             public boolean handle(Request request, Response response, Callback callback) throws IOException {
-                send(reply(request, response, routes), response);
+                send(reply(request, response, routes), request, response);
                 callback.succeeded();
                 return true;
             }
@@ -170,14 +172,27 @@ final class WebServer implements AutoCloseable {
                         && host.equalsIgnoreCase(settings.externalUrl().getHost()));
     }
 
-    private static void send(Reply reply, Response response) throws IOException {
+    private static void send(Reply reply, Request request, Response response) throws IOException {
         response.setStatus(reply.status());
         HEADERS.forEach(response.getHeaders()::put);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, reply.contentType());
         OutputStream out = new BufferedOutputStream(Content.Sink.asOutputStream(response));
+        if (reply.compressible()) {
+            response.getHeaders().put(HttpHeader.VARY, HttpHeader.ACCEPT_ENCODING.asString());
+        }
+        if (reply.compressible() && acceptsGzip(request)) {
+            response.getHeaders().put(HttpHeader.CONTENT_ENCODING, "gzip");
+            out = new BufferedOutputStream(new GZIPOutputStream(out));
+        }
         reply.body().writeTo(out);
         // Not closed after a failure, because that would end a truncated body as if it were complete.
         out.close();
+    }
+
+    private static boolean acceptsGzip(Request request) {
+        // Jetty omits the encodings whose quality is 0.
+        return request.getHeaders().getQualityCSV(HttpHeader.ACCEPT_ENCODING).stream()
+                .anyMatch("gzip"::equalsIgnoreCase);
     }
 
     private void scheduleReload() {

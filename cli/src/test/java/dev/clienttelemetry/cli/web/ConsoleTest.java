@@ -19,8 +19,11 @@ import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.label.Label;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.zip.GZIPInputStream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
@@ -132,6 +136,24 @@ class ConsoleTest {
                 .results()
                 .map(match -> match.group())
                 .collect(Collectors.toSet());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"gzip | true", "zstd, GZIP;q=0.5 | true", "gzip;q=0, br | false", "identity | false"})
+    void compressesTheMetricsIfTheScraperAcceptsGzip(String acceptEncoding, boolean compressed) throws Exception {
+        fleet.run(2, console);
+
+        HttpResponse<byte[]> response = viewer.get("metrics", acceptEncoding);
+
+        assertThat(response.headers().allValues("Content-Encoding"))
+                .isEqualTo(compressed ? List.of("gzip") : List.of());
+        assertThat(response.headers().allValues("Vary")).containsExactly("Accept-Encoding");
+        InputStream body = new ByteArrayInputStream(response.body());
+        assertThat(compressed ? new GZIPInputStream(body) : body)
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo(viewer.get("metrics").body());
     }
 
     @Test

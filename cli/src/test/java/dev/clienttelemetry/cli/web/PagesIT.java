@@ -7,10 +7,13 @@ package dev.clienttelemetry.cli.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.source.Gap;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -141,6 +144,43 @@ class PagesIT {
             assertThat(browser.problems()).isEmpty();
         }
         awaitText("#state", "Offline");
+    }
+
+    @Test
+    void linksWorkIfAProxyStripsAPrefixThatWasOpenedWithoutTheFinalSlash() throws Exception {
+        ChainFleet fleet = new ChainFleet(3);
+        HttpServer proxy = HttpServer.create(ServerSettings.loopback(0).address(), 0);
+        try (Console console = fleet.console()) {
+            fleet.run(2, console);
+            proxy.createContext("/tools/clients", exchange -> forward(exchange, new Viewer(console.address())));
+            proxy.start();
+            String prefix = "http://localhost:" + proxy.getAddress().getPort() + "/tools/clients";
+
+            browser.open(URI.create(prefix + "?applications.sort=-lag"));
+
+            assertThat(browser.evaluate("location.href").asText()).isEqualTo(prefix + "/?applications.sort=-lag");
+            browser.follow("nav a[href='./topics']");
+            assertThat(browser.text("nav [aria-current]")).isEqualTo("Topics");
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
+    /** Strips the context's path and passes the request on, without telling the console about the prefix. */
+    private static void forward(HttpExchange exchange, Viewer console) throws IOException {
+        String rest = exchange.getRequestURI()
+                .toString()
+                .replaceFirst(exchange.getHttpContext().getPath() + "/?", "./");
+        try (exchange) {
+            HttpResponse<byte[]> response = console.get(rest, "identity");
+            for (String header : List.of("Content-Type", "Content-Security-Policy")) {
+                exchange.getResponseHeaders().put(header, response.headers().allValues(header));
+            }
+            exchange.sendResponseHeaders(response.statusCode(), 0);
+            exchange.getResponseBody().write(response.body());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void awaitText(String selector, String text) {

@@ -23,6 +23,14 @@ record Viewer(URI address) {
         return HTTP.send(HttpRequest.newBuilder(address.resolve(path)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
+    /** Returns the bytes of a response as they were sent. */
+    HttpResponse<byte[]> get(String path, String acceptEncoding) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(address.resolve(path))
+                .header("Accept-Encoding", acceptEncoding)
+                .build();
+        return HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());
+    }
+
     Document page(String path) throws IOException, InterruptedException {
         return Jsoup.parse(get(path).body());
     }
