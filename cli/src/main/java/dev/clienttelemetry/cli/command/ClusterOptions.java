@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -104,7 +105,7 @@ final class ClusterOptions {
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
-            if (!failure.isUnknownHost(e)) {
+            if (!failure.isRetriable(e)) {
                 throw notCreated(e, failure);
             }
         }
@@ -115,6 +116,9 @@ final class ClusterOptions {
         Map<String, Object> settings = new HashMap<>();
         settings.put("client.id", "client-metrics");
         settings.put("metric.reporters", List.of());
+        // By default, Kafka's client waits indefinitely for an OAuth endpoint that does not respond.
+        settings.put(SaslConfigs.SASL_LOGIN_CONNECT_TIMEOUT_MS, Integer.toString(REQUEST_TIMEOUT_MS));
+        settings.put(SaslConfigs.SASL_LOGIN_READ_TIMEOUT_MS, Integer.toString(REQUEST_TIMEOUT_MS));
         Map<String, String> given = commandConfig();
         settings.putAll(given);
         // Otherwise the command would appear among the clients.
@@ -168,12 +172,10 @@ final class ClusterOptions {
         return key.equals(BOOTSTRAP) && bootstrapServer != null ? "--bootstrap-server" : key + " in --command-config";
     }
 
-    /**
-     * Returns the failure for an unknown host, which may be resolved later. Every other failure is an invalid setting.
-     */
+    /** Returns the exception for a failure that may be temporary. Every other failure is thrown as an invalid setting. */
     private static ClusterException notCreated(KafkaException e, ConnectionFailure failure) {
         String text = failure.text(e);
-        if (failure.isUnknownHost(e)) {
+        if (failure.isRetriable(e)) {
             return new ClusterException(text, e);
         }
         throw new SettingsException("Invalid settings of Kafka's client: " + text);

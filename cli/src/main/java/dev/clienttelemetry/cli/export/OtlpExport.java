@@ -85,7 +85,7 @@ public final class OtlpExport implements AutoCloseable {
     }
 
     private Map<String, String> overrides(ConfigProperties config) {
-        sdkLog.hideSecretsOf(config);
+        sdkLog.use(config);
         Map<String, String> overrides = new HashMap<>();
         overrides.put("otel.traces.exporter", "none");
         // The model's memory budget bounds the series. The SDK's limit would merge them.
@@ -95,6 +95,8 @@ public final class OtlpExport implements AutoCloseable {
             if (Stream.of(exporter, "otel.exporter.otlp.endpoint", "otel.exporter.otlp." + signal + ".endpoint")
                     .allMatch(key -> config.getString(key, "").isBlank())) {
                 overrides.put(exporter, "none");
+            } else if (config.getString(exporter, "otlp").contains("otlp")) {
+                ClientKeyFormat.check(config, signal);
             }
         }
         return overrides;

@@ -4,10 +4,14 @@
  */
 package dev.clienttelemetry.cli.export;
 
+import dev.clienttelemetry.core.connection.ProxyVariables;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.core.message.Secrets;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
+import java.io.InterruptedIOException;
+import java.net.SocketException;
 import java.net.URLDecoder;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +31,10 @@ import org.slf4j.helpers.NOPLogger;
  * secrets, because the SDK quotes invalid settings and the responses of the backend. Thread-safe.
  */
 final class SdkLog extends Handler {
+    /** Each option of the OTLP exporters has a general form, and one for each signal. */
+    private static final List<String> OPTION_PREFIXES =
+            List.of("otel.exporter.otlp.", "otel.exporter.otlp.metrics.", "otel.exporter.otlp.logs.");
+
     private static final int MIN_SECRET_LENGTH = 4;
     private static final int MAX_CAUSES = 5;
 
@@ -34,6 +42,7 @@ final class SdkLog extends Handler {
     private final RateLimitedLog limit = new RateLimitedLog(NOPLogger.NOP_LOGGER, System::nanoTime);
     private final Consumer<String> log;
     private volatile List<String> secrets = List.of();
+    private volatile String proxyRemedy = "";
 
     SdkLog(Consumer<String> log) {
         this.log = log;
@@ -41,9 +50,20 @@ final class SdkLog extends Handler {
         sdk.addHandler(this);
     }
 
+    /** Takes from the SDK's settings what a message must hide, and what it should advise. */
+    void use(ConfigProperties config) {
+        hideSecretsOf(config);
+        boolean tls = OPTION_PREFIXES.stream()
+                .anyMatch(prefix -> config.getString(prefix + "endpoint", "").startsWith("https"));
+        proxyRemedy = new ProxyVariables(System.getenv())
+                .remedy(tls)
+                .map(remedy -> ". " + remedy + " in CLIENT_METRICS_OPTS.")
+                .orElse("");
+    }
+
     /** Treats as secret each word of the headers, and of the user and the query of an endpoint. */
-    void hideSecretsOf(ConfigProperties config) {
-        secrets = Stream.of("otel.exporter.otlp.", "otel.exporter.otlp.metrics.", "otel.exporter.otlp.logs.")
+    private void hideSecretsOf(ConfigProperties config) {
+        secrets = OPTION_PREFIXES.stream()
                 .flatMap(prefix -> Stream.of(
                         config.getString(prefix + "headers", ""),
                         config.getString(prefix + "endpoint", "").replaceFirst("^(?:\\w+://)?(.*@)?[^?#]*", "$1")))
@@ -82,9 +102,17 @@ final class SdkLog extends Handler {
         if (record.getLevel().intValue() >= Level.WARNING.intValue()) {
             String line = limit.admitted(record.getLoggerName(), text(record.getMessage(), record.getThrown()));
             if (line != null) {
-                log.accept("OTLP: " + line);
+                log.accept("OTLP: " + line + (isUnreachable(record.getThrown()) ? proxyRemedy : ""));
             }
         }
+    }
+
+    private static boolean isUnreachable(@Nullable Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(cause -> cause instanceof SocketException
+                        || cause instanceof UnknownHostException
+                        || cause instanceof InterruptedIOException);
     }
 
     @Override

@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the model from observations. It has no clock and does no I/O, so a recording gives the same snapshots as the
@@ -327,7 +328,7 @@ public final class Fleet {
         return gaps;
     }
 
-    private SetupStep missingStep(boolean brokersReport) {
+    private @Nullable SetupStep missingStep(boolean brokersReport) {
         Gap failure = topic.failure();
         if (failure == null) {
             return brokersReport ? SetupStep.SUBSCRIPTION : SetupStep.SUBSCRIPTION_OR_EXPORTER;
@@ -337,7 +338,8 @@ public final class Fleet {
             case UNSUPPORTED -> SetupStep.UPGRADE;
             case NO_PLUGIN -> SetupStep.PLUGIN;
             case NO_TOPIC -> SetupStep.EXPORTER;
-            default -> SetupStep.CONNECTION;
+            // If the Admin API works, the address and the credentials are correct, and the gap has the cause.
+            default -> admin.failure() == null && admin.lastSuccessMs() > 0 ? null : SetupStep.CONNECTION;
         };
     }
 }

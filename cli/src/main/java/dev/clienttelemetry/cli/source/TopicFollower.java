@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
+import dev.clienttelemetry.core.message.Causes;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.topic.MalformedRecordException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -222,9 +224,23 @@ final class TopicFollower implements AutoCloseable {
                     "Cannot read pushes: there is no topic " + Quoted.text(topic)
                             + ". Use --topic if it has another name.");
         }
+        if (isNativeLibraryFailure(failure)) {
+            return new Gap(
+                    Gap.Kind.UNAVAILABLE,
+                    "Cannot read pushes: a compression library cannot be loaded. It is unpacked into java.io.tmpdir, which is "
+                            + Quoted.text(System.getProperty("java.io.tmpdir"))
+                            + ". Set CLIENT_METRICS_OPTS=-Djava.io.tmpdir=DIRECTORY to a writable directory that is"
+                            + " not mounted with noexec. The cause is: " + Causes.text(failure));
+        }
         return new Gap(
                 Gap.Kind.UNAVAILABLE,
                 "Cannot read pushes: " + connection.explanation().apply(failure));
+    }
+
+    /** Kafka wraps the errors of its codecs, and the follower uses no other native code. */
+    private static boolean isNativeLibraryFailure(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof LinkageError);
     }
 
     private Gap.Kind missingSetup() {

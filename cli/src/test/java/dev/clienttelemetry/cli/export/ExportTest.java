@@ -45,6 +45,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -329,6 +330,30 @@ class ExportTest {
                 .withMessageContainingAll("OTEL_*", message)
                 .withMessageNotContaining("hunter2")
                 .withNoCause();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "otel.exporter.otlp., RSA PRIVATE KEY, OTEL_EXPORTER_OTLP_CLIENT_KEY",
+        "otel.exporter.otlp.metrics., EC PRIVATE KEY, OTEL_EXPORTER_OTLP_METRICS_CLIENT_KEY",
+        "otel.exporter.otlp.logs., ENCRYPTED PRIVATE KEY, OTEL_EXPORTER_OTLP_LOGS_CLIENT_KEY"
+    })
+    void aClientKeyInAnotherFormatNamesItsVariableAndTheConversion(
+            String prefix, String label, String variable, @TempDir Path keys) throws IOException {
+        Path key = Files.writeString(
+                keys.resolve("key.pem"), "-----BEGIN " + label + "-----\nhunter22\n-----END " + label + "-----\n");
+        Map<String, String> settings = Map.of(
+                ENDPOINT,
+                "https://localhost:1",
+                prefix + "client.key",
+                key.toString(),
+                prefix + "client.certificate",
+                Files.createFile(keys.resolve("chain.pem")).toString());
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> export(settings))
+                .withMessageContainingAll(variable, "PKCS#8", "openssl pkcs8 -topk8 -nocrypt")
+                .withMessageNotContaining("hunter2");
     }
 
     @Test

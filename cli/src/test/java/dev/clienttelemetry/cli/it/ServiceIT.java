@@ -23,13 +23,17 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -37,6 +41,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -127,10 +132,59 @@ class ServiceIT {
     }
 
     @Test
-    void logsInWithOAuth() throws Exception {
-        startConsole(environment("OAUTHBEARER", SECRET));
+    void startsWhileTheOAuthEndpointIsDownAndAuthenticatesOnceItIsBack() throws Exception {
+        Map<String, String> environment = environment("OAUTHBEARER", SECRET);
+        Files.writeString(
+                directory.resolve("client.properties"),
+                "sasl.login.retry.backoff.max.ms=200\n",
+                StandardOpenOption.APPEND);
+        tokens.setAvailable(false);
+        startConsole(environment);
+        assertThat(awaitLog("sasl.oauthbearer.token.endpoint.url"))
+                .contains("503")
+                .doesNotContain(".java:");
+
+        tokens.setAvailable(true);
 
         awaitMetrics("group_id=\"billing\"");
+    }
+
+    @Test
+    void namesTheTemporaryDirectoryIfPushesCannotBeDecompressed() throws Exception {
+        admin.createTopics(List.of(new NewTopic("compressed", 1, (short) 1)))
+                .all()
+                .get();
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "compression.type", "zstd"),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>("compressed", new byte[100])).get();
+        }
+        // Permissions would not stop root.
+        Path unusable = Files.createFile(directory.resolve("file")).resolve("tmp");
+        Map<String, String> environment = new HashMap<>(environment("PLAIN", SECRET));
+        environment.put("CLIENT_METRICS_OPTS", "-Djava.io.tmpdir=" + unusable);
+
+        ClientMetricsScript.Run run =
+                ClientMetricsScript.in(directory).run(environment, "doctor", "--topic=compressed", "--for=0");
+
+        assertThat((run.out() + run.err()).replaceAll("\\s+", " "))
+                .contains("CLIENT_METRICS_OPTS=-Djava.io.tmpdir=")
+                .doesNotContain("--command-config");
+    }
+
+    @Test
+    void namesTheProxyPropertiesIfTheOtlpEndpointIsUnreachable() throws Exception {
+        Map<String, String> environment = new HashMap<>(environment("PLAIN", SECRET));
+        environment.put("HTTPS_PROXY", "http://ops:" + SECRET + "@proxy.invalid:3128");
+        environment.put("OTEL_EXPORTER_OTLP_ENDPOINT", "https://localhost:1");
+        environment.put("OTEL_METRIC_EXPORT_INTERVAL", "500");
+        environment.put("OTEL_JAVA_EXPORTER_OTLP_RETRY_DISABLED", "true");
+        startConsole(environment);
+
+        assertThat(awaitLog("OTLP: Failed"))
+                .contains("HTTPS_PROXY", "https.proxyHost", "https.proxyPort")
+                .doesNotContain(SECRET);
     }
 
     @Test
@@ -219,6 +273,19 @@ class ServiceIT {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("console.log").toFile())
                 .start();
+    }
+
+    /** Waits until the console has logged a complete line that contains a text, and returns the log. */
+    private String awaitLog(String text) throws IOException {
+        Path file = directory.resolve("console.log");
+        await().atMost(Duration.ofMinutes(2)).until(() -> {
+            String log = Files.readString(file);
+            if (!console.isAlive()) {
+                throw new IllegalStateException(log);
+            }
+            return log.contains(text) && log.endsWith("\n");
+        });
+        return Files.readString(file);
     }
 
     private void awaitMetrics(String text) {

@@ -22,18 +22,29 @@ import java.util.Base64;
 final class TokenEndpoint implements AutoCloseable {
     private final KeyPair keys;
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private volatile boolean available = true;
 
     TokenEndpoint(String secret) throws IOException, GeneralSecurityException {
         keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
         String login = "Basic " + Base64.getEncoder().encodeToString(("ops:" + secret).getBytes(UTF_8));
         byte[] body = ("{\"access_token\":\"" + token() + "\"}").getBytes(UTF_8);
         server.createContext("/token", exchange -> {
+            if (!available) {
+                exchange.sendResponseHeaders(503, -1);
+                exchange.close();
+                return;
+            }
             boolean known = login.equals(exchange.getRequestHeaders().getFirst("Authorization"));
             exchange.sendResponseHeaders(known ? 200 : 401, 0);
             exchange.getResponseBody().write(known ? body : new byte[0]);
             exchange.close();
         });
         server.start();
+    }
+
+    /** Sets whether the endpoint works, or answers every request with status 503. */
+    void setAvailable(boolean available) {
+        this.available = available;
     }
 
     String url() {

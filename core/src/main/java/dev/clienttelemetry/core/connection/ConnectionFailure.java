@@ -11,12 +11,17 @@ import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.Secrets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.security.auth.login.LoginException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.DisconnectException;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +33,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectionFailure {
     private static final String BOOTSTRAP = "bootstrap.servers";
+    /**
+     * JAAS and Kafka drop the cause of a failed token request, so only the message is left. It is either a stack trace
+     * that names an I/O exception, or the sentence with which Kafka replaces that exception.
+     */
+    private static final Pattern TOKEN_REQUEST = Pattern.compile(
+            "(?m)^(?:Caused by: )?javax?\\.(?:io|net)\\.|error occurred while retrieving token from callback handler");
 
     private final String bootstrapServers;
     private final String securityProtocol;
@@ -65,7 +76,21 @@ public final class ConnectionFailure {
 
     /** Returns why the client could not be created or did not get an answer, and what to do about it. */
     public String text(Throwable failure) {
+        if (isFailedTokenRequest(failure)) {
+            return "Cannot obtain an OAuth token: " + Causes.text(failure) + ". Check the endpoint in "
+                    + settingName.apply("sasl.oauthbearer.token.endpoint.url") + ", and the client's credentials."
+                    + new ProxyVariables(System.getenv())
+                            .remedy(true)
+                            .map(remedy -> " " + remedy + ".")
+                            .orElse("");
+        }
         for (Throwable at = failure; at != null; at = at.getCause()) {
+            if (at instanceof InvalidConfigurationException
+                    && String.valueOf(at.getMessage()).startsWith("Invalid PEM keystore")) {
+                return Causes.text(at) + ". Check that the key in " + settingName.apply("ssl.keystore.key") + " or "
+                        + settingName.apply("ssl.keystore.location")
+                        + " is in PKCS#8 format; openssl pkcs8 -topk8 converts it.";
+            }
             if (at instanceof AuthorizationException) {
                 return "Access is denied: " + Causes.text(at) + ". The principal needs " + permission + ".";
             }
@@ -81,8 +106,21 @@ public final class ConnectionFailure {
                 : Causes.text(failure);
     }
 
-    /** Returns whether a client could not be created because none of the hosts can be resolved. */
-    public boolean isUnknownHost(Throwable failure) {
+    /**
+     * Returns whether a client that could not be created might be created later with the same settings. That is the
+     * case if no host can be resolved, or if the request for an OAuth token has failed.
+     */
+    public boolean isRetriable(Throwable failure) {
+        return isFailedTokenRequest(failure) || isUnknownHost(failure);
+    }
+
+    private static boolean isFailedTokenRequest(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(at -> at instanceof LoginException
+                        && TOKEN_REQUEST.matcher(String.valueOf(at.getMessage())).find());
+    }
+
+    private boolean isUnknownHost(Throwable failure) {
         // A client wraps the failures that occur after it has parsed its settings.
         return failure.getCause() instanceof ConfigException && allUnknown(probe.look(bootstrapServers));
     }

@@ -18,6 +18,8 @@ public final class Causes {
     private static final Pattern CLASS_NAME =
             Pattern.compile("\\b(?:[a-z]\\w*\\.)+[A-Z][\\w$]*(?:Exception|Error)(?:: |$)");
 
+    private static final String CAUSED_BY = "\nCaused by: ";
+
     private Causes() {}
 
     /**
@@ -51,7 +53,10 @@ public final class Causes {
         if (at.getMessage() == null) {
             return "";
         }
-        String message = CLASS_NAME.matcher(at.getMessage()).replaceAll("").strip();
+        String message = CLASS_NAME
+                .matcher(withoutStackTrace(at.getMessage()))
+                .replaceAll("")
+                .strip();
         // Before the message is cut, because a secret may be recognizable only by its end.
         message = Secrets.hidden(message);
         String text = message.endsWith(".") && !message.endsWith("...")
@@ -60,5 +65,15 @@ public final class Causes {
         // Some exceptions of the JDK have only a name as message: NoSuchFileException: /etc/keys.
         boolean sentence = text.isEmpty() || at instanceof KafkaException || text.indexOf(' ') > 0;
         return sentence ? text : at.getClass().getSimpleName() + ": " + text;
+    }
+
+    /** Reduces a stack trace to its root cause. JAAS uses the whole trace of a login module's failure as a message. */
+    private static String withoutStackTrace(String message) {
+        int cause = message.lastIndexOf(CAUSED_BY);
+        int start = cause < 0 ? 0 : cause + CAUSED_BY.length();
+        int frames = message.indexOf("\n\t", start);
+        return message.contains("\n\tat ") && frames >= 0
+                ? message.substring(start, frames).replaceFirst("^(?:[a-z]\\w*\\.)+", "")
+                : message;
     }
 }

@@ -7,6 +7,7 @@ package dev.clienttelemetry.core.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;
@@ -141,6 +142,44 @@ class ConnectionFailureTest {
         String text = failure("localhost:1", own.get("security.protocol")).text(thrown);
         assertThat(text).doesNotContain("s3cret", "\n", "Failed to create new", "Failed create new");
         return text;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://localhost:1/token, Connection refused", "http://no-such-host.invalid/token, UnknownHost"})
+    void anUnreachableTokenEndpointIsExplainedWithoutAStackTrace(String url, String reason) {
+        String oauth = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLogin";
+        String allowedUrls = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+        System.setProperty(allowedUrls, url);
+        try {
+            assertThat(textOfKafka(Map.of(
+                            "security.protocol", "SASL_PLAINTEXT",
+                            "sasl.mechanism", "OAUTHBEARER",
+                            "sasl.oauthbearer.token.endpoint.url", url,
+                            "sasl.login.retry.backoff.ms", "1",
+                            "sasl.login.retry.backoff.max.ms", "100",
+                            "sasl.login.callback.handler.class", oauth + "CallbackHandler",
+                            "sasl.jaas.config", oauth + "Module required clientId=\"u\" clientSecret=\"s3cret\";")))
+                    .contains(reason, "my.sasl.oauthbearer.token.endpoint.url")
+                    .doesNotContain(".java:");
+        } finally {
+            System.clearProperty(allowedUrls);
+        }
+    }
+
+    @Test
+    void aPemKeyThatKafkaCannotLoadNamesTheFormat(@TempDir Path keys) throws IOException {
+        Certificates.Identity client = new Certificates(keys).issue("client");
+
+        assertThat(textOfKafka(Map.of(
+                        "security.protocol",
+                        "SSL",
+                        "ssl.keystore.type",
+                        "PEM",
+                        "ssl.keystore.certificate.chain",
+                        Files.readString(client.certificate()),
+                        "ssl.keystore.key",
+                        "-----BEGIN RSA PRIVATE KEY-----\ns3cretAA\n-----END RSA PRIVATE KEY-----")))
+                .contains("my.ssl.keystore.key", "PKCS#8");
     }
 
     @ParameterizedTest

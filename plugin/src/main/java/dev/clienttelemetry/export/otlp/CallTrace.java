@@ -115,10 +115,17 @@ final class CallTrace extends EventListener {
                 stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, ErrorTypes.of(failure), explain(failure, settings));
     }
 
-    /** Names the proxy, if there is one, because the failure may be the proxy's. */
-    ExportResult throughProxy(ExportResult result) {
+    /**
+     * Names the proxy, if there is one, because the failure may be the proxy's. If a direct connection could not be
+     * established, it points out a proxy variable that has no effect.
+     */
+    ExportResult withProxyDetail(ExportResult result, OtlpSettings settings) {
         if (!(proxy.address() instanceof InetSocketAddress address)) {
-            return result;
+            return settings.proxyVariables()
+                    .remedy(settings.url().isHttps())
+                    .filter(remedy -> stage == Stage.CONNECTING)
+                    .map(remedy -> result.withDetail(result.detail() + "; " + remedy))
+                    .orElse(result);
         }
         String detail = status == HttpURLConnection.HTTP_PROXY_AUTH
                 ? "HTTP 407; the plugin sends no credentials to a proxy"

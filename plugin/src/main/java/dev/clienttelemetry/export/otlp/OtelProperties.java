@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.connection.ProxyVariables;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
@@ -79,12 +80,14 @@ public final class OtelProperties {
     }
 
     private final Map<String, Setting> settings;
+    private final ProxyVariables proxyVariables;
     private final String temporalityPreference;
     private final Duration exportInterval;
     private final Map<String, String> resourceAttributes;
 
-    private OtelProperties(Map<String, Setting> settings) {
+    private OtelProperties(Map<String, Setting> settings, ProxyVariables proxyVariables) {
         this.settings = settings;
+        this.proxyVariables = proxyVariables;
         this.temporalityPreference = parse(TEMPORALITY, "cumulative, delta or lowmemory", OtelProperties::temporality)
                 .orElse(CUMULATIVE);
         this.exportInterval = parse(
@@ -114,7 +117,7 @@ public final class OtelProperties {
             merged.keySet().removeIf(other -> other.replace(METRICS, GENERAL).equals(general));
         }
         serverProperties.forEach((key, value) -> put(merged, key, value, SERVER));
-        return new OtelProperties(merged);
+        return new OtelProperties(merged, new ProxyVariables(environment));
     }
 
     /** Returns {@code cumulative}, {@code delta} or {@code lowmemory}. */
@@ -130,6 +133,10 @@ public final class OtelProperties {
     /** Returns {@code otel.resource.attributes}. The values are still percent-encoded. */
     public Map<String, String> resourceAttributes() {
         return resourceAttributes;
+    }
+
+    ProxyVariables proxyVariables() {
+        return proxyVariables;
     }
 
     /**

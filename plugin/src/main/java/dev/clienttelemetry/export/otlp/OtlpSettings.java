@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.connection.ProxyVariables;
 import dev.clienttelemetry.export.otlp.OtelProperties.Setting;
 import io.opentelemetry.exporter.otlp.internal.OtlpConfigUtil;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
@@ -29,7 +30,14 @@ import org.slf4j.LoggerFactory;
  * @param headers the configured headers, which may contain secrets
  * @param timeout for one request, from connecting to the last byte of the response
  */
-record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean gzip, Duration timeout, TlsFiles tls) {
+record OtlpSettings(
+        OtlpProtocol protocol,
+        HttpUrl url,
+        Headers headers,
+        boolean gzip,
+        Duration timeout,
+        TlsFiles tls,
+        ProxyVariables proxyVariables) {
     private static final Logger LOG = LoggerFactory.getLogger(OtlpSettings.class);
     private static final String HTTP_PATH = "/v1/metrics";
 
@@ -87,7 +95,13 @@ record OtlpSettings(OtlpProtocol protocol, HttpUrl url, Headers headers, boolean
                     shown(url));
         }
         return new OtlpSettings(
-                protocol, url.newBuilder().username("").password("").build(), headers.build(), gzip, timeout, tls);
+                protocol,
+                url.newBuilder().username("").password("").build(),
+                headers.build(),
+                gzip,
+                timeout,
+                tls,
+                properties.proxyVariables());
     }
 
     /** Returns a URL without the parts that may be secret. */

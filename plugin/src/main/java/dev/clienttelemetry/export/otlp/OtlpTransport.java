@@ -155,7 +155,7 @@ abstract class OtlpTransport implements AutoCloseable {
             prepare(request);
             result = exchange(request.build(), trace);
             if (result.outcome() != ExportResult.Outcome.ACCEPTED) {
-                result = trace.throughProxy(result);
+                result = trace.withProxyDetail(result, settings);
             }
         } catch (SSLException e) {
             // TLS could not be set up. The message has the cause and the remedy.

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Requests over TLS and through an HTTP proxy. */
@@ -129,6 +130,33 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
             assertThat(answer.errorType()).isEqualTo("java.net.ConnectException");
             assertThat(answer.detail())
                     .isEqualTo("through the proxy 127.0.0.1:" + port + " (set in the JVM): connection refused");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HTTPS_PROXY, https://localhost:1, https", "http_proxy, http://collector.invalid:4317, http"})
+    void anUnreachableEndpointNamesTheProxyPropertiesIfAProxyVariableIsSet(
+            String variable, String endpoint, String scheme) {
+        assertThat(failureWith(Map.of(variable, "http://ops:s3cret@proxy:3128"), endpoint))
+                .contains(variable, scheme + ".proxyHost", scheme + ".proxyPort")
+                .doesNotContain("s3cret");
+        assertThat(failureWith(Map.of(variable, ""), endpoint)).doesNotContainIgnoringCase("proxy");
+    }
+
+    @Test
+    void anEndpointThatAnswersDoesNotNameTheProxyProperties() {
+        // The receiver does not speak TLS.
+        String endpoint = receiver.grpcEndpoint().toString().replace("http://", "https://");
+
+        assertThat(failureWith(Map.of("HTTPS_PROXY", "http://proxy:3128"), endpoint))
+                .doesNotContainIgnoringCase("proxy");
+    }
+
+    private static String failureWith(Map<String, String> environment, String endpoint) {
+        Map<String, String> server =
+                Map.of("otel.exporter.otlp.endpoint", endpoint, "otel.exporter.otlp.timeout", "60s");
+        try (OtlpExporter exporter = OtlpExporter.open(OtelProperties.of(server, Map.of(), environment))) {
+            return send(exporter, payload()).detail();
         }
     }
 
