@@ -63,10 +63,12 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(
             names = "--interval",
             paramLabel = "PERIOD",
-            description = "The time between two samples of offsets, and between two evaluations; 15s by default.")
+            description = "The time between two samples of offsets; 15s by default. Each sample is evaluated at once.")
     private Duration interval = Duration.ofSeconds(15);
 
-    @Option(names = "--partition-lag", description = "Adds lag by partition, with lag exporters' metric names.")
+    @Option(
+            names = "--partition-lag",
+            description = "Adds the metrics of kafka_exporter: lag and offsets by partition, replicas and brokers.")
     private boolean partitionLag;
 
     @Option(names = "--port", paramLabel = "PORT", description = "${DEFAULT-VALUE} by default; 0 selects a free port.")
@@ -120,7 +122,7 @@ final class ConsoleCommand implements Callable<Integer> {
             reader.watch(doctor.watchedGroups());
             boolean loaded = false;
             while (true) {
-                Snapshot snapshot = reader.follow(loaded ? interval : INTERVAL_WHILE_LOADING);
+                Snapshot snapshot = loaded ? reader.followUntilSample(interval) : reader.follow(INTERVAL_WHILE_LOADING);
                 rules.changed(this::log).ifPresent(doctor::use);
                 console.update(snapshot).ifPresent(diagnosis -> {
                     diagnosis

@@ -65,6 +65,10 @@ final class ClusterHistory {
         Set<String> consumed = new HashSet<>(sample.deferred().topicNames());
         sample.groups()
                 .forEach(group -> group.committed().keySet().forEach(partition -> consumed.add(partition.topic())));
+        groups.values().stream()
+                .filter(group -> sample.deferred().groupIds().contains(group.id()))
+                .flatMap(GroupHistory::topics)
+                .forEach(consumed::add);
         fit(topics, topic -> !consumed.contains(topic.name()), topic -> bytes(topic, times), maxBytes / 10 * 6);
 
         addGroups(sample, times);

@@ -62,7 +62,28 @@ public final class FleetReader implements AutoCloseable {
     public Snapshot follow(Duration period) throws InterruptedException {
         long deadline = System.nanoTime() + period.toNanos();
         for (long left = period.toNanos(); left > 0; left = deadline - System.nanoTime()) {
-            poll(Duration.ofNanos(left)).forEach(fleet::add);
+            read(Duration.ofNanos(left));
+        }
+        return snapshot(true);
+    }
+
+    /**
+     * Reads both sources until the next sample of the Admin API arrives, so that the snapshot has the freshest possible
+     * offsets, and extends the history of applications. If the sample is overdue, returns after two intervals.
+     *
+     * @param interval the source's time between two samples
+     */
+    public Snapshot followUntilSample(Duration interval) throws InterruptedException {
+        long dueNanos = System.nanoTime() + interval.toNanos();
+        long overdueNanos = dueNanos + interval.toNanos();
+        boolean sampled = false;
+        for (long left = 2 * interval.toNanos(); left > 0 && !sampled; left = overdueNanos - System.nanoTime()) {
+            sampled = read(Duration.ofNanos(left)).stream().anyMatch(ClusterSample.class::isInstance);
+        }
+        // If evaluations take longer than the interval, a sample is always waiting. The topic must still be read.
+        boolean queued = sampled;
+        while (queued && dueNanos - System.nanoTime() > 0) {
+            queued = !read(Duration.ZERO).isEmpty();
         }
         return snapshot(true);
     }
@@ -77,10 +98,16 @@ public final class FleetReader implements AutoCloseable {
     public Snapshot nextSample() throws InterruptedException {
         List<Observation> observations;
         do {
-            observations = poll(POLL);
-            observations.forEach(fleet::add);
+            observations = read(POLL);
         } while (observations.stream().noneMatch(ClusterSample.class::isInstance));
         return snapshot(false);
+    }
+
+    /** Adds the next observations to the fleet and returns them. */
+    private List<Observation> read(Duration timeout) throws InterruptedException {
+        List<Observation> observations = poll(timeout);
+        observations.forEach(fleet::add);
+        return observations;
     }
 
     private List<Observation> poll(Duration timeout) throws InterruptedException {
@@ -102,7 +129,7 @@ public final class FleetReader implements AutoCloseable {
                         60 * broker.series(Broker.Counter.INIT_PRODUCER_ID).rate())
                 .reduce(0, Load::sum);
         source.describeProducers(producersPerMinute >= MANY_PRODUCERS_PER_MINUTE);
-        source.sampleRarely(DeadResources.of(snapshot));
+        source.sampleRarely(InactiveGroups.deferrable(snapshot));
         return snapshot;
     }
 

@@ -24,6 +24,8 @@ import org.apache.kafka.common.TopicPartition;
  * @param current whether members and commits were read when they were last due. A dead group's last commits count as current
  * @param dead whether the group has had no member, commit or push for an hour. Timestamps of records estimate the time before the
  *     first sample. A watched group is never dead
+ * @param commitsDue whether the group's lag in a topic has risen from 0 since its commits were last read. A job that commits without
+ *     joining the group may have consumed the new records
  * @param instanceIds the instances whose pushes may speak for the group: those of the principals with verified pushes, or else
  *     of the first principal that pushed for it
  */
@@ -40,6 +42,7 @@ public record Group(
         Set<TopicPartition> unknownPartitions,
         boolean current,
         boolean dead,
+        boolean commitsDue,
         List<String> instanceIds) {
     /** Returns the topics of {@link #unknownPartitions}. */
     public Set<String> unknownTopics() {

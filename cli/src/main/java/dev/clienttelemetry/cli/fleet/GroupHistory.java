@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
@@ -56,6 +57,7 @@ final class GroupHistory {
 
     private boolean current;
     private boolean dead;
+    private boolean commitsDue;
     private @Nullable ApplicationId application;
 
     /** A member with the name that the built-in rules give it. */
@@ -114,6 +116,7 @@ final class GroupHistory {
         state = sample.state();
         lastMs = timeMs;
         current = true;
+        commitsDue = false;
         updateMembers(sample, retention);
         if (!members.isEmpty()) {
             activeMs = timeMs;
@@ -156,12 +159,26 @@ final class GroupHistory {
     void defer(long timeMs, Map<String, Topic> topics, SharedTimes times) {
         if (dead && current) {
             lastMs = timeMs;
+            Set<String> lagging = topicsWithLag();
             for (Offsets each : List.copyOf(offsets.values())) {
                 if (!each.committed().isEmpty()) {
                     update(each.log().id(), topics, (long) each.committed().latest(), null, false, LATEST_ONLY, times);
                 }
             }
+            commitsDue |= !lagging.containsAll(topicsWithLag());
         }
+    }
+
+    private Set<String> topicsWithLag() {
+        return offsets.values().stream()
+                .filter(each -> each.lag().latest() > 0)
+                .map(each -> each.log().id().topic())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the topics in which the group has offsets. */
+    Stream<String> topics() {
+        return offsets.keySet().stream().map(TopicPartition::topic);
     }
 
     /** Follows a sample that could not read the group. */
@@ -337,6 +354,7 @@ final class GroupHistory {
                 unknownPartitions,
                 current,
                 dead,
+                commitsDue,
                 speaking.stream().map(Entry::id).toList());
     }
 

@@ -83,6 +83,16 @@ public record Partition(
                 sample.producers());
     }
 
+    /** Returns whether the leader is the first of the assigned replicas. */
+    public boolean hasPreferredLeader() {
+        return !replicas.isEmpty() && replicas.get(0) == leader;
+    }
+
+    /** Returns whether fewer replicas are in sync than are assigned. */
+    public boolean isUnderReplicated() {
+        return inSyncReplicas.size() < replicas.size();
+    }
+
     private Series coarseEnds(long timeMs, PartitionSample sample) {
         Series ends = earlierEnds;
         if (ends.isEmpty() || timeMs - ends.timeMs(ends.size() - 1) >= COARSE_STEP_MS) {

@@ -100,7 +100,12 @@ public record ClusterSample(
      *
      * @param rack the broker's {@code broker.rack}; empty if it has none
      */
-    public record BrokerSample(int id, String host, int port, String rack) {}
+    public record BrokerSample(int id, String host, int port, String rack) {
+        /** Returns {@code host:port}, with an IPv6 address in brackets. */
+        public String address() {
+            return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        }
+    }
 
     /**
      * A group with its members and offsets.

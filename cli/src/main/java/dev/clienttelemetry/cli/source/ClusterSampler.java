@@ -75,9 +75,9 @@ final class ClusterSampler implements AutoCloseable {
      * What the reader wants from a sample.
      *
      * @param focus the groups to sample, instead of all groups and topics
-     * @param dead what is sampled rarely
+     * @param inactiveGroups the groups that are sampled rarely while they have no members
      */
-    record Request(@Nullable Set<String> focus, Resources dead, boolean describeProducers) {}
+    record Request(@Nullable Set<String> focus, Set<String> inactiveGroups, boolean describeProducers) {}
 
     /** The groups that the brokers have listed. It is complete if all brokers have answered. */
     private record Listing(Map<String, GroupState> states, boolean complete) {}
@@ -134,14 +134,14 @@ final class ClusterSampler implements AutoCloseable {
         }
         Listing listing = listGroups(groupListing, !silent.isEmpty(), results);
 
-        Resources dead = deadUnlessDue(request);
+        Set<String> inactive = inactiveUnlessDue(request);
         Set<String> deferredGroups = new HashSet<>();
         Map<String, GroupType> dueGroups = new HashMap<>();
         knownGroups.forEach((id, type) -> {
             GroupState state = listing.states().get(id);
             boolean deferred = request.focus() != null
                     ? !request.focus().contains(id)
-                    : state == GroupState.EMPTY && dead.groupIds().contains(id);
+                    : state == GroupState.EMPTY && inactive.contains(id);
             if (deferred) {
                 deferredGroups.add(id);
             } else if (state != null || listing.complete()) {
@@ -160,10 +160,7 @@ final class ClusterSampler implements AutoCloseable {
         Map<Boolean, Set<String>> topicsByDue = knownTopics.stream()
                 .filter(selection.topics()::selects)
                 .collect(Collectors.partitioningBy(
-                        name -> used.contains(name)
-                                || !listedTopics.contains(name)
-                                || !(onlyUsed || dead.topicNames().contains(name)),
-                        Collectors.toSet()));
+                        name -> !onlyUsed || used.contains(name) || !listedTopics.contains(name), Collectors.toSet()));
         List<TopicSample> topics = topicSampler.sample(
                 admin,
                 results,
@@ -193,12 +190,12 @@ final class ClusterSampler implements AutoCloseable {
         return new BrokerSample(node.id(), node.host(), node.port(), Objects.requireNonNullElse(node.rack(), ""));
     }
 
-    private Resources deadUnlessDue(Request request) {
+    private Set<String> inactiveUnlessDue(Request request) {
         if (Math.abs(clock.millis() - rareSampleMs) < RARE_PERIOD_MS) {
-            return request.dead();
+            return request.inactiveGroups();
         }
         rareSampleMs = clock.millis();
-        return Resources.NONE;
+        return Set.of();
     }
 
     private Listing listGroups(ListGroupsResult listing, boolean isBrokerSilent, PartialResults results) {

@@ -31,7 +31,7 @@ public final class ClusterSource implements Source {
     private final CountDownLatch replayed = new CountDownLatch(1);
     private final List<Thread> threads;
     private volatile @Nullable Set<String> focus;
-    private volatile Resources dead = Resources.NONE;
+    private volatile Set<String> inactiveGroups = Set.of();
     private volatile boolean describeProducers;
     private volatile boolean closed;
     private volatile @Nullable Throwable crash;
@@ -100,7 +100,7 @@ public final class ClusterSource implements Source {
     private void sample(ClusterSampler sampler, Duration period) {
         try (sampler) {
             while (!closed) {
-                queue.put(List.of(sampler.sample(new ClusterSampler.Request(focus, dead, describeProducers))));
+                queue.put(List.of(sampler.sample(new ClusterSampler.Request(focus, inactiveGroups, describeProducers))));
                 long dueNanos = System.nanoTime() + Math.min(period.toNanos(), MAX_PERIOD.toNanos());
                 // Further samples would slow the replay down, and most commands need only one.
                 replayed.await();
@@ -126,8 +126,8 @@ public final class ClusterSource implements Source {
     }
 
     @Override
-    public void sampleRarely(Resources dead) {
-        this.dead = dead;
+    public void sampleRarely(Set<String> groupIds) {
+        inactiveGroups = Set.copyOf(groupIds);
     }
 
     @Override

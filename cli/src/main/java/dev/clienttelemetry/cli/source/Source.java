@@ -16,8 +16,8 @@ public interface Source extends AutoCloseable {
     /** Restricts further samples to some groups and their topics. Thread-safe. */
     default void focus(Set<String> groupIds) {}
 
-    /** Names the dead groups, and the topics that only they read. Both are sampled rarely. Thread-safe. */
-    default void sampleRarely(Resources dead) {}
+    /** Names the inactive groups, whose commits are read only every five minutes while they have no members. Thread-safe. */
+    default void sampleRarely(Set<String> groupIds) {}
 
     /** Sets whether samples describe the producer ids of partitions, which is expensive. Thread-safe. */
     default void describeProducers(boolean enabled) {}

@@ -91,6 +91,13 @@ class AgedClusterTest {
         return fleet.snapshot(nowMs);
     }
 
+    /** Takes a sample and selects the groups that the next sample defers, as {@link FleetReader} does. */
+    private Group sampleAndDefer() {
+        Snapshot snapshot = sample();
+        deferred = new Resources(InactiveGroups.deferrable(snapshot), Set.of());
+        return snapshot.groups().get("g");
+    }
+
     private Group after(int minutes) {
         for (int i = 1; i < minutes; i++) {
             sample();
@@ -255,9 +262,9 @@ class AgedClusterTest {
         topic("old", written(2 * HOUR_MS, 100));
         group("g", Map.of(FIRST, 100L, OLD, 90L));
         group("live", Map.of(FIRST, 100L), FIRST);
-        assertThat(DeadResources.of(sample())).isEqualTo(Resources.NONE);
-        deferred = DeadResources.of(sample());
-        assertThat(deferred).isEqualTo(new Resources(Set.of("g"), Set.of("old")));
+        assertThat(InactiveGroups.deferrable(sample())).isEmpty();
+        sampleAndDefer();
+        assertThat(deferred.groupIds()).containsExactly("g");
 
         topic("t", log(0, 130));
         assertThat(after(5)).extracting(Group::dead, Group::lag).containsExactly(true, 40.0);
@@ -268,13 +275,37 @@ class AgedClusterTest {
     }
 
     @Test
-    void aTopicInWhichAConsumerPushesAPositionIsAlwaysSampled() {
-        topic("old", written(2 * HOUR_MS, 100));
-        group("dead", Map.of(OLD, 90L));
-        sample();
-        push(1, "spark", "");
+    void anInactiveGroupShowsNewLagAtOnceAndItsCommitsAreReadOnceMore() {
+        topic("t", written(2 * HOUR_MS, 100));
+        group("g", Map.of(FIRST, 100L));
+        sampleAndDefer();
+        sampleAndDefer();
+        assertThat(deferred.groupIds()).containsExactly("g");
 
-        assertThat(DeadResources.of(sample())).isEqualTo(new Resources(Set.of("dead"), Set.of()));
+        topic("t", log(0, 5100));
+        assertThat(sampleAndDefer().lag()).isEqualTo(5000);
+        assertThat(deferred.groupIds()).isEmpty();
+
+        for (long end = 5200; end < 5500; end += 100) {
+            topic("t", log(0, end));
+            assertThat(sampleAndDefer().lag()).isEqualTo(end - 100);
+            assertThat(deferred.groupIds()).containsExactly("g");
+        }
+    }
+
+    @Test
+    void aJobThatConsumesNewRecordsWithoutJoiningItsGroupIsSeenWithinTwoSamples() {
+        topic("t", written(2 * HOUR_MS, 100));
+        topic("old", written(2 * HOUR_MS, 100));
+        group("g", Map.of(FIRST, 100L, OLD, 90L));
+        sampleAndDefer();
+        sampleAndDefer();
+
+        topic("t", log(0, 5100));
+        group("g", Map.of(FIRST, 5000L, OLD, 90L));
+        sampleAndDefer();
+
+        assertThat(sampleAndDefer()).extracting(Group::dead, Group::lag).containsExactly(false, 110.0);
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
@@ -44,7 +45,7 @@ class ClusterSamplerIT {
             ClusterSampler sampler = new ClusterSampler(
                     new Connection(Map.of(), Throwable::toString), Selection.ALL, new ClusterClock(Clock.systemUTC()));
 
-            ClusterSample sample = sampler.sample(unlucky, new ClusterSampler.Request(null, Resources.NONE, false));
+            ClusterSample sample = sampler.sample(unlucky, new ClusterSampler.Request(null, Set.of(), false));
 
             assertThat(first).isFalse();
             assertThat(sample.groups()).extracting(GroupSample::id).containsExactly("billing");
