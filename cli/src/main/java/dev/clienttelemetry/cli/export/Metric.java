@@ -6,6 +6,8 @@ package dev.clienttelemetry.cli.export;
 
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.GroupPartition;
+import dev.clienttelemetry.cli.fleet.Partition;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -59,10 +61,59 @@ record Metric(
                     "Entries dropped for lack of memory.",
                     reading -> reading.health(Coverage::evicted)),
             exporter("consumer_group.lag", "consumergroup_lag", "1", "Lag in a partition.", Reading::lagOfPartitions),
-            exporter("consumer_group.lag_sum", "consumergroup_lag_sum", "1", "Lag in a topic.", Reading::lagOfTopics),
+            exporter(
+                    "consumer_group.lag_sum",
+                    "consumergroup_lag_sum",
+                    "1",
+                    "Lag in a topic.",
+                    reading -> reading.sumsByTopic(GroupPartition::lag)),
             exporter("consumer_group.offset", "consumergroup_current_offset", "1", "Last commit.", Reading::commits),
+            exporter(
+                    "consumer_group.offset_sum",
+                    "consumergroup_current_offset_sum",
+                    "1",
+                    "Sum of the committed offsets in a topic.",
+                    reading -> reading.sumsByTopic(GroupPartition::committed)),
             exporter("consumer_group.members", "consumergroup_members", "{members}", "Members.", Reading::members),
-            exporter("partition.current_offset", "topic_partition_current_offset", "1", "End offset.", Reading::ends));
+            exporter("brokers", "brokers", "{brokers}", "Brokers in the cluster.", Reading::brokerCount),
+            exporterOnly("broker_info", "Address of a broker.", Reading::brokerAddresses),
+            exporter("topic.partitions", "topic_partitions", "{partitions}", "Partitions.", Reading::partitionCounts),
+            exporter(
+                    "partition.current_offset",
+                    "topic_partition_current_offset",
+                    "1",
+                    "End offset.",
+                    reading -> reading.offsets(Partition::end)),
+            exporter(
+                    "partition.oldest_offset",
+                    "topic_partition_oldest_offset",
+                    "1",
+                    "Log start offset.",
+                    reading -> reading.offsets(Partition::start)),
+            exporter(
+                    "partition.replicas",
+                    "topic_partition_replicas",
+                    "{replicas}",
+                    "Assigned replicas.",
+                    reading -> reading.byLog(log -> log.replicas().size())),
+            exporter(
+                    "partition.replicas_in_sync",
+                    "topic_partition_in_sync_replica",
+                    "{replicas}",
+                    "In-sync replicas.",
+                    reading -> reading.byLog(log -> log.inSyncReplicas().size())),
+            exporterOnly(
+                    "topic_partition_leader",
+                    "Broker id of the leader.",
+                    reading -> reading.byLog(log -> log.leader() < 0 ? Double.NaN : log.leader())),
+            exporterOnly(
+                    "topic_partition_leader_is_preferred",
+                    "1 if the leader is the preferred replica.",
+                    reading -> reading.byLog(log -> log.hasPreferredLeader() ? 1 : 0)),
+            exporterOnly(
+                    "topic_partition_under_replicated_partition",
+                    "1 if an assigned replica is not in sync.",
+                    reading -> reading.byLog(log -> log.isUnderReplicated() ? 1 : 0)));
 
     /** Without a unit, Prometheus' translation of the name in OTLP equals the scraped name. */
     private static Metric gauge(String name, String help, Function<Reading, Stream<Point>> source) {
@@ -76,8 +127,16 @@ record Metric(
     /** Takes the name and unit of the Collector's Kafka metrics receiver, and the name of kafka_exporter. */
     private static Metric exporter(
             String name, String scrapedName, String unit, String help, Function<Reading, Stream<Point>> source) {
-        Function<Reading, Stream<Point>> ifOn = reading -> reading.partitionLag() ? source.apply(reading) : Stream.of();
-        return new Metric("kafka." + name, "kafka_" + scrapedName, unit, false, help, ifOn);
+        return new Metric("kafka." + name, "kafka_" + scrapedName, unit, false, help, ifPartitionLag(source));
+    }
+
+    /** Defines a metric that the Collector lacks. It has kafka_exporter's name in OTLP too, which no backend changes. */
+    private static Metric exporterOnly(String name, String help, Function<Reading, Stream<Point>> source) {
+        return new Metric("kafka_" + name, "kafka_" + name, "", false, help, ifPartitionLag(source));
+    }
+
+    private static Function<Reading, Stream<Point>> ifPartitionLag(Function<Reading, Stream<Point>> source) {
+        return reading -> reading.partitionLag() ? source.apply(reading) : Stream.empty();
     }
 
     /** Returns the name of a label in {@code /metrics}. */

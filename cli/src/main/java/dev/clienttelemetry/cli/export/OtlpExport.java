@@ -75,6 +75,8 @@ public final class OtlpExport implements AutoCloseable {
                     .addPropertiesSupplier(() -> settings)
                     .addPropertiesCustomizer(this::overrides)
                     .addResourceCustomizer((resource, config) -> named(resource))
+                    .addMetricExporterCustomizer((first, config) -> RenewedExporters.metrics(first, config, sdkLog))
+                    .addLogRecordExporterCustomizer((first, config) -> RenewedExporters.logs(first, config, sdkLog))
                     .disableShutdownHook()
                     .build()
                     .getOpenTelemetrySdk();

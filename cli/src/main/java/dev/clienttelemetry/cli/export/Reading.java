@@ -10,13 +10,16 @@ import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Partition;
+import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.fleet.Topic;
 import dev.clienttelemetry.core.label.Label;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -120,27 +123,69 @@ public record Reading(
                 .withValue(value.applyAsDouble(each)));
     }
 
-    /** Omits a topic if one of its partitions cannot be read, because a partial sum would look like progress. */
-    Stream<Point> lagOfTopics() {
+    /**
+     * Sums a series of each group's partitions by topic. Omits a topic if one of its partitions cannot be read, because a
+     * partial sum would look like progress or like a reset.
+     */
+    Stream<Point> sumsByTopic(Function<GroupPartition, Series> series) {
         return groups().flatMap(group -> {
             Map<String, Double> sums = new TreeMap<>();
             group.unknownTopics().forEach(topic -> sums.put(topic, Double.NaN));
             group.partitions().stream()
-                    .filter(each -> !each.current() || !each.lag().isEmpty())
-                    .forEach(each -> sums.merge(each.id().topic(), each.currentLag(), Double::sum));
+                    .filter(each -> !each.current() || !series.apply(each).isEmpty())
+                    .forEach(each -> sums.merge(
+                            each.id().topic(),
+                            each.current() ? series.apply(each).latest() : Double.NaN,
+                            Double::sum));
             Point labels = labels(group, GROUP);
             return sums.entrySet().stream()
                     .map(sum -> labels.with("topic", sum.getKey()).withValue(sum.getValue()));
         });
     }
 
-    Stream<Point> ends() {
-        return Stream.ofNullable(ready ? snapshot : null)
-                .flatMap(fleet -> fleet.topics().values().stream())
-                .flatMap(topic -> topic.partitions().values().stream())
-                .filter(Partition::current)
-                .map(log ->
-                        withPartition(cluster(), log.id()).withValue(log.end().latest()));
+    Stream<Point> offsets(Function<Partition, Series> series) {
+        return byLog(log -> log.current() ? series.apply(log).latest() : Double.NaN);
+    }
+
+    /** Returns a point for each partition of the last sample, including those without a leader. */
+    Stream<Point> byLog(ToDoubleFunction<Partition> value) {
+        return topics().flatMap(topic -> {
+            Point labels = cluster().with("topic", topic.name());
+            return described(topic)
+                    .map(log -> labels.with("partition", log.id().partition()).withValue(value.applyAsDouble(log)));
+        });
+    }
+
+    Stream<Point> partitionCounts() {
+        return topics().map(topic -> cluster()
+                        .with("topic", topic.name())
+                        .withValue((double) described(topic).count()))
+                .filter(point -> point.value() > 0);
+    }
+
+    Stream<Point> brokerCount() {
+        return sampled().map(fleet -> cluster().withValue(fleet.nodes().size()));
+    }
+
+    Stream<Point> brokerAddresses() {
+        return sampled().flatMap(fleet -> fleet.nodes().values().stream()).map(broker -> cluster()
+                .with("id", broker.id())
+                .with("address", broker.address())
+                .withValue(1));
+    }
+
+    private static Stream<Partition> described(Topic topic) {
+        return topic.partitions().values().stream().filter(Partition::described);
+    }
+
+    private Stream<Topic> topics() {
+        return sampled().flatMap(fleet -> fleet.topics().values().stream());
+    }
+
+    /** Returns the snapshot if its sample of the Admin API is current. */
+    private Stream<Snapshot> sampled() {
+        return Stream.ofNullable(snapshot)
+                .filter(fleet -> ready && fleet.coverage().admin().current());
     }
 
     private Stream<Group> groups() {

@@ -100,10 +100,20 @@ final class SdkLog extends Handler {
     @Override
     public void publish(LogRecord record) {
         if (record.getLevel().intValue() >= Level.WARNING.intValue()) {
-            String line = limit.admitted(record.getLoggerName(), text(record.getMessage(), record.getThrown()));
-            if (line != null) {
-                log.accept("OTLP: " + line + (isUnreachable(record.getThrown()) ? proxyRemedy : ""));
-            }
+            String remedy = isUnreachable(record.getThrown()) ? proxyRemedy : "";
+            write(record.getLoggerName(), text(record.getMessage(), record.getThrown()), remedy);
+        }
+    }
+
+    /** Logs a warning of the console about the SDK, at most once a minute. */
+    void warn(String message, Throwable cause) {
+        write(message, text(message, cause), "");
+    }
+
+    private void write(String component, String text, String remedy) {
+        String line = limit.admitted(component, text);
+        if (line != null) {
+            log.accept("OTLP: " + line + remedy);
         }
     }
 

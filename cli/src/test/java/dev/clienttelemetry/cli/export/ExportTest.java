@@ -10,6 +10,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsExchange;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -18,8 +22,10 @@ import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.Samples;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.testing.receiver.Certificates;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
@@ -38,9 +44,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +190,116 @@ class ExportTest {
     }
 
     @Test
+    void aScrapeHasTheBrokersAndReplicasUnderTheNamesOfKafkaExporter() throws IOException {
+        timeMs += 15_000;
+        fleet.add(billing()
+                .replicas("orders", 1, List.of(2, 1, 3), List.of(1, 3))
+                .topic("healthy", "2", 5)
+                .replicas("healthy", 3, List.of(3, 1), List.of(1, 3))
+                .at(timeMs)
+                .withBrokers(
+                        List.of(new BrokerSample(1, "kafka-1", 9092, "a"), new BrokerSample(3, "fd00::3", 9093, ""))));
+        snapshot = fleet.snapshot(timeMs);
+        String orders = "{partition=\"1\",topic=\"orders\"} ";
+        String healthy = "{partition=\"0\",topic=\"healthy\"} ";
+
+        assertThat(scrape(true).lines())
+                .contains(
+                        "kafka_brokers 2.0",
+                        "kafka_broker_info{address=\"kafka-1:9092\",id=\"1\"} 1.0",
+                        "kafka_broker_info{address=\"[fd00::3]:9093\",id=\"3\"} 1.0",
+                        "kafka_topic_partitions{topic=\"orders\"} 2.0",
+                        "kafka_consumergroup_current_offset_sum"
+                                + "{client_application=\"billing\",consumergroup=\"billing\",topic=\"orders\"} 240.0",
+                        "kafka_topic_partition_oldest_offset" + orders + "0.0",
+                        "kafka_topic_partition_leader" + orders + "1.0",
+                        "kafka_topic_partition_leader_is_preferred" + orders + "0.0",
+                        "kafka_topic_partition_leader_is_preferred" + healthy + "1.0",
+                        "kafka_topic_partition_replicas" + orders + "3.0",
+                        "kafka_topic_partition_in_sync_replica" + orders + "2.0",
+                        "kafka_topic_partition_under_replicated_partition" + orders + "1.0",
+                        "kafka_topic_partition_under_replicated_partition" + healthy + "0.0");
+    }
+
+    @Test
+    void aPartitionWithoutALeaderHasReplicasButNoOffsets() throws IOException {
+        sample(billing().replicas("orders", -1, List.of(2, 1), List.of()));
+
+        assertThat(scrape(true).lines().filter(line -> line.matches("kafka_.*topic=.*") && !line.contains("\"1\"")))
+                .containsExactlyInAnyOrder(
+                        "kafka_topic_partitions{topic=\"orders\"} 2.0",
+                        "kafka_topic_partition_leader_is_preferred{partition=\"0\",topic=\"orders\"} 0.0",
+                        "kafka_topic_partition_replicas{partition=\"0\",topic=\"orders\"} 2.0",
+                        "kafka_topic_partition_in_sync_replica{partition=\"0\",topic=\"orders\"} 0.0",
+                        "kafka_topic_partition_under_replicated_partition{partition=\"0\",topic=\"orders\"} 1.0");
+    }
+
+    @Test
+    void anOverdueSampleEndsTheSeriesOfBrokersAndReplicas() throws IOException {
+        fleet.add(billing()
+                .replicas("orders", 1, List.of(1), List.of(1))
+                .at(timeMs + 15_000)
+                .withBrokers(List.of(new BrokerSample(1, "kafka-1", 9092, ""))));
+        snapshot = fleet.snapshot(timeMs + 300_000);
+
+        assertThat(scrape(true)).doesNotContain("kafka_");
+    }
+
+    @Test
+    void metricsAndLogRecordsUseAReplacedKeyAndKeepTheOldOneWhileTheNewOneIsInvalid(@TempDir Path directory)
+            throws Exception {
+        Certificates certificates = new Certificates(directory);
+        Certificates.Identity files = certificates.issue("first");
+        Certificates.Identity renewed = certificates.issue("renewed");
+        Set<String> requests = serveMutualTls(certificates);
+
+        try (OtlpExport export = export(Map.of(
+                ENDPOINT,
+                "https://localhost:" + server.getAddress().getPort(),
+                "otel.metric.export.interval",
+                "50",
+                "otel.exporter.otlp.certificate",
+                certificates.authorityPem().toString(),
+                "otel.exporter.otlp.client.certificate",
+                files.certificate().toString(),
+                "otel.exporter.otlp.client.key",
+                files.key().toString()))) {
+            Files.writeString(files.key(), "hunter2");
+            emit(export, Change.Kind.FIRING, "billing");
+            await().untilAsserted(() -> assertThat(requests).contains("CN=first /v1/metrics", "CN=first /v1/logs"));
+
+            Files.write(files.certificate(), Files.readAllBytes(renewed.certificate()));
+            Files.write(files.key(), Files.readAllBytes(renewed.key()));
+            emit(export, Change.Kind.RESOLVED, "billing");
+
+            await().untilAsserted(() -> assertThat(requests).contains("CN=renewed /v1/metrics", "CN=renewed /v1/logs"));
+        }
+        assertThat(log).anyMatch(line -> line.contains("previous")).noneMatch(line -> line.contains("hunter2"));
+    }
+
+    /** Replaces the server with one that requires a certificate, and returns the subjects and paths of its requests. */
+    private Set<String> serveMutualTls(Certificates certificates) throws Exception {
+        Set<String> requests = ConcurrentHashMap.newKeySet();
+        HttpsServer secure = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        secure.setHttpsConfigurator(new HttpsConfigurator(certificates.mutualTls().context()) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters tls = getSSLContext().getDefaultSSLParameters();
+                tls.setNeedClientAuth(true);
+                parameters.setSSLParameters(tls);
+            }
+        });
+        secure.createContext("/", exchange -> {
+            requests.add(((HttpsExchange) exchange).getSSLSession().getPeerPrincipal() + " " + exchange.getRequestURI());
+            receive(exchange);
+        });
+        secure.start();
+        server.stop(0);
+        server = secure;
+        return requests;
+    }
+
+    @Test
     void aScrapeEscapesTheTextOfClients() throws IOException {
         sample(billing().group("a\"} 1\n\\", "orders", List.of(), 1));
 
@@ -200,8 +319,12 @@ class ExportTest {
         String page = Files.readString(Path.of("../src/site/markdown/console.md"));
 
         assertThat(Metric.ALL)
-                .filteredOn(metric -> metric.name().startsWith("kafka."))
-                .allSatisfy(metric -> assertThat(page).contains(metric.name() + "` | `" + metric.scrapedName() + "`"));
+                .filteredOn(metric -> metric.name().startsWith("kafka"))
+                .allSatisfy(metric -> assertThat(page.lines())
+                        .filteredOn(line -> line.startsWith("| `" + metric.scrapedName() + "` |"))
+                        .singleElement()
+                        .asString()
+                        .contains(metric.name().equals(metric.scrapedName()) ? "the same" : "`" + metric.name() + "`"));
     }
 
     @Test
