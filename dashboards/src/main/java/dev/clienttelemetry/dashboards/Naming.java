@@ -76,6 +76,7 @@ enum Naming {
 
     /** Counters whose name does not end in {@code total}. */
     private static final Set<String> COUNTERS = Set.of(
+            "client_metrics.traffic.bytes",
             "client_telemetry.broker.push.errors",
             "client_telemetry.broker.requests",
             "client_telemetry.data_point.dropped",

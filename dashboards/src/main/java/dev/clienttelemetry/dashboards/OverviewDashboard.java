@@ -63,7 +63,7 @@ final class OverviewDashboard {
 
     private static Dashboard.Row console() {
         return row(
-                "Findings and true lag, from client-metrics console",
+                "Findings, true lag and traffic, from client-metrics console",
                 table("Open findings", "none", "Warnings and critical findings. The console has evidence and remedy.")
                         .query(
                                 "findings",
@@ -72,7 +72,28 @@ final class OverviewDashboard {
                 graph("Lag in records", "none", "Records between the committed offsets and the end offsets.")
                         .query("{{client_application}} {{group_id}}", lag("records")),
                 graph("Lag in seconds", "s", "The estimated age of the oldest record that a group has not committed.")
-                        .query("{{client_application}} {{group_id}}", lag("seconds")));
+                        .query("{{client_application}} {{group_id}}", lag("seconds")),
+                graph(
+                                "Cross-zone traffic",
+                                "Bps",
+                                "Bytes per second between Java clients and brokers in other zones, without replication."
+                                        + " Traffic without a known zone is shown separately.")
+                        .query("{{client_application}} {{direction}}", crossZoneTraffic())
+                        .query("unknown zone", """
+                                sum(rate(@client_metrics.traffic.bytes{CONSOLE,client_zone="unknown"}[$window])
+                                or rate(@client_metrics.traffic.bytes{CONSOLE,broker_zone="unknown"}[$window]))
+                                """));
+    }
+
+    /** PromQL cannot compare two labels, so the query builds the pairs of equal zones and removes them. */
+    private static String crossZoneTraffic() {
+        return """
+                topk(10, sum by (client_application, direction)
+                (rate(@client_metrics.traffic.bytes{CONSOLE,client_zone!="unknown",broker_zone!="unknown"}[$window])
+                unless on (client_zone, broker_zone)
+                label_replace(count by (client_zone) (last_over_time(@client_metrics.traffic.bytes{CONSOLE}[$window])),
+                "broker_zone", "$1", "client_zone", "(.+)")))
+                """;
     }
 
     private static String lag(String unit) {

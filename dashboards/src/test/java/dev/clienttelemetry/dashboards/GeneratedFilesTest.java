@@ -103,7 +103,7 @@ class GeneratedFilesTest {
                                 .contains(
                                         Naming.PROMETHEUS.translate("@" + name).replaceAll("_total$", ""));
                     } else if (name.startsWith("client_metrics.")) {
-                        assertThat(console).contains("`" + name.replace('.', '_') + "`");
+                        assertThat(console).contains("`" + Naming.PROMETHEUS.translate("@" + name) + "`");
                     } else if (name.startsWith(APPLICATION)) {
                         String offered = name.substring(APPLICATION.length());
                         assertThat(List.of(offered, offered.replaceAll("[.](total|min|max|avg|samples)$", "")))

@@ -71,6 +71,9 @@ final class ConsoleCommand implements Callable<Integer> {
             description = "Adds the metrics of kafka_exporter: lag and offsets by partition, replicas and brokers.")
     private boolean partitionLag;
 
+    @Mixin
+    private TrafficOptions traffic;
+
     @Option(names = "--port", paramLabel = "PORT", description = "${DEFAULT-VALUE} by default; 0 selects a free port.")
     private int port = 8080;
 
@@ -109,7 +112,8 @@ final class ConsoleCommand implements Callable<Integer> {
         if (interval.compareTo(MAX_INTERVAL) > 0) {
             throw new SettingsException("--interval must be at most 60s");
         }
-        FleetSettings settings = FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
+        FleetSettings settings =
+                traffic.apply(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
         Doctor doctor = new Doctor(rules.settings());
         try (Termination termination = new Termination();
                 Console console = startConsole(doctor);

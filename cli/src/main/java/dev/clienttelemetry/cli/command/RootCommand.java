@@ -55,6 +55,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ShowCommand.class,
             TopicsCommand.class,
             ClientsCommand.class,
+            TrafficCommand.class,
             ValidateCommand.class,
             DiffCommand.class,
             ApplyCommand.class,

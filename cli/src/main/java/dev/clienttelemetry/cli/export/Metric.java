@@ -38,6 +38,7 @@ record Metric(
                     "group.lag.seconds",
                     "Highest estimated lag of a partition.",
                     reading -> reading.byGroup(Group::lagSeconds)),
+            counter("traffic.bytes", "Bytes between clients and brokers, by zone.", Reading::traffic),
             gauge("console.ready", "1 if the evaluation is recent and the cluster can be read.", Reading::readiness),
             gauge("console.gaps", "Parts of the cluster that cannot be read.", Reading::gaps),
             counter("console.errors", "Internal errors.", Reading::errorCount),

@@ -99,6 +99,19 @@ public record Reading(
                 .map(count -> new Point(count.getKey(), count.getValue().doubleValue()));
     }
 
+    /** Has no points while pushes cannot be read, because a constant counter would mean that there is no traffic. */
+    Stream<Point> traffic() {
+        return Stream.ofNullable(ready ? snapshot : null)
+                .filter(fleet -> fleet.coverage().topic().current())
+                .flatMap(fleet -> fleet.traffic().totals().stream())
+                .map(total -> cluster()
+                        .with(APPLICATION, total.application())
+                        .with("direction", total.route().direction().toString())
+                        .with("client_zone", total.route().clientZone())
+                        .with("broker_zone", total.route().brokerZone())
+                        .withValue(total.bytes()));
+    }
+
     Stream<Point> byGroup(ToDoubleFunction<Group> value) {
         return groups().map(group -> labels(group, "group_id").withValue(value.applyAsDouble(group)));
     }

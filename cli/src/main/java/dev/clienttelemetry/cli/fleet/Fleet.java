@@ -49,7 +49,10 @@ public final class Fleet {
     private final Brokers brokers;
     private final ClusterHistory cluster;
     private final Applications applications;
+    private final TrafficCounters traffic;
+    private final double pricePerGb;
     private final Exclusions exclusions = new Exclusions();
+    private Zones zones;
 
     private SourceState topic = new SourceState(0, null, false);
     private SourceState admin = new SourceState(0, null, false);
@@ -72,10 +75,13 @@ public final class Fleet {
         Retention samples = new Retention(historyMs, historyMs / SAMPLE_STEPS, RECENT_SAMPLES);
         // Each part has its own share, so that a flood of one kind cannot displace the others.
         long percent = settings.maxBytes() / 100;
-        instances = new Instances(settings, 58 * percent);
+        instances = new Instances(settings, 56 * percent);
         cluster = new ClusterHistory(samples, 36 * percent);
         applications = new Applications(4 * percent);
         brokers = new Brokers(samples, 2 * percent);
+        traffic = new TrafficCounters(2 * percent);
+        zones = new Zones(settings.clientZones(), Map.of());
+        pricePerGb = settings.pricePerGb();
     }
 
     /** Names the groups that are never dead, instead of the previous ones. */
@@ -111,6 +117,10 @@ public final class Fleet {
         } else if (observation instanceof ClusterSample sample) {
             addSample(sample);
         }
+        // Replayed pushes were counted by the previous process, and the racks are unknown before the first sample.
+        if (isLoaded()) {
+            traffic.start(statusMs);
+        }
     }
 
     private void addRecord(TelemetryRecord record, Optional<Reading> reading) {
@@ -120,11 +130,19 @@ public final class Fleet {
             if (record.isOfBroker()) {
                 brokers.add(record, nowMs);
             } else {
-                reading.ifPresentOrElse(signals -> instances.add(record, signals, nowMs), () -> skip(nowMs));
+                reading.ifPresentOrElse(signals -> addPush(record, signals, nowMs), () -> skip(nowMs));
             }
         } catch (MalformedPushException e) {
             skip(nowMs);
         }
+    }
+
+    private void addPush(TelemetryRecord record, Reading reading, long nowMs) {
+        instances.add(record, reading, nowMs, (history, newSinceMs) -> {
+            if (exclusions.selectsGroup(history.identity().groupId())) {
+                traffic.add(history, newSinceMs, zones, nowMs);
+            }
+        });
     }
 
     private void skip(long nowMs) {
@@ -152,6 +170,7 @@ public final class Fleet {
         if (sample.failure() == null) {
             admin = new SourceState(sample.timeMs(), null, true);
             cluster.add(exclusions.apply(sample));
+            zones = zones.with(sample.brokers());
             if (!clusterTopics.equals(sample.topicNames()) || clusterTopics.isEmpty()) {
                 clusterTopics = sample.topicNames();
                 topicNames = new TopicNames(clusterTopics, sample.selection().topics());
@@ -217,7 +236,7 @@ public final class Fleet {
                 remaining,
                 skipped,
                 evicted,
-                instances.bytes() + cluster.bytes() + applications.bytes() + brokers.bytes(),
+                instances.bytes() + cluster.bytes() + applications.bytes() + brokers.bytes() + traffic.bytes(),
                 List.copyOf(gaps),
                 replayed && instances.all().isEmpty() ? missingStep(!currentBrokers.isEmpty()) : null);
         return new Snapshot(
@@ -233,7 +252,8 @@ public final class Fleet {
                 cluster.groupIds(),
                 cluster.topicNames(),
                 cluster.clusterId(),
-                cluster.nodes());
+                cluster.nodes(),
+                new Traffic(zones, traffic.totals(readUntilMs(nowMs)), pricePerGb));
     }
 
     private static boolean isStale(SourceState source) {
@@ -308,8 +328,8 @@ public final class Fleet {
         if (isStale(admin) && admin.failure() == null) {
             gaps.add(new Gap(Gap.Kind.UNAVAILABLE, "The last sample of groups and offsets is too old."));
         }
-        if (instances.evicted() + cluster.evicted() > evicted) {
-            evicted = instances.evicted() + cluster.evicted();
+        if (instances.evicted() + cluster.evicted() + traffic.evicted() > evicted) {
+            evicted = instances.evicted() + cluster.evicted() + traffic.evicted();
             lastEvictedMs = nowMs;
         }
         if (evicted > 0 && nowMs - lastEvictedMs <= window.toMillis()) {
@@ -317,6 +337,7 @@ public final class Fleet {
                     Gap.Kind.SKIPPED,
                     "The memory budget is full. Evicted instances (ended ones first): " + instances.evicted()
                             + ". Evicted groups, topics and transactions: " + cluster.evicted()
+                            + ". Evicted traffic counters: " + traffic.evicted()
                             + ". Raise the heap (-Xmx)."));
         }
         if (skipped > 0 && nowMs - lastSkippedMs <= window.toMillis()) {

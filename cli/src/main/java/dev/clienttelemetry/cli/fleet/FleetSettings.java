@@ -14,9 +14,21 @@ import java.util.function.Predicate;
  * @param window how long the history of instances, members and offsets is kept
  * @param maxBytes the budget for the estimated size of the model
  * @param keepsMetrics selects the records of which all metrics are kept, not only the signals
+ * @param clientZones the zones of the clients' addresses
+ * @param pricePerGb the price of 10<sup>9</sup> bytes that cross zones; NaN if the user has given none
  */
-public record FleetSettings(Duration window, long maxBytes, Predicate<TelemetryRecord> keepsMetrics) {
+public record FleetSettings(
+        Duration window,
+        long maxBytes,
+        Predicate<TelemetryRecord> keepsMetrics,
+        ZonesFile clientZones,
+        double pricePerGb) {
     public static final Duration DEFAULT_WINDOW = Duration.ofMinutes(10);
+
+    /** Creates settings without a zones file and without a price. */
+    public FleetSettings(Duration window, long maxBytes, Predicate<TelemetryRecord> keepsMetrics) {
+        this(window, maxBytes, keepsMetrics, ZonesFile.NONE, Double.NaN);
+    }
 
     /** Returns settings that keep only signals, in at most 45 % of the heap. Snapshots and buffers need the rest. */
     public static FleetSettings of(Duration window) {
@@ -24,6 +36,10 @@ public record FleetSettings(Duration window, long maxBytes, Predicate<TelemetryR
     }
 
     public FleetSettings keepingMetrics(Predicate<TelemetryRecord> records) {
-        return new FleetSettings(window, maxBytes, records);
+        return new FleetSettings(window, maxBytes, records, clientZones, pricePerGb);
+    }
+
+    public FleetSettings withTraffic(ZonesFile zones, double price) {
+        return new FleetSettings(window, maxBytes, keepsMetrics, zones, price);
     }
 }

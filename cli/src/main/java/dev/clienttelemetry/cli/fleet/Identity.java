@@ -11,6 +11,7 @@ import java.util.Map;
 /**
  * Says who an instance is, by its last push.
  *
+ * @param rack the pushed {@code client.rack}
  * @param kinds a bit for the ordinal of each {@link ClientKind} whose metrics it pushed
  * @param nodeId the broker that received the push, -1 if unknown
  * @param pushIntervalMs 0 if the broker does not report it
@@ -20,6 +21,7 @@ record Identity(
         ApplicationId application,
         String groupId,
         String transactionalId,
+        String rack,
         int kinds,
         int nodeId,
         int pushIntervalMs) {
@@ -28,7 +30,7 @@ record Identity(
     }
 
     long bytes() {
-        long bytes = 256 + Texts.bytes(application.name(), groupId, transactionalId);
+        long bytes = 256 + Texts.bytes(application.name(), groupId, transactionalId, rack);
         for (String value : labels.values()) {
             bytes += Texts.bytes(value);
         }

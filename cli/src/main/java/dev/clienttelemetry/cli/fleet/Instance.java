@@ -97,6 +97,11 @@ public final class Instance {
         return history.identity().transactionalId();
     }
 
+    /** Returns the client's {@code client.rack}, or an empty string if it pushes none. */
+    public String rack() {
+        return history.identity().rack();
+    }
+
     /** Returns the distinct member ids in the retained pushes, oldest first. */
     public List<String> memberIds() {
         return history.memberIds();

@@ -32,6 +32,7 @@ final class Instances {
     private long bytes;
     private long pushes;
     private long evicted;
+    private long lastEvictionMs;
 
     /** A history, with the state that its last record reported. */
     record Entry(String id, PushHistory history, State reported, long bytes) {
@@ -53,6 +54,16 @@ final class Instances {
         }
     }
 
+    /** Is told of each push that extends or starts a history. */
+    interface Listener {
+        /**
+         * Receives the history that ends with the push.
+         *
+         * @param newSinceMs no earlier push had a counter whose sequence started at or after this time
+         */
+        void pushed(PushHistory history, long newSinceMs);
+    }
+
     Instances(FleetSettings settings, long maxBytes) {
         this.settings = settings;
         this.maxBytes = maxBytes;
@@ -69,7 +80,7 @@ final class Instances {
         }
     }
 
-    void add(TelemetryRecord record, Reading reading, long nowMs) {
+    void add(TelemetryRecord record, Reading reading, long nowMs, Listener listener) {
         Entry entry = entries.get(record.key());
         if (record.isEnd()) {
             if (entry != null) {
@@ -85,6 +96,9 @@ final class Instances {
         PushHistory history = new PushHistory(
                 previous, record, reading, retention, settings.keepsMetrics().test(record));
         pushes++;
+        // An instance without an entry may have pushed before it was evicted or expired.
+        long forgottenMs = Math.max(lastEvictionMs, record.receivedMs() - retention.windowMs());
+        listener.pushed(history, entry == null ? forgottenMs : entry.lastMs());
         put(new Entry(record.key(), history, record.terminating() ? State.TERMINATED : State.ACTIVE, history.bytes()));
         if (bytes > maxBytes) {
             evict(nowMs);
@@ -115,6 +129,7 @@ final class Instances {
 
     /** Frees a tenth of the budget, so that sorting is rare. */
     private void evict(long nowMs) {
+        lastEvictionMs = nowMs;
         Iterator<Entry> victims = evictionOrder(nowMs).iterator();
         while (bytes > maxBytes - maxBytes / 10) {
             remove(victims.next());

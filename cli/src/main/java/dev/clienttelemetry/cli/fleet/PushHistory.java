@@ -39,6 +39,7 @@ final class PushHistory {
                 same == null ? record.application() : same.application(),
                 reading.groupId().isEmpty() && previous != null ? previous.identity.groupId() : reading.groupId(),
                 reading.transactionalId(),
+                reading.rack(),
                 reading.kinds() | (previous == null ? 0 : previous.identity.kinds()),
                 record.nodeId(),
                 record.pushIntervalMs());
@@ -143,6 +144,19 @@ final class PushHistory {
     double pushed(SeriesKey key) {
         int index = last().indexOf(key);
         return index < 0 ? Double.NaN : pushedValues[index];
+    }
+
+    /**
+     * Returns how much the last push added to one of its counters.
+     *
+     * @param newSinceMs the first value of a counter is an increase only if its sequence started at or after this time
+     */
+    double lastIncrease(SeriesKey key, long newSinceMs) {
+        Series totals = series(key);
+        if (totals.size() > 1) {
+            return last().value(key) - totals.value(totals.size() - 2);
+        }
+        return startTimes[last().indexOf(key)] / 1_000_000 >= newSinceMs ? pushed(key) : 0;
     }
 
     Series series(SeriesKey key) {

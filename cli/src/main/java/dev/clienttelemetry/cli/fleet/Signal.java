@@ -19,6 +19,7 @@ public enum Signal {
     TOPIC_BYTES_SENT(Prefix.PRODUCER + "topic.byte.total", Form.COUNTER_BY_TOPIC),
     TOPIC_ERRORS(Prefix.PRODUCER + "topic.record.error.total", Form.COUNTER_BY_TOPIC),
     NODE_LATENCY(Prefix.PRODUCER + "node.request.latency.avg", Form.BY_NODE),
+    NODE_BYTES_SENT(Prefix.PRODUCER + "node.outgoing.byte.total", Form.COUNTER_BY_NODE),
     COMPRESSION_RATE(Prefix.PRODUCER + "compression.rate.avg", Form.PLAIN),
     PRODUCER_BYTES(Prefix.PRODUCER + "outgoing.byte.total", Form.COUNTER),
     BUFFER_EXHAUSTED(Prefix.PRODUCER + "buffer.exhausted.total", Form.COUNTER),
@@ -39,6 +40,8 @@ public enum Signal {
     LEAD(Prefix.FETCH + "records.lead", Form.BY_PARTITION),
     TOPIC_RECORDS_CONSUMED(Prefix.FETCH + "records.consumed.total", Form.COUNTER_BY_TOPIC),
     TOPIC_BYTES_CONSUMED(Prefix.FETCH + "bytes.consumed.total", Form.COUNTER_BY_TOPIC),
+    /** Share consumers push this name too. */
+    NODE_BYTES_RECEIVED(Prefix.CONSUMER + "node.incoming.byte.total", Form.COUNTER_BY_NODE),
     CONSUMER_FAILED_AUTH(Prefix.CONSUMER + "failed.authentication.total", Form.COUNTER),
     CONSUMER_FAILED_REAUTH(Prefix.CONSUMER + "failed.reauthentication.total", Form.COUNTER),
     POLL_INTERVAL_MAX(Prefix.CONSUMER + "time.between.poll.max", Form.PLAIN),
@@ -90,6 +93,8 @@ public enum Signal {
         COUNTER_SUM,
         /** A counter for each topic. */
         COUNTER_BY_TOPIC,
+        /** A counter for each broker. */
+        COUNTER_BY_NODE,
         /** A value for each partition. */
         BY_PARTITION,
         /** A value for each broker. */
@@ -113,7 +118,10 @@ public enum Signal {
 
     /** Returns whether this is a counter. */
     public boolean isCounter() {
-        return form == Form.COUNTER || form == Form.COUNTER_BY_TOPIC || form == Form.COUNTER_SUM;
+        return form == Form.COUNTER
+                || form == Form.COUNTER_BY_TOPIC
+                || form == Form.COUNTER_BY_NODE
+                || form == Form.COUNTER_SUM;
     }
 
     Form form() {

@@ -37,11 +37,13 @@ final class SignalReader {
     private static final byte[] MEMBER_ID = utf8("group_member_id");
     private static final byte[] LIBRDKAFKA_MEMBER_ID = utf8("member_id");
     private static final byte[] TRANSACTIONAL_ID = utf8("transactional_id");
+    private static final byte[] RACK = utf8("client_rack");
     private static final byte[] TOPIC = utf8("topic");
     private static final byte[] PARTITION = utf8("partition");
     private static final byte[] NODE_ID = utf8("node_id");
     private static final byte[] LIBRDKAFKA_NODE_ID = utf8("node.id");
     private static final String NODE_PREFIX = "node-";
+    private static final String COORDINATOR_PREFIX = "node-+";
 
     private final MetricFilter filter = new MetricFilter(this::keeps);
     private final PushReader reader = new PushReader();
@@ -59,7 +61,8 @@ final class SignalReader {
     record Point(SeriesKey key, double value, long startTime, boolean delta) {}
 
     /** The content of a push. The points are sorted by key, and each key occurs once. */
-    record Reading(String groupId, String memberId, String transactionalId, int kinds, List<Point> points) {}
+    record Reading(
+            String groupId, String memberId, String transactionalId, String rack, int kinds, List<Point> points) {}
 
     private static Name[] names() {
         Name[] names = new Name[SLOTS];
@@ -125,6 +128,7 @@ final class SignalReader {
         String groupId = "";
         String memberId = "";
         String transactionalId = "";
+        String rack = "";
         for (PushedResource resource : push.resources()) {
             AttributeReader attributes = resource.attributes();
             while (attributes.next()) {
@@ -135,11 +139,13 @@ final class SignalReader {
                     memberId = text(attributes);
                 } else if (key.is(TRANSACTIONAL_ID)) {
                     transactionalId = text(attributes);
+                } else if (key.is(RACK)) {
+                    rack = text(attributes);
                 }
             }
         }
         // The Java client trims its settings, but pushes them as they were written.
-        return new Reading(groupId.trim(), memberId, transactionalId.trim(), kinds, points);
+        return new Reading(groupId.trim(), memberId, transactionalId.trim(), rack.trim(), kinds, points);
     }
 
     private static void readPoints(PushedMetric metric, Signal signal, List<Point> points) {
@@ -168,12 +174,18 @@ final class SignalReader {
             case COUNTER_SUM, THREAD -> SeriesKey.of(signal);
             case COUNTER_BY_TOPIC -> topic.isEmpty() ? null : new SeriesKey(signal, topic, -1);
             case BY_PARTITION -> topic.isEmpty() || number < 0 ? null : new SeriesKey(signal, topic, number);
-            case BY_NODE -> number < 0 ? null : new SeriesKey(signal, "", number);
+            case BY_NODE, COUNTER_BY_NODE -> number < 0 ? null : new SeriesKey(signal, "", number);
         };
     }
 
-    /** Parses a partition or node id, which Java writes as {@code node-1}. Bootstrap connections have negative ids. */
+    /**
+     * Parses a partition or node id, which Java writes as {@code node-1}. The result is negative for a bootstrap connection, and for
+     * the connection to a group coordinator, which Kafka 4.4 calls {@code node-+1}.
+     */
     private static int number(String text) {
+        if (text.startsWith(COORDINATOR_PREFIX)) {
+            return -1;
+        }
         try {
             return Integer.parseInt(text, text.startsWith(NODE_PREFIX) ? NODE_PREFIX.length() : 0, text.length(), 10);
         } catch (NumberFormatException e) {

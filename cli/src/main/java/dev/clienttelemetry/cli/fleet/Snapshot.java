@@ -40,4 +40,5 @@ public record Snapshot(
         Set<String> groupIds,
         Set<String> topicNames,
         String clusterId,
-        Map<Integer, BrokerSample> nodes) {}
+        Map<Integer, BrokerSample> nodes,
+        Traffic traffic) {}

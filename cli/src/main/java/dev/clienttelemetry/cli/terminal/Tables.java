@@ -15,11 +15,14 @@ import dev.clienttelemetry.cli.view.InstanceRow;
 import dev.clienttelemetry.cli.view.SoftwareRow;
 import dev.clienttelemetry.cli.view.TopicRow;
 import dev.clienttelemetry.cli.view.TopicRow.Flow;
+import dev.clienttelemetry.cli.view.TrafficRow;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -161,6 +164,33 @@ public record Tables(int width, long nowMs) {
 
     private static Flow withoutApplication(double recordsPerSecond) {
         return new Flow("", "", "", recordsPerSecond, Double.NaN, Double.NaN, Double.NaN, false);
+    }
+
+    public List<String> traffic(List<TrafficRow> rows) {
+        return new TextTable<TrafficRow>()
+                .name("APPLICATION", trafficNames(rows))
+                .number("PRODUCED B/S", TrafficRow::producedBytesPerSecond)
+                .number("CONSUMED B/S", TrafficRow::consumedBytesPerSecond)
+                .right(
+                        "NO ZONE B/S",
+                        row -> row.unknownZoneBytesPerSecond() > 0
+                                ? Words.compact(row.unknownZoneBytesPerSecond())
+                                : "-")
+                .right(
+                        "CROSS-ZONE",
+                        row -> Double.isNaN(row.crossZoneShare()) ? "-" : Words.percent(row.crossZoneShare()))
+                .number("GB/DAY", TrafficRow::crossZoneGbPerDay)
+                .number("COST/MONTH", TrafficRow::costPerMonth)
+                .whole("REASON", row -> Objects.toString(row.reason(), ""))
+                .hideFirst("REASON", "NO ZONE B/S")
+                .lines(rows, width);
+    }
+
+    /** Returns the name of each row, with the principal if several rows have that name. The text is not escaped. */
+    public static Function<TrafficRow, String> trafficNames(List<TrafficRow> rows) {
+        Map<String, Long> uses =
+                rows.stream().collect(Collectors.groupingBy(TrafficRow::application, Collectors.counting()));
+        return row -> row.application() + (uses.getOrDefault(row.application(), 0L) > 1 ? " " + row.principal() : "");
     }
 
     public List<String> software(List<SoftwareRow> rows) {

@@ -68,6 +68,11 @@ public final class Field<T> {
                 name, number, texts, Stream.of(values).map(Object::toString).toList());
     }
 
+    /** Returns this field for rows that contain a row of this field's type. */
+    <R> Field<R> within(Function<R, T> part) {
+        return new Field<>(name, isNumber() ? row -> number(part.apply(row)) : null, part.andThen(texts), choices);
+    }
+
     /** Rejects a value that no row can have, because a typing error would hide all rows. */
     void requirePossible(String value) {
         if (!choices.isEmpty() && !choices.contains(value)) {

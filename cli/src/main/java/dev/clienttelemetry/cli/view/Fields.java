@@ -9,7 +9,7 @@ import dev.clienttelemetry.core.client.Software;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The fields of {@code top --where} and {@code --sort}. */
+/** The fields of {@code --where} and {@code --sort}. */
 public final class Fields {
     public static final List<Field<ApplicationRow>> APPLICATION = withCommon(List.of(
             Field.number("instances", ApplicationRow::instances),
@@ -33,6 +33,22 @@ public final class Fields {
             Field.text("group_id", InstanceRow::groupId),
             Field.text("client_software_name", InstanceRow::clientSoftwareName),
             Field.text("client_software_version", InstanceRow::clientSoftwareVersion)));
+
+    /** Has the fields of applications too, except for those that need the doctor. */
+    public static final List<Field<TrafficRow>> TRAFFIC = Stream.concat(
+                    Stream.<Field<TrafficRow>>of(
+                            Field.number("produced_bytes_per_second", TrafficRow::producedBytesPerSecond),
+                            Field.number("consumed_bytes_per_second", TrafficRow::consumedBytesPerSecond),
+                            Field.number("cross_zone_bytes_per_second", TrafficRow::crossZoneBytesPerSecond),
+                            Field.number("unknown_zone_bytes_per_second", TrafficRow::unknownZoneBytesPerSecond),
+                            Field.number("cross_zone_share", TrafficRow::crossZoneShare),
+                            Field.number("cross_zone_gb_per_day", TrafficRow::crossZoneGbPerDay),
+                            Field.number("cost_per_month", TrafficRow::costPerMonth),
+                            Field.text("reason", TrafficRow::reason).oneOf(TrafficReason.values())),
+                    APPLICATION.stream()
+                            .filter(field -> !List.of("severity", "findings").contains(field.name()))
+                            .map(field -> field.within(TrafficRow::described)))
+            .toList();
 
     private Fields() {}
 

@@ -22,7 +22,8 @@ final class Api {
             "resolved", evaluation -> evaluation.diagnosis().resolved(),
             "applications", evaluation -> evaluation.view().applications(),
             "instances", evaluation -> evaluation.view().instances(),
-            "topics", evaluation -> evaluation.view().topics());
+            "topics", evaluation -> evaluation.view().topics(),
+            "traffic", evaluation -> evaluation.traffic().rows());
 
     private Api() {}
 
@@ -31,7 +32,9 @@ final class Api {
         if (rows == null) {
             return json(
                     404,
-                    Map.of("error", "the path must end with findings, resolved, applications, instances or topics"));
+                    Map.of(
+                            "error",
+                            "the path must end with findings, resolved, applications, instances, topics or traffic"));
         }
         if (evaluation == null) {
             return json(503, Map.of("error", "the console is still replaying the telemetry topic"));

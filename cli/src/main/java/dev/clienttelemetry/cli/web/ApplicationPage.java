@@ -75,6 +75,7 @@ final class ApplicationPage {
                 .add(Charts.lastHour(evaluation, application, findings))
                 .add(partitions(evaluation, application, findings).render(location))
                 .add(new FlowPicture(evaluation, location).of(application.id()))
+                .add(TrafficPage.card(evaluation, location, application.id()))
                 .add(Tables.instances(instances).render(location))
                 .add(new FindingList(evaluation, location)
                         .renderResolved(finding -> finding.applications().contains(row.application())));

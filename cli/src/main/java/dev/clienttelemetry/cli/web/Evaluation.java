@@ -12,6 +12,7 @@ import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.cli.view.TrafficView;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ final class Evaluation {
     private final Snapshot snapshot;
     private final Diagnosis diagnosis;
     private final FleetView view;
+    private final TrafficView traffic;
     private final List<ApplicationRow> applications;
     private final List<TopicRow> topics;
     private final SearchPage.Index search;
@@ -49,6 +51,7 @@ final class Evaluation {
         this.snapshot = snapshot;
         this.diagnosis = diagnosis;
         view = new FleetView(snapshot, diagnosis.findings());
+        traffic = new TrafficView(view);
         search = new SearchPage.Index(view);
         applicationsByName = view.applications().stream().collect(Collectors.groupingBy(ApplicationRow::application));
         for (TopicRow topic : view.topics()) {
@@ -91,6 +94,10 @@ final class Evaluation {
 
     FleetView view() {
         return view;
+    }
+
+    TrafficView traffic() {
+        return traffic;
     }
 
     SearchPage.Index search() {

@@ -74,6 +74,7 @@ final class Frame {
                         tab("", "Overview", location),
                         tab("findings", "Findings", location),
                         tab("topics", "Topics", location),
+                        tab("traffic", "Traffic", location),
                         tab("software", "Software", location)),
                 tag("form", search).attr("role", "search").attr("action", "search"),
                 tag(

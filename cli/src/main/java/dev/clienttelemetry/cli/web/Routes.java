@@ -60,6 +60,7 @@ final class Routes {
             case "instance" -> InstancePage.of(evaluation, location);
             case "topics" -> TopicPages.all(evaluation, location);
             case "topic" -> TopicPages.one(evaluation, location);
+            case "traffic" -> TrafficPage.of(evaluation, location);
             case "software" -> SoftwarePage.of(evaluation, location);
             case "search" -> SearchPage.of(evaluation, location);
             default -> Page.notFound("There is no such page.");

@@ -245,7 +245,9 @@ class ExportIT {
             Path dashboard = Path.of("../examples/grafana", naming, "overview.json");
             assertThat(Json.mapper().readTree(dashboard.toFile()).findValuesAsText("expr"))
                     .filteredOn(expression -> expression.contains("client_metrics"))
-                    .hasSize(3)
+                    // This broker has no rack, so TrafficIT runs the query of cross-zone traffic.
+                    .filteredOn(expression -> !expression.contains("label_replace"))
+                    .hasSize(4)
                     .allSatisfy(expression -> {
                         String selecting = expression
                                 .replace("$cluster", broker.clusterId())

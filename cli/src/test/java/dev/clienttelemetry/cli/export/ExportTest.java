@@ -21,6 +21,7 @@ import dev.clienttelemetry.cli.fleet.Fleet;
 import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.Samples;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.fleet.ZonedFleet;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.Gap;
@@ -325,6 +326,24 @@ class ExportTest {
                         .singleElement()
                         .asString()
                         .contains(metric.name().equals(metric.scrapedName()) ? "the same" : "`" + metric.name() + "`"));
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void otlpHasTheTrafficCounter() {
+        ZonedFleet zoned = new ZonedFleet();
+        zoned.producer("shop", 0, 7).rack("az1");
+        snapshot = zoned.run(2);
+
+        try (OtlpExport export = export(Map.of(ENDPOINT, address))) {
+            await().until(() -> !points("client_metrics.traffic.bytes").isEmpty());
+        }
+
+        ReceivedPoint point = points("client_metrics.traffic.bytes").get(0);
+        assertThat(point.value()).isEqualTo(70);
+        assertThat(point.attributes())
+                .containsOnlyKeys("client_application", "direction", "client_zone", "broker_zone")
+                .containsValues("shop", "produced", "az1", "az2");
     }
 
     @Test

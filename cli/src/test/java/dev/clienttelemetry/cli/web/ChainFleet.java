@@ -14,6 +14,7 @@ import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
@@ -121,7 +122,10 @@ final class ChainFleet {
                 List.copyOf(topics.values()),
                 List.of(),
                 List.of(),
-                null));
+                null)
+                .withBrokers(Stream.of(1, 2)
+                        .map(id -> new BrokerSample(id, "kafka-" + id, 9092, "euw1-az" + id))
+                        .toList()));
         return fleet.snapshot(timeMs);
     }
 
@@ -170,6 +174,9 @@ final class ChainFleet {
                                 .resource("group_id", name(application))
                                 .resource("group_member_id", "member-" + application)
                                 .gauge("org.apache.kafka.consumer.last.poll.seconds.ago", 0)
+                                .resource("client_rack", application % 2 == 0 ? "" : "euw1-az1")
+                                .with(Signal.NODE_BYTES_RECEIVED, 900.0 * records, "node_id", "node-1")
+                                .with(Signal.NODE_BYTES_RECEIVED, 800.0 * records, "node_id", "node-2")
                                 .with(Signal.TOPIC_RECORDS_CONSUMED, records, "topic", input(application))
                                 .bytes()));
     }

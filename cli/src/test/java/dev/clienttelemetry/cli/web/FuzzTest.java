@@ -17,6 +17,7 @@ import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
@@ -27,6 +28,7 @@ import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.cli.view.TrafficView;
 import dev.clienttelemetry.core.label.Label;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -172,7 +174,8 @@ class FuzzTest {
         PushBytes push = (habit.nextBoolean() ? PushBytes.delta(nowMs - 1000, nowMs) : PushBytes.cumulative(1, nowMs))
                 .resource("group_id", name.get())
                 .resource("group_member_id", "m" + chooser.nextInt(4))
-                .resource("transactional_id", name.get());
+                .resource("transactional_id", name.get())
+                .resource("client_rack", name.get());
         Records records = Records.of(instance, name.get())
                 .with(Label.PRINCIPAL, name.get())
                 .with(Label.CLIENT_SOFTWARE_VERSION, chooser.nextBoolean() ? "3.7.0" : name.get())
@@ -244,7 +247,8 @@ class FuzzTest {
                 nowMs - random.nextInt(900_000),
                 900_000,
                 List.of(partition(random)));
-        return new ClusterSample(nowMs, Set.of(NAMES), groups, Set.of(TOPICS), topics, List.of(open), List.of(), null);
+        return new ClusterSample(nowMs, Set.of(NAMES), groups, Set.of(TOPICS), topics, List.of(open), List.of(), null)
+                .withBrokers(List.of(new BrokerSample(0, "kafka", 1, "a"), new BrokerSample(1, "kafka", 2, "b")));
     }
 
     private GroupSample group(String id, Random habit) {
@@ -295,6 +299,7 @@ class FuzzTest {
         lines.addAll(tables.instances(view.instances()));
         lines.addAll(tables.topics(view.topics()));
         lines.addAll(tables.software(view.software()));
+        lines.addAll(tables.traffic(new TrafficView(view).rows()));
         view.groups().forEach(group -> lines.addAll(tables.partitions(group.partitions())));
         view.snapshot().instances().values().forEach(instance -> lines.addAll(tables.metrics(instance.metrics())));
         lines.add(Json.line(List.of(view.groups(), view.software())));
@@ -303,8 +308,9 @@ class FuzzTest {
 
     private void renderPages(Evaluation evaluation) throws IOException {
         List<Location> pages = new ArrayList<>();
-        Stream.of("", "topics", "software", "findings", "metrics").forEach(path -> pages.add(Location.of(path)));
-        Stream.of("findings", "resolved", "applications", "instances", "topics")
+        Stream.of("", "topics", "traffic", "software", "findings", "metrics")
+                .forEach(path -> pages.add(Location.of(path)));
+        Stream.of("findings", "resolved", "applications", "instances", "topics", "traffic")
                 .forEach(collection -> pages.add(Location.of("api/v1/" + collection)));
         pages.add(Location.of("search").with("q", "a"));
         FleetView view = evaluation.view();

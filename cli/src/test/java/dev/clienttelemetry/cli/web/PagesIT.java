@@ -36,6 +36,7 @@ class PagesIT {
             "instance?id=" + Records.id(3),
             "topics",
             "topic?name=checkout.events",
+            "traffic",
             "software",
             "search?q=billing");
 
