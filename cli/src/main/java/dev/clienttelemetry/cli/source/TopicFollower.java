@@ -85,7 +85,12 @@ final class TopicFollower implements AutoCloseable {
         } catch (InterruptException e) {
             throw e;
         } catch (RuntimeException e) {
-            close();
+            if (e instanceof UnknownTopicOrPartitionException) {
+                // A cluster without the plugin gives this answer forever, and the Admin client works.
+                closeConsumer();
+            } else {
+                close();
+            }
             Gap failure = explain(e);
             return List.of(new TopicStatus(clock.millis(), 0, 0, failure));
         }
