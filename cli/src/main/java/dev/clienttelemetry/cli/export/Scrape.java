@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.StringJoiner;
+import java.util.Map;
 
 /**
  * Streams the metrics in Prometheus' text format. Prometheus' own library needs all points in memory, and a few slow
@@ -21,12 +21,13 @@ public final class Scrape {
 
     /** Writes all metrics that have points. The stream should be buffered. */
     public static void write(Reading reading, OutputStream out) throws IOException {
+        StringBuilder buffer = new StringBuilder();
         try {
             for (Metric metric : Metric.ALL) {
                 if (metric.points(reading).findAny().isPresent()) {
                     writeLine(out, "# HELP " + metric.scrapedName() + " " + metric.help());
                     writeLine(out, "# TYPE " + metric.scrapedName() + (metric.counter() ? " counter" : " gauge"));
-                    metric.points(reading).forEach(point -> writeLine(out, metric.scrapedName() + text(point)));
+                    metric.points(reading).forEach(point -> writeLine(out, line(buffer, metric, point)));
                 }
             }
         } catch (UncheckedIOException e) {
@@ -34,14 +35,22 @@ public final class Scrape {
         }
     }
 
-    private static String text(Point point) {
-        StringJoiner labels = new StringJoiner(",", "{", "}").setEmptyValue("");
-        point.labels().forEach((name, value) -> labels.add(Metric.scrapedLabel(name) + "=" + quoted(value.toString())));
-        return labels + " " + point.value();
+    private static String line(StringBuilder buffer, Metric metric, Point point) {
+        buffer.setLength(0);
+        buffer.append(metric.scrapedName());
+        char separator = '{';
+        for (Map.Entry<String, Object> label : point.labels().entrySet()) {
+            buffer.append(separator).append(Metric.scrapedLabel(label.getKey())).append("=\"");
+            buffer.append(escaped(label.getValue().toString())).append('"');
+            separator = ',';
+        }
+        return buffer.append(point.labels().isEmpty() ? " " : "} ")
+                .append(point.value())
+                .toString();
     }
 
-    private static String quoted(String value) {
-        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    private static String escaped(String value) {
+        return value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
     }
 
     private static void writeLine(OutputStream out, String line) {

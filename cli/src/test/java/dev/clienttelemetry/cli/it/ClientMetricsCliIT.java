@@ -259,6 +259,18 @@ class ClientMetricsCliIT {
     }
 
     @Test
+    void theConsoleStartsWithASmallHeapThatCanGrowAndTheUserCanOverrideTheDefaults() throws Exception {
+        String print = "-XX:+PrintCommandLineFlags";
+
+        assertThat(start(Map.of("CLIENT_METRICS_OPTS", print), "console", "--help")
+                        .out())
+                .contains("InitialHeapSize=16777216", "MaxHeapSize=1073741824", "TieredStopAtLevel=1");
+        assertThat(start(Map.of("CLIENT_METRICS_OPTS", print + " -Xms2g -Xmx2g -XX:TieredStopAtLevel=4"), "console", "-h")
+                        .out())
+                .contains("InitialHeapSize=2147483648", "MaxHeapSize=2147483648", "TieredStopAtLevel=4");
+    }
+
+    @Test
     void theScriptWorksThroughALinkAndReportsAMissingJar() throws Exception {
         Path link = Files.createSymbolicLink(dir.resolve("linked"), SCRIPT);
         assertThat(start(link, Map.of(), "--version").out()).startsWith("client-metrics 0.");
