@@ -659,7 +659,7 @@
                 <matrix>3.7.2,3.8.1,3.9.2,4.0.2,4.1.2,4.2.2,4.3.1,4.3.2,4.4.0</matrix>
                 <matrix.clients>3.7.2,3.8.0,3.8.1,3.9.1,3.9.2,4.0.0,4.0.1,4.4.0</matrix.clients>
                 <unit.tests.skip>true</unit.tests.skip>
-                <it.test>MatrixIT,ClientVersionsIT</it.test>
+                <it.test>MatrixIT,ClientVersionsIT,LimitedClusterIT</it.test>
                 <matrix.full>true</matrix.full>
             </properties>
         </profile>

@@ -102,6 +102,9 @@
                 <configuration>
                     <testClassesDirectory>target/test-classes</testClassesDirectory>
                     <reportsDirectory>target/failsafe-reports</reportsDirectory>
+                    <systemPropertyVariables>
+                        <matrix.full>${matrix.full}</matrix.full>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>

@@ -104,7 +104,8 @@ final class FleetOptions {
     /**
      * Replays the topic, with progress on a terminal.
      *
-     * @throws ClusterException if the topic cannot be read and the Admin API shows no group either
+     * @throws ClusterException if the topic cannot be read and the Admin API shows no group either. The message has the
+     *     reasons of both sources
      */
     Snapshot load(FleetReader reader) throws ClusterException, InterruptedException {
         Snapshot snapshot;
@@ -115,7 +116,8 @@ final class FleetOptions {
         }
         Gap failure = snapshot.coverage().topic().failure();
         if (failure != null && snapshot.applications().isEmpty()) {
-            List<String> lines = new ArrayList<>(List.of(failure.message()));
+            List<String> lines = new ArrayList<>();
+            snapshot.coverage().gaps().forEach(gap -> lines.add(gap.message()));
             if (failure.kind() != Gap.Kind.UNAVAILABLE) {
                 lines.addAll(missingStep(snapshot, Paragraph.WIDTH));
             }

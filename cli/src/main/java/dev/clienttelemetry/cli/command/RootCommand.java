@@ -69,7 +69,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Exit code: 0 valid, equal or done; 1 a difference, a finding, or something invalid, refused or not found;"
                     + " 2 wrong arguments;"
-                    + " 3 the cluster cannot be reached or denies access; 4 an internal error."
+                    + " 3 the cluster cannot be reached, denies access or does not support subscriptions;"
+                    + " 4 an internal error."
         })
 public final class RootCommand implements Runnable {
     /** The only options that have a default from the environment. */

@@ -226,7 +226,7 @@ public final class Fleet {
         List<Gap> gaps = gaps(nowMs);
         if (cluster.isComplete()) {
             gaps.addAll(HiddenResources.find(
-                    joined.values(), groups, cluster.topicNames(), transactions, admin.lastSuccessMs()));
+                    joined.values(), groups, cluster.topicNames(), transactions, admin.lastSuccessMs(), sampleGaps));
         }
         Coverage coverage = new Coverage(
                 isLoaded(),

@@ -27,7 +27,8 @@ final class HiddenResources {
             Map<String, Group> groups,
             Set<String> topicNames,
             Map<String, Transaction> transactions,
-            long sampleMs) {
+            long sampleMs,
+            List<Gap> sampleGaps) {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> transactionalIds = new TreeSet<>();
         SortedSet<String> topics = new TreeSet<>();
@@ -48,6 +49,13 @@ final class HiddenResources {
                 transactionalIds.add(instance.transactionalId());
             }
         }
+        // A cluster that has no API to list a kind of resource omits it whatever the permissions are.
+        if (has(sampleGaps, Gap.Kind.NO_GROUP_LISTING)) {
+            groupIds.clear();
+        }
+        if (has(sampleGaps, Gap.Kind.NO_TRANSACTION_LISTING)) {
+            transactionalIds.clear();
+        }
         groups.values().forEach(group -> topics.addAll(group.unknownTopics()));
         topics.removeAll(topicNames);
         List<Gap> gaps = new ArrayList<>();
@@ -56,6 +64,10 @@ final class HiddenResources {
         add(gaps, Gap.Kind.DENIED, "the offsets", "topic", topics);
         add(gaps, Gap.Kind.HIDDEN, "the transactions", "transactional id", transactionalIds);
         return gaps;
+    }
+
+    private static boolean has(List<Gap> gaps, Gap.Kind kind) {
+        return gaps.stream().anyMatch(gap -> gap.kind() == kind);
     }
 
     private static void add(List<Gap> gaps, Gap.Kind kind, String subject, String resource, SortedSet<String> names) {

@@ -14,6 +14,8 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how far this machine's clock is ahead of the cluster's. Sources add that to the cluster's timestamps, so that all
@@ -56,9 +58,7 @@ final class ClusterClock {
             return;
         }
         // Checking first keeps a denial out of the brokers' audit log.
-        Set<AclOperation> allowed =
-                Connection.get(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
-                        .authorizedOperations());
+        Set<AclOperation> allowed = authorizedOperations(admin);
         askedMs = millis();
         answered = false;
         if (allowed == null || !allowed.contains(AclOperation.DESCRIBE)) {
@@ -80,6 +80,16 @@ final class ClusterClock {
             throw e;
         } catch (KafkaException e) {
             // For example, a cluster with ZooKeeper has no quorum.
+        }
+    }
+
+    /** Returns null if the cluster does not report them. Such a cluster is too old to have a quorum, or is not Apache Kafka. */
+    private static @Nullable Set<AclOperation> authorizedOperations(Admin admin) {
+        try {
+            return Connection.get(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
+                    .authorizedOperations());
+        } catch (UnsupportedVersionException e) {
+            return null;
         }
     }
 

@@ -31,6 +31,7 @@ import org.apache.kafka.clients.admin.ListGroupsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsResult;
+import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
@@ -112,9 +113,10 @@ final class ClusterSampler implements AutoCloseable {
         int timeoutMs = connection.requestTimeoutMs();
         PartialResults results = new PartialResults((long) REQUEST_TIMEOUTS * timeoutMs);
         clock.note().ifPresent(results::add);
-        Set<String> listedTopics = Connection.get(
-                admin.listTopics(results.timed(new ListTopicsOptions())).names());
-        knownTopics.addAll(listedTopics);
+        Map<String, TopicListing> topicListing = Connection.get(
+                admin.listTopics(results.timed(new ListTopicsOptions().listInternal(true)))
+                        .namesToListings());
+        Set<String> listedTopics = topicListing.keySet();
         ListTransactionsResult transactionListing =
                 admin.listTransactions(new ListTransactionsOptions().timeoutMs(timeoutMs));
         ListGroupsResult groupListing = admin.listGroups(new ListGroupsOptions().timeoutMs(timeoutMs));
@@ -155,6 +157,11 @@ final class ClusterSampler implements AutoCloseable {
         malformedGroups.retainAll(knownGroups.keySet());
 
         long timeMs = clock.millis();
+        // Kafka's internal topics are of interest only if a group consumes them, as some monitoring tools do.
+        Set<String> consumed = topicsOf(groups, List.of());
+        topicListing.values().stream()
+                .filter(topic -> !topic.isInternal() || consumed.contains(topic.name()))
+                .forEach(topic -> knownTopics.add(topic.name()));
         Set<String> used = topicsOf(groups, transactions);
         boolean onlyUsed = request.focus() != null && !request.describeProducers();
         Map<Boolean, Set<String>> topicsByDue = knownTopics.stream()
@@ -215,7 +222,10 @@ final class ClusterSampler implements AutoCloseable {
             }
         }
         Collection<Throwable> failures = Connection.get(listing.errors());
+        PartialResults.anyUnsupported(failures)
+                .ifPresent(failure -> results.add(Gap.unsupported(Gap.Kind.NO_GROUP_LISTING, "groups", failure)));
         failures.stream()
+                .filter(failure -> !PartialResults.isUnsupported(failure))
                 .filter(failure -> !(isBrokerSilent && failure instanceof TimeoutException))
                 .forEach(failure -> results.failed("the groups of a broker", failure));
         return new Listing(states, failures.isEmpty());
@@ -236,6 +246,8 @@ final class ClusterSampler implements AutoCloseable {
         failures.forEach((broker, failure) -> {
             if (failure instanceof TimeoutException) {
                 silent.add(broker);
+            } else if (PartialResults.isUnsupported(failure)) {
+                results.add(Gap.unsupported(Gap.Kind.NO_TRANSACTION_LISTING, "transactions", failure));
             } else {
                 results.failed("the transactions of broker " + broker, failure);
             }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.source;
 
+import dev.clienttelemetry.core.message.Causes;
+
 /**
  * Names something that could not be read.
  *
@@ -20,14 +22,30 @@ public record Gap(Kind kind, String message) {
         NO_TOPIC,
         /** The telemetry topic does not exist, and the brokers do not accept telemetry. */
         NO_PLUGIN,
-        /** The brokers are older than Kafka 3.7, or use ZooKeeper. */
+        /** The cluster lacks an API, for example client telemetry before Kafka 3.7 or with ZooKeeper. */
         UNSUPPORTED,
+        /** The cluster lacks the API that lists groups. */
+        NO_GROUP_LISTING,
+        /** The cluster lacks the API that lists transactions. */
+        NO_TRANSACTION_LISTING,
         /** Records were invalid, or did not fit into memory. */
         SKIPPED,
         /** Only pushes name a resource. The principal may lack a permission, or the pushes may be wrong. */
         HIDDEN,
         /** The clock of this machine differs from the cluster's. */
         CLOCK
+    }
+
+    /**
+     * Returns the note that the cluster lacks an API, or the version of it that is needed.
+     *
+     * @param subject what the request would have read
+     */
+    static Gap unsupported(Kind kind, String subject, Throwable failure) {
+        return new Gap(
+                kind,
+                "The cluster does not support the request that reads " + subject + " (" + Causes.text(failure)
+                        + "). The checks that need this data are skipped.");
     }
 
     /** Returns whether a read failed. */

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
  * Keeps the deadline of one sample, and collects the successful parts of its batched requests, with one gap for each request
@@ -64,14 +66,21 @@ final class PartialResults {
     }
 
     <K> void failed(String subject, Map<K, KafkaException> failures, Consumer<K> deleted) {
-        SortedMap<String, KafkaException> byName = new TreeMap<>();
+        SortedMap<String, KafkaException> unreadable = new TreeMap<>();
+        // These are reported separately, so that the note about one broker cannot hide the failure of another.
+        SortedMap<String, KafkaException> unsupported = new TreeMap<>();
         failures.forEach((key, failure) -> {
             if (isDeleted(failure)) {
                 deleted.accept(key);
             } else {
-                byName.put(key.toString(), failure);
+                (isUnsupported(failure) ? unsupported : unreadable).put(key.toString(), failure);
             }
         });
+        addFirst(subject, unreadable);
+        addFirst(subject, unsupported);
+    }
+
+    private void addFirst(String subject, SortedMap<String, KafkaException> byName) {
         if (!byName.isEmpty()) {
             failed(
                     subject + " " + Quoted.text(byName.firstKey())
@@ -111,14 +120,27 @@ final class PartialResults {
                 || failure instanceof TransactionalIdNotFoundException;
     }
 
+    /** Returns whether a request failed because the broker lacks its API, or has only versions that are too old. */
+    static boolean isUnsupported(Throwable failure) {
+        return failure instanceof UnsupportedVersionException;
+    }
+
     void failed(String subject, Throwable failure) {
-        gaps.add(
-                failure instanceof AuthorizationException
-                        ? new Gap(
-                                Gap.Kind.DENIED,
-                                "Cannot read " + subject
-                                        + ": the principal needs DESCRIBE on groups, topics and transactional ids.")
-                        : new Gap(Gap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + Causes.text(failure)));
+        if (isUnsupported(failure)) {
+            gaps.add(Gap.unsupported(Gap.Kind.UNSUPPORTED, subject, failure));
+        } else if (failure instanceof AuthorizationException) {
+            gaps.add(new Gap(
+                    Gap.Kind.DENIED,
+                    "Cannot read " + subject
+                            + ": the principal needs DESCRIBE on groups, topics and transactional ids."));
+        } else {
+            gaps.add(new Gap(Gap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + Causes.text(failure)));
+        }
+    }
+
+    /** Returns one of the failures that are due to a missing API, if there is any. */
+    static <T extends Throwable> Optional<T> anyUnsupported(Collection<T> failures) {
+        return failures.stream().filter(PartialResults::isUnsupported).findFirst();
     }
 
     void add(Gap gap) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -150,7 +151,13 @@ final class TopicFollower implements AutoCloseable {
 
     private List<TopicPartition> answering(Admin client, Map<TopicPartition, OffsetSpec> partitions) {
         ListOffsetsOptions options = new ListOffsetsOptions().timeoutMs(connection.requestTimeoutMs());
-        return PartialResults.optional(TopicSampler.listOffsets(client, partitions, options)).keySet().stream()
+        Map<TopicPartition, KafkaException> failures = new HashMap<>();
+        var answers = PartialResults.collect(TopicSampler.listOffsets(client, partitions, options), failures);
+        Optional<KafkaException> unsupported = PartialResults.anyUnsupported(failures.values());
+        if (unsupported.isPresent()) {
+            throw unsupported.get();
+        }
+        return answers.keySet().stream()
                 .sorted(Comparator.comparingInt(TopicPartition::partition))
                 .toList();
     }
@@ -222,6 +229,9 @@ final class TopicFollower implements AutoCloseable {
             return new Gap(
                     Gap.Kind.DENIED,
                     "Cannot read pushes: the principal needs READ on the topic " + Quoted.text(topic) + ".");
+        }
+        if (PartialResults.isUnsupported(failure)) {
+            return Gap.unsupported(Gap.Kind.UNSUPPORTED, "the telemetry topic", failure);
         }
         if (failure instanceof UnknownTopicOrPartitionException || failure instanceof InvalidTopicException) {
             return new Gap(

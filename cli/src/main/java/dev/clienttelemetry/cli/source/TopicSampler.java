@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -40,7 +41,8 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Reads the offsets of topics. Configurations and producer ids are read less often, and only if the principal is
- * authorized, so that no denial appears in the brokers' audit log. For one thread.
+ * authorized, so that no denial appears in the brokers' audit log. A cluster that does not report authorized operations is
+ * asked anyway. For one thread.
  */
 final class TopicSampler {
     /** The most lookups by time for one partition. Each is one request to a broker, for all its partitions. */
@@ -60,6 +62,9 @@ final class TopicSampler {
 
     private final Map<String, Long> configsReadMs = new HashMap<>();
     private final Map<TopicPartition, Producers> producers = new HashMap<>();
+    /** The notes about missing APIs, by subject. They are kept because those APIs are not called for every sample. */
+    private final Map<String, Gap> unsupported = new TreeMap<>();
+
     private long producersReadMs;
 
     TopicSampler(ClusterClock clock) {
@@ -102,15 +107,16 @@ final class TopicSampler {
             }
         }
         results.failed(OFFSETS, offline, partition -> {});
-        var starts = offsets(admin, results, online, OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
+        var starts = offsets(admin, results, online, OffsetSpec.earliest());
         // The ends come first. Otherwise a record that arrives between the two reads looks like an open transaction.
-        var ends = offsets(admin, results, starts.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED);
-        var stables = offsets(admin, results, ends.keySet(), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
+        var ends = offsets(admin, results, starts.keySet(), OffsetSpec.latest());
+        var stables = lastStableOffsets(admin, results, ends);
         datedFrom.keySet().removeIf(partition -> !known.contains(partition.topic()));
         Map<TopicPartition, TimeSearch> searches = searches(groups, starts, ends);
         Map<String, Map<String, String>> configs = configs(admin, results, topics);
         lookUp(admin, results, searches);
         updateProducers(admin, results, topics, ends.keySet(), describeProducers);
+        unsupported.values().forEach(results::add);
 
         List<TopicSample> samples = new ArrayList<>();
         for (TopicDescription topic : topics) {
@@ -154,14 +160,29 @@ final class TopicSampler {
     }
 
     private static Map<TopicPartition, ListOffsetsResultInfo> offsets(
-            Admin admin,
-            PartialResults results,
-            Collection<TopicPartition> partitions,
-            OffsetSpec spec,
-            IsolationLevel isolation) {
-        Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
-        partitions.forEach(partition -> specs.put(partition, spec));
-        return results.required(OFFSETS, listOffsets(admin, specs, results.timed(new ListOffsetsOptions(isolation))));
+            Admin admin, PartialResults results, Collection<TopicPartition> partitions, OffsetSpec spec) {
+        return results.required(
+                OFFSETS, listOffsets(admin, specs(partitions, spec), results.timed(new ListOffsetsOptions())));
+    }
+
+    /** Uses the end offset for a broker that has no isolation levels, because that broker has no transactions either. */
+    private static Map<TopicPartition, ListOffsetsResultInfo> lastStableOffsets(
+            Admin admin, PartialResults results, Map<TopicPartition, ListOffsetsResultInfo> ends) {
+        ListOffsetsOptions options = results.timed(new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
+        Map<TopicPartition, KafkaException> failures = new HashMap<>();
+        var stables = PartialResults.collect(
+                listOffsets(admin, specs(ends.keySet(), OffsetSpec.latest()), options), failures);
+        failures.forEach((partition, failure) -> {
+            if (PartialResults.isUnsupported(failure)) {
+                stables.put(partition, ends.get(partition));
+            }
+        });
+        results.failed("the last stable offset of the partition", failures, partition -> {});
+        return stables;
+    }
+
+    private static Map<TopicPartition, OffsetSpec> specs(Collection<TopicPartition> partitions, OffsetSpec spec) {
+        return partitions.stream().collect(Collectors.toMap(partition -> partition, partition -> spec));
     }
 
     static Map<TopicPartition, KafkaFuture<ListOffsetsResultInfo>> listOffsets(
@@ -231,13 +252,15 @@ final class TopicSampler {
         configsReadMs.values().removeIf(readMs -> nowMs - readMs >= CONFIGS_PERIOD_MS);
         List<ConfigResource> due = topics.stream()
                 .filter(topic ->
-                        allows(topic, AclOperation.DESCRIBE_CONFIGS) && !configsReadMs.containsKey(topic.name()))
+                        mayAllow(topic, AclOperation.DESCRIBE_CONFIGS) && !configsReadMs.containsKey(topic.name()))
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
                 .toList();
         due.forEach(topic -> configsReadMs.put(topic.name(), nowMs));
         Map<String, Map<String, String>> configs = new HashMap<>();
-        PartialResults.optional(admin.describeConfigs(due, results.timed(new DescribeConfigsOptions()))
-                        .values())
+        optional(
+                        "topic configurations",
+                        admin.describeConfigs(due, results.timed(new DescribeConfigsOptions()))
+                                .values())
                 .forEach((topic, config) -> configs.put(
                         topic.name(),
                         config.entries().stream()
@@ -263,17 +286,19 @@ final class TopicSampler {
         producersReadMs = nowMs;
         // Low partition numbers come first, so that the limit covers as many topics as possible.
         List<TopicPartition> partitions = topics.stream()
-                .filter(topic -> allows(topic, AclOperation.READ))
+                .filter(topic -> mayAllow(topic, AclOperation.READ))
                 .flatMap(topic ->
                         topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition())))
                 .filter(online::contains)
                 .sorted(Comparator.comparingInt(TopicPartition::partition))
                 .limit(MAX_PRODUCER_PARTITIONS)
                 .toList();
-        PartialResults.optional(PartialResults.byKey(
-                        partitions,
-                        admin.describeProducers(partitions, results.timed(new DescribeProducersOptions()))
-                                ::partitionResult))
+        optional(
+                        "the producers of partitions",
+                        PartialResults.byKey(
+                                partitions,
+                                admin.describeProducers(partitions, results.timed(new DescribeProducersOptions()))
+                                        ::partitionResult))
                 .forEach((partition, state) -> {
                     List<ProducerState> recent = state.activeProducers().stream()
                             .filter(producer ->
@@ -286,8 +311,21 @@ final class TopicSampler {
                 });
     }
 
-    private static boolean allows(TopicDescription topic, AclOperation operation) {
-        return topic.authorizedOperations() != null
-                && topic.authorizedOperations().contains(operation);
+    /** Waits for all results. It ignores failures, but notes whether the cluster lacks the API. */
+    private <K, V> Map<K, V> optional(String subject, Map<K, KafkaFuture<V>> futures) {
+        Map<K, KafkaException> failures = new HashMap<>();
+        Map<K, V> values = PartialResults.collect(futures, failures);
+        if (!values.isEmpty()) {
+            unsupported.remove(subject);
+        }
+        PartialResults.anyUnsupported(failures.values())
+                .ifPresent(
+                        failure -> unsupported.put(subject, Gap.unsupported(Gap.Kind.UNSUPPORTED, subject, failure)));
+        return values;
+    }
+
+    private static boolean mayAllow(TopicDescription topic, AclOperation operation) {
+        return topic.authorizedOperations() == null
+                || topic.authorizedOperations().contains(operation);
     }
 }

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
@@ -116,7 +117,17 @@ class DoctorCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UNAVAILABLE, 3", "DENIED, 3", "NO_PLUGIN, 0", "UNSUPPORTED, 0", "SKIPPED, 0", "HIDDEN, 0", "CLOCK, 0"})
+    @CsvSource({
+        "UNAVAILABLE, 3",
+        "DENIED, 3",
+        "NO_PLUGIN, 0",
+        "UNSUPPORTED, 0",
+        "NO_GROUP_LISTING, 0",
+        "NO_TRANSACTION_LISTING, 0",
+        "SKIPPED, 0",
+        "HIDDEN, 0",
+        "CLOCK, 0"
+    })
     void exitsWith3IfAReadFailed(Gap.Kind kind, int exitCode) throws Exception {
         List<Observation> observations = producer("checkout", 0, 0);
         long timeMs = observations.remove(observations.size() - 1).timeMs();
@@ -124,6 +135,16 @@ class DoctorCommandTest {
                 timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new Gap(kind, "A gap.")), null));
 
         assertThat(run(observations).exitCode()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void namesBothReasonsIfTheTopicAndTheAdminApiFail() {
+        List<Observation> observations = List.of(
+                new TopicStatus(1_000_000, 0, 0, new Gap(Gap.Kind.NO_PLUGIN, "The topic is missing.")),
+                ClusterSample.failed(1_000_000, new Gap(Gap.Kind.UNAVAILABLE, "The Admin API fails.")));
+
+        assertThatThrownBy(() -> run(observations))
+                .hasMessageContainingAll("The topic is missing.", "The Admin API fails.");
     }
 
     @Test

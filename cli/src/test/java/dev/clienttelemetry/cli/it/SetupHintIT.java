@@ -10,19 +10,20 @@ import dev.clienttelemetry.cli.command.CommandRun;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 @Tag("extended")
 class SetupHintIT {
-    @ParameterizedTest
-    @CsvSource({"3.6.2, needs Kafka 3.7, metric.reporters", "3.7.0, metric.reporters, needs Kafka 3.7"})
-    void advisesThePluginOnlyIfTheBrokerCanLoadIt(String version, String right, String wrong) throws Exception {
+    /** LimitedClusterIT checks the hint for the release before. */
+    @Test
+    void advisesThePluginForTheFirstReleaseThatCanLoadIt() throws Exception {
         try (KafkaCluster cluster =
-                KafkaCluster.builder(KafkaDistribution.of(version)).start()) {
+                KafkaCluster.builder(KafkaDistribution.of("3.7.0")).start()) {
             CommandRun run = CommandRun.of("top", "--once", "--bootstrap-server", cluster.bootstrapServers());
 
-            assertThat(run.err().replaceAll("\\s+", " ")).contains(right).doesNotContain(wrong);
+            assertThat(run.err().replaceAll("\\s+", " "))
+                    .contains("metric.reporters")
+                    .doesNotContain("needs Kafka 3.7");
         }
     }
 }

@@ -56,8 +56,9 @@ final class OpenTransaction implements Cause {
                             least,
                             "The reader is blocked at the last stable offset of " + partition.id()
                                     + ", and no open transaction is visible.",
-                            "Either this principal may not describe the transactional id, or the transaction hangs."
-                                    + " 'kafka-transactions.sh find-hanging' tells which, and 'abort' ends a hanging one.")
+                            "The transaction is hanging, or this principal may not describe its transactional id,"
+                                    + " or the cluster cannot list transactions. 'kafka-transactions.sh find-hanging'"
+                                    + " finds a hanging transaction, and 'abort' ends it.")
                     .at(partition));
         }
         Transaction transaction = visible.get();
