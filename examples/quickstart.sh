@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts a Kafka broker with the plugin, clients, an OTLP receiver and the console: quickstart.sh --help
+# Starts two Kafka brokers with the plugin, clients, an OTLP receiver and the console: quickstart.sh --help
 set -euo pipefail
 
 examples=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" && pwd)

@@ -14,6 +14,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -39,6 +40,8 @@ final class ConsoleProcess implements AutoCloseable {
 
     static ConsoleProcess start(Path jar, KafkaCluster cluster) throws IOException, InterruptedException {
         int port = FreePorts.next();
+        Path zones = Files.writeString(
+                cluster.directory().resolve("zones.txt"), "127.0.0.0/8 " + Shop.ZONE + "\n::1 " + Shop.ZONE + "\n");
         List<String> command = List.of(
                 JavaProcess.javaCommand(),
                 "-Xmx256m",
@@ -49,6 +52,8 @@ final class ConsoleProcess implements AutoCloseable {
                 "console",
                 "--bootstrap-server=" + cluster.bootstrapServers(),
                 "--port=" + port,
+                "--zones=" + zones,
+                "--price-per-gb=0.02",
                 "--interval=3s");
         JavaProcess process = JavaProcess.start(cluster.directory(), "console", command, Map.of());
         if (!process.awaitOutput("http://", Duration.ofMinutes(2))) {
@@ -66,13 +71,7 @@ final class ConsoleProcess implements AutoCloseable {
         if (!process.isAlive()) {
             throw new IOException("the console has ended:\n" + process.err());
         }
-        HttpResponse<String> response = http.send(
-                HttpRequest.newBuilder(address.resolve("api/v1/findings")).build(),
-                HttpResponse.BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            return;
-        }
-        for (JsonNode finding : json.readTree(response.body()).path("findings")) {
+        for (JsonNode finding : api("findings")) {
             String severity = finding.path("severity").asText();
             String rule = finding.path("rule").asText();
             String line =
@@ -82,6 +81,18 @@ final class ConsoleProcess implements AutoCloseable {
                 screen.say(line);
             }
         }
+    }
+
+    boolean showsCrossZoneTraffic() throws IOException, InterruptedException {
+        return api("traffic").path(0).path("cross_zone_share").asDouble() > 0;
+    }
+
+    /** Returns the rows of a collection, or none while the console is still loading. */
+    private JsonNode api(String collection) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(
+                HttpRequest.newBuilder(address.resolve("api/v1/" + collection)).build(),
+                HttpResponse.BodyHandlers.ofString());
+        return json.readTree(response.body()).path(collection);
     }
 
     boolean hasFoundBothFaults() {

@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.examples.quickstart;
 
+import dev.clienttelemetry.testing.broker.KafkaNode;
 import java.io.IOException;
+import java.util.List;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -12,11 +14,22 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** Reads from the broker's JMX port what the plugin has sent to the user's own endpoint. */
-record PluginMetrics(String jmxUrl) implements Delivery.Source {
+/** Reads from the brokers' JMX ports what the plugin has sent to the user's own endpoint. */
+record PluginMetrics(List<KafkaNode> brokers) implements Delivery.Source {
     @Override
-    @SuppressWarnings("BanJNDI") // The URL names the broker that this process started.
     public Delivery read() throws IOException {
+        long points = 0;
+        long instances = 0;
+        for (KafkaNode broker : brokers) {
+            Delivery delivery = read(broker.jmxUrl());
+            points += delivery.points();
+            instances += delivery.instances();
+        }
+        return new Delivery(points, instances);
+    }
+
+    @SuppressWarnings("BanJNDI") // The URL names a broker that this process started.
+    private static Delivery read(String jmxUrl) throws IOException {
         try (JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(jmxUrl))) {
             MBeanServerConnection server = connector.getMBeanServerConnection();
             return new Delivery(

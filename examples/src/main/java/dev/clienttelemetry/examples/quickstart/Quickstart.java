@@ -8,6 +8,7 @@ import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.broker.KafkaVersion;
+import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import java.io.IOException;
 import java.io.StringReader;
@@ -15,16 +16,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
-import org.apache.kafka.common.config.ConfigResource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,18 +37,22 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         usageHelpWidth = 100,
         description = {
-            "Starts a Kafka broker with the plugin, an OTLP receiver, the console, and six applications with a poison"
-                    + " pill and a hot partition to find. It uses free ports and removes its files. Without a terminal it"
-                    + " stops when all clients have pushed and the console has found both faults.",
+            "Starts two Kafka brokers with the plugin, an OTLP receiver, the console, and six applications with a"
+                    + " poison pill, a hot partition and cross-zone traffic to find. It uses free ports and removes its"
+                    + " files. Without a terminal it stops when all clients have pushed and the console has found all"
+                    + " three.",
             ""
         },
         footer = {
             "",
             "Exit code: 0 on success, 1 with the reason on failure, 2 for an invalid option.",
-            "Environment: with --endpoint, variables that begin with OTEL_EXPORTER_OTLP_ reach the broker."
+            "Environment: with --endpoint, variables that begin with OTEL_EXPORTER_OTLP_ reach the brokers."
         })
 public final class Quickstart implements Callable<Integer> {
     private static final String PLUGIN_LOG = "(dev.clienttelemetry.";
+    /** The fewest zones between which traffic can flow. Each has one broker. */
+    private static final List<String> ZONES = List.of(Shop.ZONE, "use1-az2");
+
     private static final Duration SUBSCRIPTION_TIMEOUT = Duration.ofMinutes(2);
 
     private final Screen screen = Screen.ofProcess();
@@ -61,7 +63,7 @@ public final class Quickstart implements Callable<Integer> {
     @Option(
             names = "--kafka-version",
             paramLabel = "VERSION",
-            description = "The broker's version, 3.7.0 or later; ${DEFAULT-VALUE} by default.")
+            description = "The brokers' version, 3.7.0 or later; ${DEFAULT-VALUE} by default.")
     private String kafkaVersion = "4.4.0";
 
     @Mixin
@@ -89,48 +91,55 @@ public final class Quickstart implements Callable<Integer> {
 
     private void run(KafkaVersion version)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
-        screen.say("Broker: starting Kafka " + version + " with the plugin; the first run downloads it");
+        screen.say("Brokers: starting Kafka " + version + " with the plugin in two zones; the first run downloads it");
         ReceivedPoints received = new ReceivedPoints();
         try (OtlpReceiver receiver = OtlpReceiver.builder()
                         .lenient()
                         .listener(request -> received.add(request.points()))
                         .start();
                 KafkaCluster cluster = cluster(version, options.endpointOr(receiver))) {
-            KafkaNode broker = cluster.node(1);
-            ShopRun.copySubscriptions(path("examples"), broker.directory());
+            for (KafkaNode broker : cluster.brokers()) {
+                ShopRun.copySubscriptions(path("examples"), broker.directory());
+                broker.properties().put("broker.rack", ZONES.get(broker.id() - 1));
+            }
             cluster.start();
-            screen.say("  files: " + broker.directory());
+            screen.say("  files: " + cluster.directory());
             screen.say("  OTLP:  " + EndpointText.shown(options.endpointOr(receiver)) + " (" + options.protocol + ")");
             try (ConsoleProcess console = ConsoleProcess.start(path("cli"), cluster)) {
                 awaitSubscriptions(cluster);
                 screen.say("\nConsole: " + console.address());
-                screen.say("  It finds a poison pill and a hot partition in a minute or two.\n");
-                screen.say("In another terminal, try top, topics or doctor:");
+                screen.say("  It finds a poison pill and a hot partition in a minute or two.");
+                screen.say("  Cross-zone traffic: " + console.address().resolve("traffic") + "\n");
+                screen.say("In another terminal, try top, topics, traffic or doctor:");
                 screen.say("  java -jar " + Path.of("").toAbsolutePath().relativize(path("cli"))
                         + " top --bootstrap-server " + cluster.bootstrapServers());
                 new ShopRun(options, screen)
                         .run(
                                 cluster.bootstrapServers(),
-                                options.endpoint == null ? received : new PluginMetrics(broker.jmxUrl()),
-                                () -> check(broker, console),
-                                () -> LogEnd.of(broker.log(), PLUGIN_LOG));
+                                options.endpoint == null ? received : new PluginMetrics(cluster.brokers()),
+                                () -> check(cluster, console),
+                                () -> LogEnd.of(cluster.node(1).log(), PLUGIN_LOG));
             }
         }
     }
 
-    private boolean check(KafkaNode broker, ConsoleProcess console) throws IOException, InterruptedException {
-        if (!broker.isAlive()) {
-            throw new IOException("the broker has ended:\n" + LogEnd.of(broker.log(), ""));
+    private boolean check(KafkaCluster cluster, ConsoleProcess console) throws IOException, InterruptedException {
+        for (KafkaNode broker : cluster.brokers()) {
+            if (!broker.isAlive()) {
+                throw new IOException("broker " + broker.id() + " has ended:\n" + LogEnd.of(broker.log(), ""));
+            }
         }
         console.printNewFindings(screen);
-        return console.hasFoundBothFaults();
+        return console.hasFoundBothFaults() && console.showsCrossZoneTraffic();
     }
 
     private KafkaCluster cluster(KafkaVersion version, URI endpoint) throws IOException {
         KafkaCluster.Builder cluster = KafkaCluster.builder(KafkaDistribution.of(version, new Downloads(screen)))
+                .combined(ZONES.size())
                 .jars(path("plugin"))
                 .jmx()
                 .defaults(serverProperties(version))
+                .property("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector")
                 .property("otel.exporter.otlp.endpoint", endpoint.toString())
                 .property("otel.exporter.otlp.protocol", options.protocol)
                 .property("otel.metric.export.interval", "10000");
@@ -157,20 +166,23 @@ public final class Quickstart implements Callable<Integer> {
 
     /** Waits, because a client that connects before its subscription exists asks again only after five minutes. */
     private static void awaitSubscriptions(KafkaCluster cluster)
-            throws ExecutionException, InterruptedException, TimeoutException {
+            throws IOException, InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + SUBSCRIPTION_TIMEOUT.toNanos();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-            while (admin.listConfigResources(
-                            Set.of(ConfigResource.Type.CLIENT_METRICS), new ListConfigResourcesOptions())
-                    .all()
-                    .get()
-                    .isEmpty()) {
+        for (KafkaNode broker : cluster.brokers()) {
+            while (!hasSubscription(broker)) {
                 if (System.nanoTime() - deadline > 0) {
                     throw new TimeoutException("the plugin did not apply client-metrics.yaml. From the log:\n"
                             + LogEnd.of(cluster.node(1).log(), PLUGIN_LOG));
                 }
                 Interruptible.pause(Duration.ofMillis(200));
             }
+        }
+    }
+
+    private static boolean hasSubscription(KafkaNode broker) throws IOException {
+        String address = broker.bootstrapServer(KafkaCluster.DEFAULT_LISTENER);
+        try (RawClient client = new RawClient(address, "quickstart", "apache-kafka-java", "4.4.0")) {
+            return !client.subscribe().requestedMetrics().isEmpty();
         }
     }
 

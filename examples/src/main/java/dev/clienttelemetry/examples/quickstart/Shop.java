@@ -47,6 +47,9 @@ final class Shop implements AutoCloseable {
     /** The number of client instances that push. */
     static final int INSTANCES = 14;
 
+    /** The zone in which all applications run. */
+    static final String ZONE = "use1-az1";
+
     private static final String ORDERS = "orders";
     private static final String PAYMENTS = "payments";
     private static final String SHIPMENTS = "shipments";
@@ -69,8 +72,9 @@ final class Shop implements AutoCloseable {
     /** Creates the topics and starts the applications. */
     static Shop start(String bootstrapServers) throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrapServers))) {
+            short replicas = (short) admin.describeCluster().nodes().get().size();
             List<NewTopic> topics = Stream.of(ORDERS, PAYMENTS, SHIPMENTS)
-                    .map(name -> new NewTopic(name, PARTITIONS, (short) 1))
+                    .map(name -> new NewTopic(name, PARTITIONS, replicas))
                     .toList();
             admin.createTopics(topics).all().get();
         }
@@ -102,7 +106,9 @@ final class Shop implements AutoCloseable {
     /** Writes one payment that is not JSON: the poison pill. */
     private void billing(int instance) {
         KafkaProducer<String, String> producer = producer("billing-" + instance);
-        consume(settings("billing", instance), ORDERS, new StringDeserializer(), order -> {
+        Map<String, Object> settings = settings("billing", instance);
+        settings.put("client.rack", ZONE);
+        consume(settings, ORDERS, new StringDeserializer(), order -> {
             String payment = payments.incrementAndGet() == MALFORMED_PAYMENT ? "<payment/>" : order.value();
             producer.send(new ProducerRecord<>(PAYMENTS, order.key(), payment));
         });
@@ -121,7 +127,10 @@ final class Shop implements AutoCloseable {
     /** Uses the warehouse as the key, although one warehouse ships most orders: the hot partition. */
     private void shipping() {
         KafkaProducer<String, String> producer = producer("shipping-1");
-        consume(settings("shipping", 1), PAYMENTS, new StringDeserializer(), payment -> {
+        Map<String, Object> settings = settings("shipping", 1);
+        // This is the zone's name, but the brokers use its id.
+        settings.put("client.rack", "us-east-1a");
+        consume(settings, PAYMENTS, new StringDeserializer(), payment -> {
             int draw = ThreadLocalRandom.current().nextInt(100);
             producer.send(new ProducerRecord<>(SHIPMENTS, draw < 85 ? "central" : "depot-" + draw, payment.value()));
         });

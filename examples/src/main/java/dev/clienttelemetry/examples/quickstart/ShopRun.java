@@ -70,7 +70,7 @@ final class ShopRun {
                     finished = arrived && (complete || duration != null);
                     if (!finished && elapsed.compareTo(TIMEOUT) > 0) {
                         throw new TimeoutException((arrived
-                                        ? "the console did not find both faults"
+                                        ? "the console did not find both faults and the cross-zone traffic"
                                         : "the endpoint did not get the metrics of all clients")
                                 + ". From the log:\n" + log.get());
                     }
