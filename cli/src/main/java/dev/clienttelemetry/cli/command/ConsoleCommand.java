@@ -114,7 +114,7 @@ final class ConsoleCommand implements Callable<Integer> {
         }
         FleetSettings settings =
                 traffic.apply(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
-        Doctor doctor = new Doctor(rules.settings());
+        Doctor doctor = new Doctor(rules.settings(), this::log);
         try (Termination termination = new Termination();
                 Console console = startConsole(doctor);
                 OtlpExport export = startExport();

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor;
 
 import dev.clienttelemetry.cli.doctor.cause.Causes;
+import dev.clienttelemetry.cli.doctor.cause.LostOffsets;
 import dev.clienttelemetry.cli.doctor.client.Checks;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.harm.Harms;
@@ -12,6 +13,7 @@ import dev.clienttelemetry.cli.doctor.harm.Reader;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.doctor.lifecycle.Lifecycle;
 import dev.clienttelemetry.cli.doctor.lifecycle.Visibility;
+import dev.clienttelemetry.cli.doctor.state.FutureTimes;
 import dev.clienttelemetry.cli.doctor.state.SavedState;
 import dev.clienttelemetry.cli.doctor.state.StateFormat;
 import dev.clienttelemetry.cli.finding.Finding;
@@ -25,6 +27,7 @@ import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.source.ClockSteps;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,13 +47,25 @@ import org.apache.kafka.common.GroupType;
  * thread.
  */
 public final class Doctor {
+    private final Consumer<String> log;
+    private final ClockSteps clock = new ClockSteps();
     private RuleSettings settings;
     private Harms harms = new Harms(Map.of());
     private Lifecycle lifecycle = new Lifecycle(List.of(), List.of());
+    private LostOffsets lostOffsets = new LostOffsets();
     private String clusterId = "";
 
+    /** The latest time that the doctor may have noted. It is unknown after a restore. */
+    private long latestMs;
+
     public Doctor(RuleSettings settings) {
+        this(settings, line -> {});
+    }
+
+    /** Creates a doctor that passes a line to {@code log} when the clock has stepped. */
+    public Doctor(RuleSettings settings, Consumer<String> log) {
         this.settings = settings;
+        this.log = log;
     }
 
     /** Replaces the rules, from the next examination on. */
@@ -68,8 +84,11 @@ public final class Doctor {
      * @param omitted receives the number of consumers and findings that exceed the size limit of a state, also if it is 0
      */
     public byte[] save(IntConsumer omitted) {
-        return StateFormat.write(
-                new SavedState(clusterId, harms.save(), lifecycle.saveOpen(), lifecycle.saveResolved()), omitted);
+        return StateFormat.write(state(), omitted);
+    }
+
+    private SavedState state() {
+        return new SavedState(clusterId, harms.save(), lifecycle.saveOpen(), lifecycle.saveResolved());
     }
 
     /**
@@ -82,12 +101,14 @@ public final class Doctor {
     public List<String> restore(byte[] saved) throws IOException {
         List<String> notes = new ArrayList<>();
         continueFrom(StateFormat.read(saved, notes::add));
+        latestMs = Long.MAX_VALUE;
         return notes;
     }
 
     private void continueFrom(SavedState state) {
         lifecycle = new Lifecycle(state.open(), state.resolved());
         harms = new Harms(state.consumers());
+        lostOffsets = new LostOffsets();
         clusterId = state.clusterId();
     }
 
@@ -107,14 +128,13 @@ public final class Doctor {
 
     /** Returns the findings of a snapshot, and what the snapshot cannot decide. */
     public Diagnosis examine(Snapshot snapshot) {
-        if (clusterId.isEmpty()) {
-            clusterId = snapshot.clusterId();
-        } else if (!snapshot.clusterId().isEmpty() && !snapshot.clusterId().equals(clusterId)) {
-            continueFrom(new SavedState(snapshot.clusterId(), Map.of(), List.of(), List.of()));
-        }
+        followCluster(snapshot.clusterId());
+        followClock(Math.max(snapshot.timeMs(), snapshot.coverage().admin().lastSuccessMs()));
+        lostOffsets.update(snapshot);
         Examination examination = new Examination(snapshot, settings);
         for (Reader reader : harms.assess(examination)) {
             examination.guard(reader.subject(), () -> Causes.explain(examination, reader, lifecycle.open(reader.id())));
+            examination.guard(reader.subject(), () -> lostOffsets.report(examination, reader));
         }
         Checks.examine(examination);
         List<Change> changes =
@@ -127,6 +147,33 @@ public final class Doctor {
                 examination.suspects(),
                 watchedGroups(),
                 examination.errors());
+    }
+
+    private void followCluster(String id) {
+        if (clusterId.isEmpty()) {
+            clusterId = id;
+        } else if (!id.isEmpty() && !id.equals(clusterId)) {
+            continueFrom(new SavedState(id, Map.of(), List.of(), List.of()));
+        }
+    }
+
+    private void followClock(long nowMs) {
+        long stepMs = clock.stepTo(nowMs);
+        if (nowMs < latestMs - ClockSteps.MAX_BACKWARD_MS) {
+            FutureTimes future = new FutureTimes(nowMs);
+            SavedState corrected = future.correct(state());
+            if (future.aheadMs() > ClockSteps.MAX_BACKWARD_MS) {
+                continueFrom(corrected);
+                stepMs = stepMs == 0 ? -future.aheadMs() : stepMs;
+            }
+        }
+        latestMs = nowMs;
+        if (stepMs != 0) {
+            log.accept("The clock of this machine has stepped " + (stepMs < 0 ? "back" : "forward") + " by about "
+                    + Words.duration(Math.abs(stepMs)) + (stepMs < 0 ? "" : ", or the process was suspended")
+                    + ". Open findings and baselines are kept, and recent history is read again."
+                    + " Check the machine's time synchronization.");
+        }
     }
 
     /** Returns the groups that are not dead even if they rest, because of an open finding or a known cycle. */

@@ -46,7 +46,7 @@ public final class Limits {
     /** Usual pauses cover at least this many weeks, counted in days on which the reader moved. */
     public static final int MEMORY_WEEKS = 5;
 
-    /** A longer time between two samples does not count as a pause, because the cluster may have been away. */
+    /** One longer time between two samples does not count as time without progress, because the cluster may have been down. */
     public static final long MAX_STEP_MS = 100 * SECOND_MS;
 
     /** A successor that starts at most this long before its predecessor stops belongs to the same deployment. */
@@ -80,8 +80,11 @@ public final class Limits {
     /** Retention is near if a reader is behind by this share of the retained time or records. */
     public static final double RETENTION_SHARE = 0.8;
 
-    /** The log start offset is sampled up to this much later than the committed offset. */
-    public static final int SAMPLE_SKEW_SECONDS = 2;
+    /** Kafka's default {@code auto.commit.interval.ms}. An application may delete a record this long before it commits it. */
+    public static final long AUTO_COMMIT_MS = 5 * SECOND_MS;
+
+    /** A loss of records is reported for this time, and further losses within it are added up. */
+    public static final long LOSS_MS = 10 * MINUTE_MS;
 
     // Causes.
 
@@ -143,6 +146,9 @@ public final class Limits {
 
     /** An event, such as a reset of offsets, stays open for this time. */
     public static final long EVENT_MS = HOUR_MS;
+
+    /** The most committed offsets that are remembered after they have disappeared. */
+    public static final int MAX_LOST_OFFSETS = 50_000;
 
     /** A subject that only pushes show is forgotten this long after the last one. */
     public static final long EXPIRY_MS = DAY_MS;

@@ -122,6 +122,12 @@ final class Applications {
     }
 
     /** Extends the histories. Those of applications that are gone stay for an hour, if the budget has room. */
+    void clearHistory() {
+        histories = Map.of();
+        sampledMs = 0;
+        bytes = 0;
+    }
+
     private void sample(long nowMs, Map<ApplicationId, Parts> all) {
         Map<ApplicationId, List<Load>> previous = histories;
         histories = new HashMap<>();

@@ -80,6 +80,11 @@ final class Brokers {
         }
     }
 
+    void clear() {
+        entries.clear();
+        bytes = 0;
+    }
+
     private Entry read(TelemetryRecord record, @Nullable Entry previous) throws MalformedPushException {
         Map<Counter, Double> pushed = new EnumMap<>(Counter.class);
         Set<Counter> deltas = EnumSet.noneOf(Counter.class);

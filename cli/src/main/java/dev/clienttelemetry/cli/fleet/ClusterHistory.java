@@ -100,6 +100,13 @@ final class ClusterHistory {
         });
     }
 
+    /** Forgets all offsets and members. The names stay, so that no group or topic looks deleted. */
+    void clearHistory() {
+        topics.clear();
+        groups.clear();
+        transactions.clear();
+    }
+
     /** Marks all offsets as not current, because a sample failed or is overdue. */
     void stale() {
         topics.replaceAll((name, topic) -> stale(topic));

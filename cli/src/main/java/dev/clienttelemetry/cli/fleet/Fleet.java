@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.fleet;
 import dev.clienttelemetry.cli.fleet.Coverage.SourceState;
 import dev.clienttelemetry.cli.fleet.Instances.Entry;
 import dev.clienttelemetry.cli.fleet.SignalReader.Reading;
+import dev.clienttelemetry.cli.source.ClockSteps;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.source.Observation;
@@ -53,6 +54,9 @@ public final class Fleet {
     private final double pricePerGb;
     private final Exclusions exclusions = new Exclusions();
     private Zones zones;
+    // No rate or age may span a step of the clock. Each source notices a step by itself, and then reads its history again.
+    private final ClockSteps topicClock = new ClockSteps();
+    private final ClockSteps adminClock = new ClockSteps();
 
     private SourceState topic = new SourceState(0, null, false);
     private SourceState admin = new SourceState(0, null, false);
@@ -151,6 +155,12 @@ public final class Fleet {
     }
 
     private void addStatus(TopicStatus status) {
+        if (topicClock.stepTo(status.timeMs()) != 0) {
+            instances.clear();
+            brokers.clear();
+            newestRecordMs = 0;
+            lastSkippedMs = Math.min(lastSkippedMs, status.timeMs());
+        }
         statusMs = status.timeMs();
         remaining = status.remaining();
         replayed |= remaining == 0;
@@ -165,6 +175,11 @@ public final class Fleet {
     }
 
     private void addSample(ClusterSample sample) {
+        if (adminClock.stepTo(sample.timeMs()) != 0) {
+            cluster.clearHistory();
+            applications.clearHistory();
+            lastEvictedMs = Math.min(lastEvictedMs, sample.timeMs());
+        }
         expireSources(sample.timeMs());
         sampleGaps = sample.gaps();
         if (sample.failure() == null) {

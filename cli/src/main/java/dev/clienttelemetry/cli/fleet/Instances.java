@@ -164,6 +164,11 @@ final class Instances {
                 .forEach(this::remove);
     }
 
+    void clear() {
+        entries.clear();
+        bytes = 0;
+    }
+
     Collection<Entry> all() {
         return entries.values();
     }

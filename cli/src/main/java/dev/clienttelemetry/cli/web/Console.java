@@ -39,9 +39,9 @@ public final class Console implements AutoCloseable {
     private final boolean partitionLag;
     private volatile ConsoleState state;
     private long errors;
-    private Instant nextErrorLog = Instant.MIN;
+    private Instant lastErrorLog = Instant.EPOCH;
     private String loggedFailures = "";
-    private Instant nextFailureLog = Instant.MIN;
+    private Instant lastFailureLog = Instant.EPOCH;
 
     /**
      * Starts the server.
@@ -108,18 +108,21 @@ public final class Console implements AutoCloseable {
                 .map(Gap::message)
                 .distinct()
                 .collect(Collectors.joining(" "));
-        boolean tooEarly = !failures.isEmpty()
-                && !loggedFailures.isEmpty()
-                && clock.instant().isBefore(nextFailureLog);
+        boolean tooEarly = !failures.isEmpty() && !loggedFailures.isEmpty() && isRecent(lastFailureLog);
         if (failures.equals(loggedFailures) || tooEarly) {
             return;
         }
         loggedFailures = failures;
-        nextFailureLog = clock.instant().plus(ERROR_LOG_PERIOD);
+        lastFailureLog = clock.instant();
         log.accept(
                 failures.isEmpty()
                         ? "All reads succeed again."
                         : "A read has failed. Open findings stay open, and the console keeps trying. " + failures);
+    }
+
+    /** A time in the future is not recent either, so that a step of the clock cannot silence the log. */
+    private boolean isRecent(Instant logged) {
+        return Duration.between(logged, clock.instant()).abs().compareTo(ERROR_LOG_PERIOD) < 0;
     }
 
     /** Returns the current values of the metrics. Thread-safe. */
@@ -143,8 +146,8 @@ public final class Console implements AutoCloseable {
 
     private void countError(String subject, RuntimeException error) {
         errors++;
-        if (!clock.instant().isBefore(nextErrorLog)) {
-            nextErrorLog = clock.instant().plus(ERROR_LOG_PERIOD);
+        if (!isRecent(lastErrorLog)) {
+            lastErrorLog = clock.instant();
             log.accept("Internal error: " + subject + " was not examined (errors so far: " + errors
                     + "). Please report it: " + error + " at "
                     + Stream.of(error.getStackTrace()).limit(LOGGED_FRAMES).toList());

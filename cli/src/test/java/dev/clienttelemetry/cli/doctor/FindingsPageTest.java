@@ -47,6 +47,29 @@ class FindingsPageTest {
     }
 
     @Test
+    void theRecipeForAPassiveClusterSilencesOnlyGroupsWithoutMembers() {
+        assertThat(mirrored(new Story(), Story.NEVER).to(6000).changes()).anyMatch(change -> change.contains("critical"));
+
+        String recipe = page.split("### A passive cluster")[1].split("```yaml")[1].split("```")[0];
+        Story story = mirrored(new Story().rules(recipe), 6000);
+
+        assertThat(story.to(5985).changes()).isEmpty();
+        assertThat(story.to(6015).verdicts()).isEqualTo("critical partition-stuck");
+    }
+
+    /**
+     * MirrorMaker 2 commits translated offsets once a minute. They trail the mirrored topic, further and further while it is
+     * busy, and stay behind when it goes quiet. After a failover, the group gets a member that never commits.
+     */
+    private static Story mirrored(Story story, long failover) {
+        story.log("primary.orders", 0).end(Story.until(3600));
+        story.group("billing", second -> -1)
+                .commits("primary.orders", 0, second -> 5 * (Math.min(second, 3600) / 60 * 60))
+                .members(second -> second < failover ? "" : "m=primary.orders-0");
+        return story;
+    }
+
+    @Test
     void theRulesFileWorksAsDescribed() {
         RuleSettings settings = RuleSettings.parse(page.split("```yaml")[1].split("```")[0]);
 

@@ -58,15 +58,18 @@ public final class Story {
     private final List<Consumers> groups = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
     private final List<String> changes = new ArrayList<>();
+    private final List<String> logged = new ArrayList<>();
     private final Map<String, String> configs = new HashMap<>();
     private Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private RuleSettings settings = RuleSettings.defaults();
-    private Doctor doctor = new Doctor(settings);
+    private Doctor doctor = new Doctor(settings, logged::add);
     private List<Transaction> transactions = List.of();
     private LongPredicate away = second -> false;
     private LongPredicate telemetryAway = second -> false;
     private String clusterId = "";
+    private LongUnaryOperator aheadSeconds = second -> 0;
     private long stepSeconds = 15;
+    private long samplePeriod = 1;
     private long next;
     private long pushedUntil = -1;
     private Snapshot snapshot;
@@ -160,6 +163,22 @@ public final class Story {
         return this;
     }
 
+    /** Sets by how many seconds the console's clock is ahead. The sources convert all times to that clock. */
+    public Story clockAhead(LongUnaryOperator seconds) {
+        aheadSeconds = seconds;
+        return this;
+    }
+
+    private long clockMs(long second) {
+        return ms(second + aheadSeconds.applyAsLong(second));
+    }
+
+    /** Examines the fleet every 15 s, as the console does, but samples the cluster only at multiples of a period. */
+    public Story sampledEvery(long seconds) {
+        samplePeriod = seconds;
+        return this;
+    }
+
     public Story step(long seconds) {
         stepSeconds = seconds;
         return this;
@@ -173,7 +192,7 @@ public final class Story {
     /** Starts a new process at a second, without any state. It replays the pushes, and looks the age of records up. */
     public Story startAt(long second) {
         fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        doctor = new Doctor(settings);
+        doctor = new Doctor(settings, logged::add);
         next = second;
         pushedUntil = Math.max(-1, second - 600);
         logs.values().forEach(log -> log.lookedUp = false);
@@ -200,9 +219,14 @@ public final class Story {
                 }
             }
             pushedUntil = second;
-            fleet.add(new TopicStatus(ms(second), 0, 0, telemetryAway.test(second) ? AWAY : null));
-            fleet.add(away.test(second) ? ClusterSample.failed(ms(second), AWAY) : sample(second));
-            snapshot = fleet.snapshot(ms(second));
+            fleet.add(new TopicStatus(clockMs(second), 0, 0, telemetryAway.test(second) ? AWAY : null));
+            if (aheadSeconds.applyAsLong(second) != aheadSeconds.applyAsLong(second - stepSeconds)) {
+                logs.values().forEach(log -> log.lookedUp = false);
+            }
+            if (second % samplePeriod == 0) {
+                fleet.add(away.test(second) ? ClusterSample.failed(clockMs(second), AWAY) : sample(second));
+            }
+            snapshot = fleet.snapshot(clockMs(second));
             diagnosis = doctor.examine(snapshot);
             assertThat(diagnosis.errors()).isEmpty();
             diagnosis
@@ -217,7 +241,8 @@ public final class Story {
         Map<String, List<PartitionSample>> topics = new TreeMap<>();
         logs.forEach((id, log) -> {
             if (second >= log.createdAt && second < log.deletedAt) {
-                topics.computeIfAbsent(id.topic(), name -> new ArrayList<>()).add(log.sample(id.partition(), second));
+                topics.computeIfAbsent(id.topic(), name -> new ArrayList<>())
+                        .add(log.sample(id.partition(), second, aheadSeconds.applyAsLong(second)));
             }
         });
         List<Consumers> existing =
@@ -227,7 +252,7 @@ public final class Story {
                 .map(group -> group.sample(second))
                 .toList();
         return new ClusterSample(
-                ms(second),
+                clockMs(second),
                 existing.stream().map(group -> group.id).collect(Collectors.toSet()),
                 readable,
                 topics.keySet(),
@@ -263,6 +288,11 @@ public final class Story {
     /** Returns each start, change and end of a warning or critical finding, with its second. */
     public List<String> changes() {
         return changes;
+    }
+
+    /** Returns the lines that the doctor has logged. */
+    public List<String> logged() {
+        return logged;
     }
 
     /** Returns the findings about readers. */
@@ -326,13 +356,13 @@ public final class Story {
             return this;
         }
 
-        private PartitionSample sample(int partition, long second) {
+        private PartitionSample sample(int partition, long second, long ahead) {
             if (offline.test(second)) {
                 return PartitionSample.unread(partition, -1, List.of(1));
             }
             Map<Long, Long> earlier = new HashMap<>();
             for (long age = 15; !lookedUp && age < 2 * second; age *= 2) {
-                earlier.put(ms(Math.max(0, second - age)), end.applyAsLong(Math.max(0, second - age)));
+                earlier.put(ms(Math.max(0, second - age) + ahead), end.applyAsLong(Math.max(0, second - age)));
             }
             lookedUp = true;
             return new PartitionSample(
@@ -514,7 +544,7 @@ public final class Story {
             });
             fleet.add(records.with("push_interval_ms", Long.toString(1000 * interval))
                     .with("terminating", Boolean.toString(closes && second == last))
-                    .at(ms(second), push.bytes()));
+                    .at(clockMs(second), push.bytes()));
         }
     }
 }

@@ -154,7 +154,7 @@ public final class Causes {
         finding.application(reader.application().name())
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
-        if (!affected.isEmpty()) {
+        if (affected.stream().anyMatch(ReaderPartition::waits)) {
             finding.consequence(describe(affected));
             place.filter(each -> explanation.rule() != Rule.RETENTION_RISK)
                     .flatMap(each -> RetentionRisk.of(symptoms.snapshot(), each))

@@ -14,6 +14,7 @@ import dev.clienttelemetry.cli.finding.Threshold;
 import dev.clienttelemetry.cli.finding.Words;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,12 +27,12 @@ final class PlainHarm {
             ReaderPartition worst = symptoms.harmed().get(0);
             return Optional.of(
                     switch (worst.verdict().rule()) {
-                        case PARTITION_STUCK -> stuck();
+                        case PARTITION_STUCK -> stuck(symptoms);
                         case GROUP_EMPTY -> left(symptoms, worst);
                         case RETENTION_RISK ->
                             advice(
                                     Rule.RETENTION_RISK,
-                                    "",
+                                    totalLoss(symptoms),
                                     "Raise the topic's retention.ms or retention.bytes now, to gain time. "
                                             + speedRemedy(symptoms, worst));
                         default -> slow(symptoms, worst);
@@ -75,22 +76,37 @@ final class PlainHarm {
         return Optional.empty();
     }
 
+    private static String totalLoss(Symptoms symptoms) {
+        DoubleSummaryStatistics losses = symptoms.reader().partitions().stream()
+                .mapToDouble(ReaderPartition::lostRecords)
+                .filter(records -> records > 0)
+                .summaryStatistics();
+        return losses.getCount() < 2
+                ? ""
+                : "In total, the group has lost at least " + Words.count(losses.getSum(), "record") + " in "
+                        + losses.getCount() + " partitions.";
+    }
+
     private static Explanation advice(Rule rule, String evidence, String remedy) {
         return new Explanation(rule, Severity.ADVICE, evidence, remedy);
     }
 
-    private static Explanation stuck() {
+    private static Explanation stuck(Symptoms symptoms) {
         return advice(
                 Rule.PARTITION_STUCK,
                 "No push shows the cause.",
-                "The consumer hangs, fails at this record, or has paused the partition. A thread dump and its log tell which."
+                ConnectTasks.remedy(symptoms)
+                                .orElse("The consumer hangs, fails at this record, or has paused the partition. A thread"
+                                        + " dump and its log tell which.")
                         + " If such a pause is normal for it, set its max-lag in the rules file.");
     }
 
     private static Explanation left(Symptoms symptoms, ReaderPartition partition) {
         Reader reader = symptoms.reader();
-        String start =
-                "If the process has ended, read its last log lines and start it. If it still runs, take a thread dump. ";
+        String start = ConnectTasks.remedy(symptoms)
+                        .orElse("If the process has ended, read its last log lines and start it. If it still runs, take a"
+                                + " thread dump.")
+                + " ";
         if (reader.group().isEmpty()) {
             return advice(
                     Rule.GROUP_EMPTY,

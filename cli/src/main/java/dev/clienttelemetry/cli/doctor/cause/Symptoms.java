@@ -57,7 +57,7 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
 
     static List<ReaderPartition> waiting(Reader reader) {
         return reader.partitions().stream()
-                .filter(each -> each.isCurrent() && each.waits())
+                .filter(each -> each.isCurrent() && (each.waits() || each.verdict().harm() == Harm.LOSING_DATA))
                 .sorted(Comparator.comparingDouble(ReaderPartition::lag).reversed())
                 .toList();
     }

@@ -23,7 +23,7 @@ final class Backlogs {
             boolean running =
                     partition.isAttended() || partition.isEstablished() || partition.movedWithin(Limits.LONG_PAUSE_MS);
             if (!partition.isCurrent()
-                    || !partition.waits()
+                    || !(partition.waits() || partition.lostRecords() > 0)
                     || !running
                     || partition.verdict().harm() == Harm.STALLED) {
                 continue;

@@ -8,7 +8,9 @@ import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.Snapshot;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,7 +45,11 @@ public final class Harms {
     /** Returns the readers of a snapshot, with a verdict for each partition. */
     public Collection<Reader> assess(Examination examination) {
         List<Reader> all = readers.of(examination);
-        all.forEach(reader -> examination.guard(reader.subject(), () -> update(reader)));
+        Coverage.SourceState admin = examination.snapshot().coverage().admin();
+        // A sample that is only late shows no outage, so it must not interrupt the time without progress.
+        if (admin.current() || admin.failure() != null) {
+            all.forEach(reader -> examination.guard(reader.subject(), () -> update(examination.snapshot(), reader)));
+        }
         Stalls stalls = new Stalls(examination, all);
         current = new LinkedHashMap<>();
         for (Reader reader : all) {
@@ -58,7 +64,7 @@ public final class Harms {
         return current.values();
     }
 
-    private static void update(Reader reader) {
+    private static void update(Snapshot snapshot, Reader reader) {
         Map<String, Long> oldestReadMs = new HashMap<>();
         reader.byTopic().forEach((topic, partitions) -> {
             List<ConsumerOffsets> offsets =
@@ -67,8 +73,12 @@ public final class Harms {
                 oldestReadMs.merge(moved.consumerId(), moved.ageMs(moved.sampledOffset() - 1), Math::max);
             }
         });
-        reader.partitions()
-                .forEach(each -> each.pause().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L)));
+        for (ReaderPartition each : reader.partitions()) {
+            each.pause().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L));
+            if (each.isCurrent() && RetentionRisk.appliesTo(snapshot, each)) {
+                each.memory().lostRecords().update(each.offsets());
+            }
+        }
     }
 
     /** Returns whether a finding reports the harm of a reader. */

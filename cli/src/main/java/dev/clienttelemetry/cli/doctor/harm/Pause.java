@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.doctor.harm;
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.source.ClockSteps;
 
 /**
  * Measures for how long records have waited in one partition while its reader's offset did not move. Only the time
@@ -19,6 +20,7 @@ final class Pause {
     private double offset;
     private long sampledMs;
     private boolean interrupted;
+    private boolean hadLongStep;
     private long movedMs;
 
     /** The first sample of this pause; 0 if no record waits. */
@@ -51,6 +53,7 @@ final class Pause {
         offset = saved.offset();
         sampledMs = saved.sampledMs();
         interrupted = saved.interrupted();
+        hadLongStep = saved.hadLongStep();
         movedMs = saved.movedMs();
         startMs = saved.startMs();
         waitedMs = saved.waitedMs();
@@ -69,6 +72,7 @@ final class Pause {
                 offset,
                 sampledMs,
                 interrupted,
+                hadLongStep,
                 movedMs,
                 startMs,
                 waitedMs,
@@ -89,9 +93,7 @@ final class Pause {
             return false;
         }
         boolean first = sampledMs == 0;
-        long stepMs = first || interrupted || (nowMs - sampledMs > Limits.MAX_STEP_MS && !members.inactive())
-                ? 0
-                : nowMs - sampledMs;
+        long stepMs = first || interrupted ? 0 : countedStepMs(nowMs - sampledMs, members);
         sampledMs = nowMs;
         interrupted = false;
         boolean moved = !first && partition.mark() != mark && !Double.isNaN(partition.mark());
@@ -118,6 +120,19 @@ final class Pause {
         return moved;
     }
 
+    /**
+     * Returns how much of the time between two samples counts. The cluster may have been down during one long step, such as a
+     * restart of the console. Further long steps in the same time without progress only show that sampling is slow.
+     */
+    private long countedStepMs(long stepMs, Membership members) {
+        if (stepMs <= Limits.MAX_STEP_MS || members.inactive()) {
+            return stepMs;
+        }
+        boolean counts = hadLongStep && stepMs <= ClockSteps.MAX_FORWARD_MS;
+        hadLongStep = true;
+        return counts ? stepMs : 0;
+    }
+
     private void end(ConsumerOffsets partition, UsualPauses usual, long stepMs) {
         // The pause ended somewhere within the last step.
         long lengthMs = waitedMs - queuedMs + stepMs / 2;
@@ -139,6 +154,7 @@ final class Pause {
         queuedMs = 0;
         readMs = 0;
         restingEnd = 0;
+        hadLongStep = false;
         stalled = false;
     }
 

@@ -161,6 +161,11 @@ public final class ReaderPartition {
         return memory.usual().longestMs();
     }
 
+    /** Returns the number of records that were deleted before the group had committed them; 0 without a recent loss. */
+    public double lostRecords() {
+        return memory.lostRecords().count(offsets);
+    }
+
     public Verdict verdict() {
         return verdict;
     }

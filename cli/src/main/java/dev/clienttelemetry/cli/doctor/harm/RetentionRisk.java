@@ -4,14 +4,11 @@
  */
 package dev.clienttelemetry.cli.doctor.harm;
 
-import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Words;
-import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.Topic;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -22,29 +19,18 @@ import java.util.Optional;
 public record RetentionRisk(boolean lost, String evidence) {
     /** Returns the risk of a partition in which records wait. */
     public static Optional<RetentionRisk> of(Snapshot snapshot, ReaderPartition partition) {
-        Topic topic = snapshot.topics().get(partition.id().topic());
-        Map<String, String> configs = topic == null ? Map.of() : topic.configs();
-        // Kafka Streams itself deletes the records of its repartition topics up to the committed offset.
-        if (partition.committed().isEmpty()
-                || partition.readsOn()
-                || partition.id().topic().endsWith("-repartition")
-                || "compact".equals(configs.get("cleanup.policy"))) {
+        if (!appliesTo(snapshot, partition)) {
             return Optional.empty();
+        }
+        if (partition.lostRecords() > 0) {
+            return Optional.of(new RetentionRisk(
+                    true,
+                    "Retention deleted at least " + Words.count(partition.lostRecords(), "record") + " of "
+                            + partition.id() + " before the group committed them."));
         }
         Series start = partition.log().start();
         Series committed = partition.committed();
-        double deleted = 0;
-        for (int i = 0; i < committed.size(); i++) {
-            deleted = Math.max(deleted, Trends.valueAt(start, committed.timeMs(i)) - committed.value(i));
-        }
-        // An application that deletes its processed records keeps the log start at its offset, or seems to pass it.
-        if (deleted > Limits.MARKER_LAG && deleted > Load.max(0, Limits.SAMPLE_SKEW_SECONDS * committed.rate())) {
-            return Optional.of(new RetentionRisk(
-                    true,
-                    "Retention deleted at least " + Words.number(deleted) + " records of " + partition.id()
-                            + " before the group committed them."));
-        }
-        String retention = configs.getOrDefault("retention.ms", "");
+        String retention = config(snapshot, partition, "retention.ms");
         if (isPeriod(retention) && partition.ageMs() >= Limits.RETENTION_SHARE * Double.parseDouble(retention)) {
             return Optional.of(new RetentionRisk(
                     false,
@@ -61,6 +47,20 @@ public record RetentionRisk(boolean lost, String evidence) {
                             + " deletes in " + partition.id() + "."));
         }
         return Optional.empty();
+    }
+
+    /** Returns whether the committed offset shows what the group has consumed, and whether retention moves the log start. */
+    static boolean appliesTo(Snapshot snapshot, ReaderPartition partition) {
+        // Kafka Streams itself deletes the records of its repartition topics up to the committed offset.
+        return !partition.committed().isEmpty()
+                && !partition.readsOn()
+                && !partition.id().topic().endsWith("-repartition")
+                && !config(snapshot, partition, "cleanup.policy").equals("compact");
+    }
+
+    private static String config(Snapshot snapshot, ReaderPartition partition, String key) {
+        Topic topic = snapshot.topics().get(partition.id().topic());
+        return topic == null ? "" : topic.configs().getOrDefault(key, "");
     }
 
     private static boolean isPeriod(String milliseconds) {

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 final class TopicMemory {
     private UsualPauses usual = new UsualPauses();
     private final Map<Integer, Pause> pauses = new TreeMap<>();
+    private LostRecords lostRecords = new LostRecords(Map.of());
 
     /** Whether a consumer is there for this topic, by the last sample outside a rebalance. */
     private boolean attended = true;
@@ -26,6 +27,7 @@ final class TopicMemory {
     TopicMemory(SavedConsumer.Topic saved) {
         usual = new UsualPauses(saved.baseline());
         saved.partitions().forEach((number, progress) -> pauses.put(number, new Pause(progress)));
+        lostRecords = new LostRecords(saved.losses());
         attended = saved.hasActiveConsumer();
         handedOver = saved.handedOver();
     }
@@ -33,7 +35,7 @@ final class TopicMemory {
     SavedConsumer.Topic save() {
         Map<Integer, SavedConsumer.Progress> partitions = new TreeMap<>();
         pauses.forEach((number, pause) -> partitions.put(number, pause.save()));
-        return new SavedConsumer.Topic(usual.save(), partitions, attended, handedOver);
+        return new SavedConsumer.Topic(usual.save(), partitions, lostRecords.save(), attended, handedOver);
     }
 
     /** Takes a sample of the reader's partitions of this topic. Returns those in which it has moved. */
@@ -69,6 +71,10 @@ final class TopicMemory {
 
     Map<Integer, Pause> pauses() {
         return pauses;
+    }
+
+    LostRecords lostRecords() {
+        return lostRecords;
     }
 
     boolean isAttended() {

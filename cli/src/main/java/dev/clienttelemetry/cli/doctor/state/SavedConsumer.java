@@ -46,13 +46,27 @@ public record SavedConsumer(
     public record Topic(
             @JsonProperty("usual") Baseline baseline,
             @JsonProperty("pauses") Map<Integer, Progress> partitions,
+            @JsonProperty("losses") Map<Integer, Loss> losses,
             @JsonProperty("attended") boolean hasActiveConsumer,
             @JsonProperty("handedOver") boolean handedOver) {
         public Topic {
             Objects.requireNonNull(baseline, "usual");
             partitions = sortedCopy(partitions);
+            losses = sortedCopy(Objects.requireNonNullElse(losses, Map.of()));
         }
     }
+
+    /**
+     * The records of one partition that were deleted before the consumer had committed them.
+     *
+     * @param records their number since the losses began
+     * @param upTo the offset up to which they have been counted
+     * @param seenMs the last sample that showed a loss
+     */
+    public record Loss(
+            @JsonProperty("records") double records,
+            @JsonProperty("upTo") double upTo,
+            @JsonProperty("seenMs") long seenMs) {}
 
     /** The times without progress that are normal for the consumer in one topic. */
     public record Baseline(
@@ -89,6 +103,7 @@ public record SavedConsumer(
             @JsonProperty("offset") double offset,
             @JsonProperty("sampledMs") long sampledMs,
             @JsonProperty("interrupted") boolean interrupted,
+            @JsonProperty("hadLongStep") boolean hadLongStep,
             @JsonProperty("movedMs") long movedMs,
             @JsonProperty("startMs") long startMs,
             @JsonProperty("waitedMs") long waitedMs,

@@ -11,6 +11,7 @@ import dev.clienttelemetry.cli.finding.Severity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Holds a {@link Finding} that is open or has resolved. Its times are in ISO 8601. Immutable. */
@@ -37,6 +38,9 @@ public record SavedFinding(
         @JsonProperty("evidence") String evidence,
         @JsonProperty("consequences") List<String> consequences,
         @JsonProperty("remedy") String remedy) {
+
+    /** The JSON names of the times. */
+    static final Set<String> TIMES = Set.of("since", "start", "end");
 
     /**
      * An open finding.

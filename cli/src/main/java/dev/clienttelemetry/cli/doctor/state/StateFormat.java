@@ -41,7 +41,7 @@ public final class StateFormat {
     private static final int VERSION = 1;
 
     /** Clients choose some of the names in the JSON, so they must not meet in Jackson's table of names. */
-    private static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
+    static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                     .build())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)

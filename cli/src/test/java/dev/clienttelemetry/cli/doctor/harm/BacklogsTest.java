@@ -120,7 +120,7 @@ class BacklogsTest {
         story.orders().start(second -> second < 1200 ? 0 : 9500);
         story.group("billing", until(900));
 
-        assertThat(story.to(1200).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.to(1215).verdicts()).isEqualTo("critical partition-stuck");
         assertThat(story.finding().consequences())
                 .anyMatch(each -> each.startsWith("Retention deleted at least 500 records of orders-0"));
     }

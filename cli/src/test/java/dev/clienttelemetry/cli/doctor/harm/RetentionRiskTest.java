@@ -23,16 +23,16 @@ class RetentionRiskTest {
         story.orders().start(second -> 1000 + deleted);
         story.group("billing", until(100));
 
-        assertThat(story.startAt(300).to(300).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(300).to(315).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"20, false", "21, true"})
-    void theLogStartMayBeSampledTwoSecondsAfterTheCommit(int passed, boolean lost) {
+    @CsvSource({"51, false", "52, true"})
+    void theLogStartMayBeOneMarkerAndOneAutoCommitAhead(int passed, boolean lost) {
         story.orders().start(second -> 10 * (second - 300) + (second < 330 ? 0 : passed));
         story.group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(300).to(330).verdicts().equals("critical retention-risk"))
+        assertThat(story.startAt(300).to(345).verdicts().equals("critical retention-risk"))
                 .isEqualTo(lost);
     }
 

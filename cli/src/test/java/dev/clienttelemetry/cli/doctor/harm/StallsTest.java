@@ -151,10 +151,10 @@ class StallsTest {
     }
 
     @Test
-    void aLongStepBetweenTwoSamplesDoesNotCount() {
-        story.group("billing", until(900));
+    void oneLongStepBetweenTwoSamplesDoesNotCount() {
+        story.group("billing", pausing(900, 1590));
 
-        assertThat(story.to(945).step(105).to(2000).changes()).isEmpty();
+        assertThat(story.to(930).step(600).to(945).step(15).to(2000).changes()).isEmpty();
     }
 
     @Test

@@ -1,0 +1,155 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.cause;
+
+import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.harm.Reader;
+import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.finding.Rule;
+import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.GroupPartition;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.fleet.Topic;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * Reports a group that has lost its committed offsets and restarts somewhere else, usually where {@code auto.offset.reset}
+ * says. The history of the offsets ends when they are deleted or expire, so {@link OffsetResets} cannot see that jump. This
+ * class remembers the last offsets for {@link Limits#EVENT_MS}, but not across a restart. For one thread.
+ */
+public final class LostOffsets {
+    private final Map<Key, Lost> lost = new HashMap<>();
+    private final Map<Key, Jump> jumps = new HashMap<>();
+    private Map<String, Group> groups = Map.of();
+    private Map<String, Topic> topics = Map.of();
+
+    private record Key(String groupId, TopicPartition partition) {}
+
+    /** A committed offset, with the end offset and the partition's owner in the last sample that had it. */
+    private record Lost(long timeMs, String topicId, double offset, double end, String ownerId) {}
+
+    private record Jump(long timeMs, double from, double to) {}
+
+    /** Compares a snapshot with the previous one. */
+    public void update(Snapshot snapshot) {
+        long nowMs = snapshot.timeMs();
+        lost.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.EVENT_MS);
+        // The lifecycle keeps the event open. Until then, partitions that commit later are added to it.
+        jumps.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.LONG_PAUSE_MS);
+        groups.values().forEach(before -> findLost(before, snapshot));
+        if (!lost.isEmpty()) {
+            snapshot.groups().values().forEach(group -> findJumps(group, snapshot));
+        }
+        groups = snapshot.groups();
+        topics = snapshot.topics();
+    }
+
+    private void findLost(Group before, Snapshot snapshot) {
+        Group group = snapshot.groups().get(before.id());
+        if (group == null && snapshot.groupIds().contains(before.id())) {
+            return;
+        }
+        Set<TopicPartition> kept = new HashSet<>();
+        if (group != null) {
+            kept.addAll(group.unknownPartitions());
+            committed(group).forEach(each -> kept.add(each.id()));
+        }
+        committed(before).filter(each -> !kept.contains(each.id())).forEach(each -> {
+            Topic topic = topics.get(each.id().topic());
+            if (topic != null && lost.size() + jumps.size() < Limits.MAX_LOST_OFFSETS) {
+                lost.put(
+                        new Key(before.id(), each.id()),
+                        new Lost(
+                                snapshot.timeMs(),
+                                topic.id(),
+                                each.committed().latest(),
+                                each.log().end().latest(),
+                                ownerId(each)));
+            }
+        });
+    }
+
+    private static Stream<GroupPartition> committed(Group group) {
+        return group.partitions().stream().filter(each -> !each.committed().isEmpty());
+    }
+
+    private static String ownerId(GroupPartition partition) {
+        Member owner = partition.owner();
+        return owner == null ? "" : owner.id();
+    }
+
+    private void findJumps(Group group, Snapshot snapshot) {
+        committed(group).filter(GroupPartition::current).forEach(partition -> {
+            Key key = new Key(group.id(), partition.id());
+            Lost before = lost.remove(key);
+            Topic topic = snapshot.topics().get(partition.id().topic());
+            if (before != null && topic != null && topic.id().equals(before.topicId()) && isJump(before, partition)) {
+                jumps.put(
+                        key,
+                        new Jump(
+                                snapshot.timeMs(),
+                                before.offset(),
+                                partition.committed().latest()));
+            }
+        });
+    }
+
+    private static boolean isJump(Lost before, GroupPartition partition) {
+        double offset = partition.committed().latest();
+        if (partition.log().end().latest() < before.end() || Math.abs(offset - before.offset()) <= Limits.RESTING_LAG) {
+            return false;
+        }
+        // A consumer that kept running has kept its position, and one that is short of the old end did not start at "latest".
+        boolean keptRunning = !before.ownerId().isEmpty() && before.ownerId().equals(ownerId(partition));
+        return offset < before.offset() || (offset >= before.end() && !keptRunning);
+    }
+
+    /** Reports the jumps of a group. If it has jumped in both directions, the skipped records matter more. */
+    public void report(Examination examination, Reader reader) {
+        if (jumps.isEmpty() || reader.group().isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, Jump> forward = new LinkedHashMap<>();
+        Map<TopicPartition, Jump> back = new LinkedHashMap<>();
+        for (ReaderPartition partition : reader.partitions()) {
+            Jump jump = jumps.get(new Key(reader.group().get().id(), partition.id()));
+            if (jump != null) {
+                (jump.to() > jump.from() ? forward : back).put(partition.id(), jump);
+            }
+        }
+        Map<TopicPartition, Jump> reported = forward.isEmpty() ? back : forward;
+        if (reported.isEmpty()) {
+            return;
+        }
+        Map.Entry<TopicPartition, Jump> first = reported.entrySet().iterator().next();
+        double records = reported.values().stream()
+                .mapToDouble(jump -> Math.abs(jump.to() - jump.from()))
+                .sum();
+        Causes.start(Symptoms.of(examination, reader), Rule.OFFSETS_RESET, Severity.WARNING)
+                .event(first.getValue().timeMs())
+                .at(first.getKey(), first.getValue().to())
+                .evidence("The group lost its committed offsets in " + Words.list(reported.keySet())
+                        + ". With its next commit, they jumped " + (forward.isEmpty() ? "back" : "forward") + " by "
+                        + Words.count(records, "record") + ".")
+                .consequence(
+                        forward.isEmpty()
+                                ? "The group consumes these records again."
+                                : "The group has skipped these records, unless the application stores its own positions.")
+                .remedy("Find out whether the group or its offsets were deleted, or whether the offsets expired"
+                        + " (offsets.retention.minutes). To return to the old position, stop the consumers and run"
+                        + " 'kafka-consumer-groups.sh --reset-offsets'. The last committed offset of " + first.getKey()
+                        + " was " + (long) first.getValue().from() + ".");
+    }
+}

@@ -1,0 +1,109 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static dev.clienttelemetry.cli.doctor.Story.every;
+import static dev.clienttelemetry.cli.doctor.Story.pausing;
+import static dev.clienttelemetry.cli.doctor.Story.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.fleet.Load;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClockStepTest {
+    private static final long DAY = 86_400;
+
+    private final Story story = new Story();
+
+    @ParameterizedTest
+    @CsvSource({
+        "86400, 900, 900, false",
+        "86400, 900, 900, true",
+        "86400, 0, 900, false",
+        "86400, 0, 900, true",
+        "-86400, 600, 900, false",
+        "-86400, 915, 99999, true",
+        "600, 600, 900, false",
+        "600, 600, 900, true"
+    })
+    void aStopAfterAStepPagesAsUsual(long ahead, long from, long to, boolean restart) throws IOException {
+        story.clockAhead(second -> second >= from && second <= to ? ahead : 0);
+        story.group("billing", until(1200)).leavesAt(1200);
+        story.group("slow-commits", every(300, NEVER));
+
+        story.to(900);
+
+        assertThat((restart ? story.restartAt(915) : story).to(1500).changes())
+                .containsExactly("1350 critical group-empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStandaloneConsumerPagesAfterAStep(boolean restart) throws IOException {
+        story.clockAhead(second -> second <= 900 ? DAY : 0).client("cache").position(until(1500));
+
+        story.to(900);
+
+        assertThat((restart ? story.restartAt(915) : story).to(1800).verdicts()).isEqualTo("critical partition-stuck");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFindingThatStartedInTheFutureStaysCriticalUntilItRecovers(boolean restart) throws IOException {
+        story.clockAhead(second -> second <= 1200 ? DAY : 0).group("billing", pausing(900, 1500));
+
+        story.to(1200);
+
+        assertThat((restart ? story.restartAt(1215) : story).to(1800).changes())
+                .containsExactly("1050 critical partition-stuck", "1590 resolved");
+        assertThat(story.diagnosis().resolved().get(0).start()).isEqualTo(Instant.ofEpochMilli(Story.ms(1215)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eachStepIsLoggedOnce(boolean restart) throws IOException {
+        story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", until(NEVER));
+
+        story.to(60);
+        (restart ? story.restartAt(75) : story).to(120).restartAt(135).to(180);
+
+        assertThat(story.logged()).hasSize(2);
+        assertThat(story.logged().get(0)).contains("stepped forward by about 24 h");
+        assertThat(story.logged().get(1)).contains("stepped back by about 23 h");
+    }
+
+    @Test
+    void aStepIsNoTimeLag() {
+        story.rules("overrides: [{group: billing, max-lag: 5m}]").clockAhead(second -> second == 900 ? DAY : 0);
+        story.group("billing", second -> 10 * Math.max(0, second - 20));
+
+        assertThat(story.to(1500).changes()).isEmpty();
+    }
+
+    @Test
+    void aStepDuringAnOutageResolvesNothing() {
+        story.clockAhead(second -> second == 1260 ? DAY : 0).away(second -> second > 1200 && second < 1400);
+        story.group("billing", until(900));
+
+        assertThat(story.to(1800).changes()).containsExactly("1050 critical partition-stuck");
+    }
+
+    @Test
+    void theChartsOfApplicationsContinue() {
+        story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", until(NEVER));
+
+        List<Load> history =
+                story.to(150).snapshot().applications().values().iterator().next().history();
+
+        assertThat(history.get(history.size() - 1).timeMs()).isEqualTo(Story.ms(150));
+    }
+}

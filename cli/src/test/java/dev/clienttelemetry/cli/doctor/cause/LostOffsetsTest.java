@@ -1,0 +1,103 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.cause;
+
+import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static dev.clienttelemetry.cli.doctor.Story.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.finding.Finding;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LostOffsetsTest {
+    private final Story story = new Story();
+
+    /** The group stops at the second 900 with offset 9000, has no offsets for a minute, and restarts at 990. */
+    private Story.Consumers restarting(LongUnaryOperator afterwards) {
+        return story.group(
+                        "billing",
+                        second -> second <= 915
+                                ? 10 * Math.min(second, 900)
+                                : second < 990 ? -1 : afterwards.applyAsLong(second))
+                .members(second -> second <= 900 ? "old" : second < 975 ? "" : "new");
+    }
+
+    private List<Finding> resets(long second) {
+        return story.to(second).findings().stream()
+                .filter(each -> each.rule().equals("offsets-reset"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 9900, forward by 900 records",
+        "false, 9900, forward by 900 records",
+        "true, 500, 'back by 8,500 records'",
+        "false, 500, 'back by 8,500 records'"
+    })
+    void aRestartAtEitherEndIsAReset(boolean groupDeleted, long offset, String evidence) {
+        restarting(second -> offset + 10 * (second - 990))
+                .exists(second -> !groupDeleted || second <= 915 || second >= 975);
+
+        assertThat(resets(1100)).singleElement().satisfies(finding -> {
+            assertThat(finding.evidence()).contains("lost its committed offsets", "orders-0", evidence);
+            assertThat(finding.groupId()).isEqualTo("billing");
+        });
+        assertThat(story.changes()).contains("990 warning offsets-reset");
+    }
+
+    @Test
+    void theEventEndsAfterAnHour() {
+        restarting(until(NEVER));
+
+        assertThat(story.step(30).to(6000).changes()).containsExactly("990 warning offsets-reset", "4590 resolved");
+    }
+
+    @Test
+    void partitionsThatCommitLaterAreAdded() {
+        restarting(until(NEVER))
+                .commits("orders", 1, second -> second <= 915 ? 10 * Math.min(second, 900) : second < 1020 ? -1 : 10_200);
+
+        assertThat(resets(1020).get(0).evidence()).contains("orders-0", "orders-1", "2,100 records");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {9000, 9100})
+    void restoredOffsetsAreNoReset(long offset) {
+        restarting(second -> Math.min(10 * second, offset + 30 * (second - 990)));
+
+        assertThat(resets(1200)).isEmpty();
+    }
+
+    @Test
+    void aMemberThatKeptRunningHasKeptItsPosition() {
+        restarting(until(NEVER)).members(second -> "m");
+
+        assertThat(resets(1200)).isEmpty();
+    }
+
+    @Test
+    void aRecreatedTopicIsNoReset() {
+        story.orders().end(second -> 10 * (second <= 915 ? second : Math.max(0, second - 930)));
+        restarting(second -> 10 * (second - 930));
+
+        assertThat(resets(1200)).isEmpty();
+    }
+
+    @Test
+    void aGroupThatReturnsAfterMoreThanAnHourIsNew() {
+        story.group("billing", until(NEVER))
+                .members(second -> second <= 900 ? "old" : "new")
+                .exists(second -> second <= 900 || second >= 4800);
+
+        assertThat(story.step(60).to(5100).changes()).isEmpty();
+    }
+}
