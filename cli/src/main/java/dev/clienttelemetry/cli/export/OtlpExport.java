@@ -13,7 +13,6 @@ import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.logs.Severity;
 import io.opentelemetry.api.metrics.Meter;
-import io.opentelemetry.api.metrics.ObservableDoubleMeasurement;
 import io.opentelemetry.sdk.OpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.AutoConfiguredOpenTelemetrySdk;
 import io.opentelemetry.sdk.autoconfigure.ServiceInstanceIdResourceProvider;
@@ -54,9 +53,10 @@ public final class OtlpExport implements AutoCloseable {
             // A random id would replace all series at each restart, and double their sums for some minutes.
             "otel.java.disabled.resource.providers", ServiceInstanceIdResourceProvider.class.getName());
 
-    // The SDK keeps the attributes of each series, and their keys would be half of that. Only our code names labels.
+    // An export holds the attributes of all series, and their keys would be half of that. Only our code names labels.
     private final Map<String, AttributeKey<String>> stringKeys = new ConcurrentHashMap<>();
     private final Map<String, AttributeKey<Long>> longKeys = new ConcurrentHashMap<>();
+    private final GaugeProducer gauges = new GaugeProducer(SERVICE_NAME, this::attributes);
     private final SdkLog sdkLog;
     private final OpenTelemetrySdk sdk;
 
@@ -75,6 +75,7 @@ public final class OtlpExport implements AutoCloseable {
                     .addPropertiesSupplier(() -> settings)
                     .addPropertiesCustomizer(this::overrides)
                     .addResourceCustomizer((resource, config) -> named(resource))
+                    .addMeterProviderCustomizer((provider, config) -> provider.registerMetricProducer(gauges))
                     .addMetricExporterCustomizer((first, config) -> RenewedExporters.metrics(first, config, sdkLog))
                     .addLogRecordExporterCustomizer((first, config) -> RenewedExporters.logs(first, config, sdkLog))
                     .disableShutdownHook()
@@ -111,31 +112,19 @@ public final class OtlpExport implements AutoCloseable {
                 : resource;
     }
 
-    /** Exports the metrics of one reading at each interval. A series that a reading lacks gets no point. */
+    /** Exports the current metrics at each interval. A series that a reading lacks gets no point. */
     public void observe(Supplier<Reading> readings) {
+        gauges.observe(readings);
+        // Counters are instruments, so that the SDK applies the configured temporality.
         Meter meter = sdk.getMeter(SERVICE_NAME);
-        ObservableDoubleMeasurement[] instruments = Metric.ALL.stream()
-                .map(metric -> instrument(meter, metric))
-                .toArray(ObservableDoubleMeasurement[]::new);
-        meter.batchCallback(() -> record(readings.get(), instruments), instruments[0], instruments);
-    }
-
-    private static ObservableDoubleMeasurement instrument(Meter meter, Metric metric) {
-        return metric.counter()
-                ? meter.counterBuilder(metric.name())
+        for (Metric metric : Metric.ALL) {
+            if (metric.counter()) {
+                meter.counterBuilder(metric.name())
                         .ofDoubles()
                         .setDescription(metric.help())
-                        .buildObserver()
-                : meter.gaugeBuilder(metric.name())
-                        .setUnit(metric.unit())
-                        .setDescription(metric.help())
-                        .buildObserver();
-    }
-
-    private void record(Reading reading, ObservableDoubleMeasurement[] instruments) {
-        for (int i = 0; i < instruments.length; i++) {
-            ObservableDoubleMeasurement instrument = instruments[i];
-            Metric.ALL.get(i).points(reading).forEach(point -> instrument.record(point.value(), attributes(point)));
+                        .buildWithCallback(counter -> metric.points(readings.get())
+                                .forEach(point -> counter.record(point.value(), attributes(point))));
+            }
         }
     }
 

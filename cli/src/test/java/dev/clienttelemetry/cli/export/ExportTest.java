@@ -423,9 +423,12 @@ class ExportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"otel.service.name, 0", "otel.exporter.otlp.logs.endpoint, 0", "otel.exporter.otlp.metrics.endpoint, 1"
+    @CsvSource({
+        "otel.service.name, false",
+        "otel.exporter.otlp.logs.endpoint, false",
+        "otel.exporter.otlp.metrics.endpoint, true"
     })
-    void metricsAreReadOnlyIfAnEndpointApplies(String key, int expected) {
+    void metricsAreReadOnlyIfAnEndpointApplies(String key, boolean expected) {
         AtomicInteger readings = new AtomicInteger();
         OtlpExport export = new OtlpExport(
                 Map.of(key, address + "/metrics", "otel.exporter.otlp.protocol", "http/protobuf"), log::add);
@@ -436,7 +439,7 @@ class ExportTest {
 
         export.close();
 
-        await().untilAsserted(() -> assertThat(readings).hasValue(expected));
+        await().untilAsserted(() -> assertThat(readings.get() > 0).isEqualTo(expected));
     }
 
     @Test
