@@ -89,9 +89,7 @@ public final class ConsoleFootprint {
                 KafkaProducer<byte[], byte[]> clock = new KafkaProducer<>(
                         NewPartitions.safeFor(Map.of("bootstrap.servers", cluster.bootstrapServers())),
                         new ByteArraySerializer(),
-                        new ByteArraySerializer());
-                JMXConnector broker = JMXConnectorFactory.connect(
-                        new JMXServiceURL(cluster.brokers().get(0).jmxUrl()))) {
+                        new ByteArraySerializer())) {
             tick(clock);
             repeat(load, TICK_PERIOD_MS, () -> tick(clock));
             repeat(load, COMMIT_PERIOD_MS, () -> {
@@ -101,13 +99,13 @@ public final class ConsoleFootprint {
             System.out.println("Broker: " + cluster.bootstrapServers());
             System.out.println("Options: " + String.join(" ", Launcher.options("console")));
             Process console = startConsole(cluster.bootstrapServers());
-            try {
+            try (JMXConnector broker = JMXConnectorFactory.connect(
+                    new JMXServiceURL(cluster.brokers().get(0).jmxUrl()))) {
                 measure(console, broker.getMBeanServerConnection(), minutes);
             } finally {
                 console.destroyForcibly();
                 load.shutdownNow();
             }
-            broker.close();
             cluster.nodes().forEach(KafkaNode::kill);
         }
     }
