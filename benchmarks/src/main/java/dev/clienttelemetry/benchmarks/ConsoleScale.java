@@ -42,8 +42,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /**
- * Measures the console with 10,000 instances of 1,000 applications. The measurement runs in a second JVM, which has
- * the launcher's options. It takes one of these arguments:
+ * Measures the console with 10,000 instances of 1,000 applications, and six brokers in three zones. The measurement
+ * runs in a second JVM, which has the launcher's options. It takes one of these arguments:
  *
  * <ul>
  *   <li>{@code replay}: the time to read ten minutes of pushes from a real broker;
@@ -59,8 +59,8 @@ public final class ConsoleScale {
     private static final Duration INTERVAL = Duration.ofSeconds(15);
     private static final int REQUESTS = 300;
     private static final int EXPORTED_PARTITIONS = 100;
-    private static final Predicate<String> LAG_METRIC =
-            Pattern.compile("^(kafka|client_metrics.group.lag)").asPredicate();
+    private static final Predicate<String> COUNTED_METRIC =
+            Pattern.compile("^(kafka|client_metrics.(group.lag|traffic))").asPredicate();
     private static final FleetSettings SETTINGS =
             FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
 
@@ -146,13 +146,14 @@ public final class ConsoleScale {
 
     private static void export(int applications) throws Exception {
         // Lag, commit and end of each partition; three sums of lag and the members of each group.
-        long expected = applications * (3L * EXPORTED_PARTITIONS + 4);
+        // Each application also has traffic in both directions between all zones.
+        long expected = applications * (3L * EXPORTED_PARTITIONS + 4 + 2 * SyntheticFleet.ZONES * SyntheticFleet.ZONES);
         LongAccumulator largestRequest = new LongAccumulator(Math::max, 0);
         NavigableMap<Long, Long> pointsByTime = new ConcurrentSkipListMap<>();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {
                     largestRequest.accumulate(request.message().getSerializedSize());
                     request.points().stream()
-                            .filter(point -> LAG_METRIC.test(point.name()))
+                            .filter(point -> COUNTED_METRIC.test(point.name()))
                             .forEach(point -> pointsByTime.merge(point.timeUnixNano(), 1L, Long::sum));
                 });
                 Console console = console()) {
@@ -173,7 +174,7 @@ public final class ConsoleScale {
                 }
                 System.gc();
                 System.out.printf(
-                        "heap %d MiB, model %d MiB; %d series of lag in both outputs; largest request %d KiB%n",
+                        "heap %d MiB, model %d MiB; %d series of lag and traffic in both outputs; largest request %d KiB%n",
                         ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() >> 20,
                         coverage.bytes() >> 20,
                         expected,
@@ -189,16 +190,16 @@ public final class ConsoleScale {
     }
 
     /**
-     * Returns the number of series of lag. The CPU time is that of the whole process, so it includes the reader and the
-     * garbage collector.
+     * Returns the number of series of lag and traffic. The CPU time is that of the whole process, so it includes
+     * the reader and the garbage collector.
      */
     private static long scrape(URI metrics) throws IOException {
         Duration before = processCpu();
         try (BufferedReader in =
                 new BufferedReader(new InputStreamReader(metrics.toURL().openStream(), StandardCharsets.UTF_8))) {
-            long series = in.lines().filter(LAG_METRIC).count();
+            long series = in.lines().filter(COUNTED_METRIC).count();
             System.out.printf(
-                    "scrape: %d series of lag, %d ms of CPU%n",
+                    "scrape: %d series of lag and traffic, %d ms of CPU%n",
                     series, processCpu().minus(before).toMillis());
             return series;
         }
@@ -245,6 +246,7 @@ public final class ConsoleScale {
                         "instance?id=" + instance,
                         "topics",
                         "topic?name=" + SyntheticFleet.topic(0),
+                        "traffic",
                         "software",
                         "search?q=" + SyntheticFleet.name(0))
                 .map(console.address()::resolve)

@@ -6,6 +6,7 @@ package dev.clienttelemetry.benchmarks;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -52,12 +54,15 @@ import org.awaitility.Awaitility;
 /**
  * Generates a chain of applications. Each has a group that reads a topic of ten partitions, and writes the topic of the
  * next one. Every third instance is a producer. The pushes are those of recorded Java clients, once a minute, in the
- * form that the plugin writes. For one thread.
+ * form that the plugin writes. Each application runs in three zones, and each instance uses all six brokers. For one thread.
  */
 final class SyntheticFleet {
     static final String TOPIC = "client-telemetry";
     static final int PARTITIONS = 10;
     static final int INTERVAL_MS = 60_000;
+    static final int ZONES = 3;
+
+    private static final int BROKERS = 6;
 
     /** The broker settings that {@link #writeTo} needs, because its members send only one heartbeat. */
     static final Map<String, String> BROKER_SETTINGS = Map.of(
@@ -111,7 +116,8 @@ final class SyntheticFleet {
                         INTERVAL_MS,
                         false,
                         1,
-                        push.getBytes(StandardCharsets.ISO_8859_1)));
+                        push.replace(rack(0), rack(instance % instancesPerApplication / 3))
+                                .getBytes(StandardCharsets.ISO_8859_1)));
             }
         }
     }
@@ -128,6 +134,7 @@ final class SyntheticFleet {
         recorded.getResourceMetricsList().stream()
                 .flatMap(resource -> resource.getScopeMetricsList().stream())
                 .flatMap(scope -> scope.getMetricsList().stream())
+                .flatMap(SyntheticFleet::forEachBroker)
                 .forEach(metric -> merged.computeIfAbsent(metric.getName(), name -> Metric.newBuilder())
                         .mergeFrom(metric));
         ResourceMetrics.Builder push =
@@ -155,12 +162,29 @@ final class SyntheticFleet {
                 .toString(StandardCharsets.ISO_8859_1);
     }
 
+    /** Repeats a metric of the recorded client's only broker for each broker. The recorded metrics have one point each. */
+    private static Stream<Metric> forEachBroker(Metric metric) {
+        return IntStream.rangeClosed(1, BROKERS)
+                .mapToObj(broker -> {
+                    Metric.Builder copy = metric.toBuilder();
+                    NumberDataPoint.Builder point = copy.hasSum()
+                            ? copy.getSumBuilder().getDataPointsBuilder(0)
+                            : copy.getGaugeBuilder().getDataPointsBuilder(0);
+                    point.getAttributesBuilderList().stream()
+                            .filter(attribute -> attribute.getValue().getStringValue().equals("node-1"))
+                            .forEach(attribute -> attribute.getValueBuilder().setStringValue("node-" + broker));
+                    return copy.build();
+                })
+                .distinct();
+    }
+
     private static void setPlaceholder(KeyValue.Builder attribute) {
         attribute
                 .getValueBuilder()
                 .setStringValue(
                         switch (attribute.getKey()) {
                             case "group_id" -> name(9999);
+                            case "client_rack" -> rack(0);
                             case "topic" -> topic(9999);
                             case "group_member_id" -> Uuid.ZERO_UUID.toString();
                             default -> attribute.getValue().getStringValue();
@@ -223,14 +247,17 @@ final class SyntheticFleet {
                             Map.of()));
         }
         return new ClusterSample(
-                timeMs,
-                Set.copyOf(groups.keySet()),
-                List.copyOf(groups.values()),
-                Set.copyOf(topics.keySet()),
-                List.copyOf(topics.values()),
-                List.of(),
-                List.of(),
-                null);
+                        timeMs,
+                        Set.copyOf(groups.keySet()),
+                        List.copyOf(groups.values()),
+                        Set.copyOf(topics.keySet()),
+                        List.copyOf(topics.values()),
+                        List.of(),
+                        List.of(),
+                        null)
+                .withBrokers(IntStream.rangeClosed(1, BROKERS)
+                        .mapToObj(id -> new BrokerSample(id, "kafka-" + id, 9092, rack(id)))
+                        .toList());
     }
 
     /** Creates the topics, offsets and members in a real broker, and writes ten minutes of pushes. Every tenth group lags. */
@@ -333,6 +360,10 @@ final class SyntheticFleet {
         return name(instance / instancesPerApplication)
                 + (isConsumer(instance) ? "-consumer-" : "-producer-")
                 + instance % instancesPerApplication;
+    }
+
+    private static String rack(int number) {
+        return "use1-az" + (1 + number % ZONES);
     }
 
     private static String host(int instance) {
