@@ -158,6 +158,7 @@ public final class Fleet {
         if (topicClock.stepTo(status.timeMs()) != 0) {
             instances.clear();
             brokers.clear();
+            traffic.restart(status.timeMs());
             newestRecordMs = 0;
             lastSkippedMs = Math.min(lastSkippedMs, status.timeMs());
         }
@@ -241,7 +242,7 @@ public final class Fleet {
         List<Gap> gaps = gaps(nowMs);
         if (cluster.isComplete()) {
             gaps.addAll(HiddenResources.find(
-                    joined.values(), groups, cluster.topicNames(), transactions, admin.lastSuccessMs(), sampleGaps));
+                    joined.values(), groups, transactions, admin.lastSuccessMs(), sampleGaps));
         }
         Coverage coverage = new Coverage(
                 isLoaded(),

@@ -126,6 +126,8 @@ final class GroupHistory {
         Set<String> assignedTopics = new HashSet<>();
         assigned.forEach(partition -> assignedTopics.add(partition.topic()));
         Set<TopicPartition> partitions = new HashSet<>(assigned);
+        // A member keeps the partitions of a deleted topic until the next rebalance.
+        partitions.removeIf(partition -> !topicNames.contains(partition.topic()));
         for (TopicPartition partition : sample.committed().keySet()) {
             Topic topic = topics.get(partition.topic());
             if (topic == null

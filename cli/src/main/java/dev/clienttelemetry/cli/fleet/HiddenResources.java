@@ -11,13 +11,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * Detects missing permissions. Kafka omits a denied resource without an error, so the only evidence is that a client
- * uses a resource which the Admin API does not list.
+ * uses a resource which the Admin API does not list. The sampler checks topics itself, because it can describe them.
  */
 final class HiddenResources {
     private HiddenResources() {}
@@ -25,13 +24,11 @@ final class HiddenResources {
     static List<Gap> find(
             Collection<Instance> instances,
             Map<String, Group> groups,
-            Set<String> topicNames,
             Map<String, Transaction> transactions,
             long sampleMs,
             List<Gap> sampleGaps) {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> transactionalIds = new TreeSet<>();
-        SortedSet<String> topics = new TreeSet<>();
         for (Instance instance : instances) {
             if (!instance.isActive() || instance.firstMs() >= sampleMs) {
                 continue;
@@ -56,12 +53,9 @@ final class HiddenResources {
         if (has(sampleGaps, Gap.Kind.NO_TRANSACTION_LISTING)) {
             transactionalIds.clear();
         }
-        groups.values().forEach(group -> topics.addAll(group.unknownTopics()));
-        topics.removeAll(topicNames);
         List<Gap> gaps = new ArrayList<>();
         // Any client can push any name, so pushes alone prove a failure only if no group is visible at all.
         add(gaps, groups.isEmpty() ? Gap.Kind.DENIED : Gap.Kind.HIDDEN, "the members and lag", "group", groupIds);
-        add(gaps, Gap.Kind.DENIED, "the offsets", "topic", topics);
         add(gaps, Gap.Kind.HIDDEN, "the transactions", "transactional id", transactionalIds);
         return gaps;
     }

@@ -56,6 +56,12 @@ final class TrafficCounters {
         startMs = Math.min(startMs, nowMs);
     }
 
+    /** Counts only the pushes from this time on, because earlier ones are replayed after a step of the clock. The sums stay. */
+    void restart(long nowMs) {
+        startMs = startMs == Long.MAX_VALUE ? startMs : nowMs;
+        counters.values().forEach(counter -> counter.increasedMs = nowMs);
+    }
+
     /**
      * Adds the last push of a history.
      *

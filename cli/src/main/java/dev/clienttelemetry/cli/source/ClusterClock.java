@@ -52,6 +52,13 @@ final class ClusterClock {
         return aheadMs;
     }
 
+    /** Discards the measurements in progress, because this machine's clock has stepped. */
+    synchronized void measureAgain() {
+        askedMs = 0;
+        minDelayMs = Long.MAX_VALUE;
+        maxDelayMs = Long.MIN_VALUE;
+    }
+
     /** Asks the controller, if that is due. The leader of the quorum reports its current time as its last fetch. */
     synchronized void ask(Admin admin) {
         if (Math.abs(millis() - askedMs) < QUESTION_PERIOD_MS) {

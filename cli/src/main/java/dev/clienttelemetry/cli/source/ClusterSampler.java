@@ -63,12 +63,14 @@ final class ClusterSampler implements AutoCloseable {
     private final Connection connection;
     private final Selection selection;
     private final ClusterClock clock;
-    private final TopicSampler topicSampler;
+    private final ClockSteps steps = new ClockSteps();
     // A broker that is silent or loading lists nothing, and Kafka omits what the principal may not describe. A known
     // resource is therefore forgotten only if its description says that it does not exist.
     private final Map<String, GroupType> knownGroups = new HashMap<>();
     private final Set<String> knownTopics = new HashSet<>();
     private final Set<String> malformedGroups = new HashSet<>();
+    private TopicSampler topicSampler;
+    private Set<String> usedTopics = Set.of();
     private @Nullable Admin client;
     private long rareSampleMs;
 
@@ -102,7 +104,7 @@ final class ClusterSampler implements AutoCloseable {
             close();
             String message = "Cannot read groups and offsets: "
                     + connection.explanation().apply(e);
-            return ClusterSample.failed(clock.millis(), new Gap(Gap.Kind.UNAVAILABLE, message));
+            return ClusterSample.failed(sampleTimeMs(), new Gap(Gap.Kind.UNAVAILABLE, message));
         }
     }
 
@@ -150,39 +152,58 @@ final class ClusterSampler implements AutoCloseable {
                 dueGroups.put(id, type);
             }
         });
-        // Committed offsets are read before end offsets, so that lag is never negative.
+        // The order of reads is log start, committed offset, end offset. Otherwise records that are consumed and deleted between
+        // two reads would look lost, and lag could be negative.
+        boolean onlyUsed = request.focus() != null && !request.describeProducers();
+        topicListing.values().stream().filter(topic -> !topic.isInternal()).forEach(topic -> knownTopics.add(topic.name()));
+        Set<String> expected = knownTopics.stream()
+                .filter(name -> selection.topics().selects(name) && (!onlyUsed || usedTopics.contains(name)))
+                .collect(Collectors.toSet());
+        TopicSampler.Starts starts = TopicSampler.readStarts(admin, results, expected, knownTopics, silent);
         GroupSampler groupSampler = new GroupSampler(admin, results, malformedGroups);
         List<GroupSample> groups = groupSampler.sample(dueGroups);
         knownGroups.keySet().removeAll(groupSampler.deleted());
         malformedGroups.retainAll(knownGroups.keySet());
 
-        long timeMs = clock.millis();
+        long timeMs = sampleTimeMs();
         // Kafka's internal topics are of interest only if a group consumes them, as some monitoring tools do.
         Set<String> consumed = topicsOf(groups, List.of());
         topicListing.values().stream()
-                .filter(topic -> !topic.isInternal() || consumed.contains(topic.name()))
+                .filter(topic -> topic.isInternal() && consumed.contains(topic.name()))
                 .forEach(topic -> knownTopics.add(topic.name()));
-        Set<String> used = topicsOf(groups, transactions);
-        boolean onlyUsed = request.focus() != null && !request.describeProducers();
+        // Only a description tells whether an assigned topic that is not listed was deleted, or may not be described.
+        Set<String> unlisted = groups.stream()
+                .flatMap(group -> group.members().stream())
+                .flatMap(member -> member.assignment().stream())
+                .map(TopicPartition::topic)
+                .filter(name -> !knownTopics.contains(name))
+                .collect(Collectors.toSet());
+        knownTopics.addAll(unlisted);
+        usedTopics = topicsOf(groups, transactions);
         Map<Boolean, Set<String>> topicsByDue = knownTopics.stream()
                 .filter(selection.topics()::selects)
                 .collect(Collectors.partitioningBy(
-                        name -> !onlyUsed || used.contains(name) || !listedTopics.contains(name), Collectors.toSet()));
+                        name -> !onlyUsed || usedTopics.contains(name) || !listedTopics.contains(name),
+                        Collectors.toSet()));
         List<TopicSample> topics = topicSampler.sample(
                 admin,
                 results,
                 topicsByDue.getOrDefault(true, Set.of()),
+                starts,
                 knownTopics,
                 silent,
                 groups,
                 request.describeProducers());
         knownTopics.removeIf(
                 name -> !listedTopics.contains(name) && !selection.topics().selects(name));
+        Set<String> topicNames = Set.copyOf(knownTopics);
+        // Members can invent assignments, so these names are not kept.
+        knownTopics.removeAll(unlisted);
         return new ClusterSample(
                 timeMs,
                 Set.copyOf(knownGroups.keySet()),
                 groups,
-                Set.copyOf(knownTopics),
+                topicNames,
                 topics,
                 transactions,
                 results.gaps(),
@@ -191,6 +212,16 @@ final class ClusterSampler implements AutoCloseable {
                 new Resources(deferredGroups, topicsByDue.getOrDefault(false, Set.of())),
                 selection,
                 brokers.stream().map(ClusterSampler::broker).toList());
+    }
+
+    /** Returns the time of a sample. After a step of the clock, the fleet forgets its history, so everything is read again. */
+    private long sampleTimeMs() {
+        long nowMs = clock.millis();
+        if (steps.stepTo(nowMs) != 0) {
+            topicSampler = new TopicSampler(clock);
+            rareSampleMs = 0;
+        }
+        return nowMs;
     }
 
     private static BrokerSample broker(Node node) {

@@ -53,6 +53,7 @@ final class TopicFollower implements AutoCloseable {
     private final String topic;
     private final long windowMs;
     private final ClusterClock clock;
+    private final ClockSteps steps = new ClockSteps();
 
     private @Nullable Admin admin;
     private @Nullable KafkaConsumer<byte[], byte[]> consumer;
@@ -78,6 +79,13 @@ final class TopicFollower implements AutoCloseable {
 
     /** Returns the next records, followed by a status. */
     List<Observation> poll() {
+        if (steps.stepTo(clock.millis()) != 0) {
+            // The fleet forgets the pushes that it has dated by the old time, so the whole window is replayed.
+            closeConsumer();
+            clock.measureAgain();
+            upToDateMs = 0;
+            pluginCheckedMs = 0;
+        }
         try {
             if (consumer == null || (remaining == 0 && clock.millis() - checkedMs >= CHECK_PERIOD_MS)) {
                 return List.of(check());

@@ -76,19 +76,26 @@ final class TopicSampler {
     }
 
     /**
-     * Samples topics.
+     * The first part of a sample.
+     *
+     * @param names the topics that were asked for, also those that could not be described
+     */
+    record Starts(
+            Set<String> names,
+            Collection<TopicDescription> topics,
+            Map<TopicPartition, ListOffsetsResultInfo> offsets) {}
+
+    /**
+     * Describes topics, and reads their log start offsets.
      *
      * @param known all known topics. Those that turn out to be deleted are removed
      * @param silent the brokers that do not answer
      */
-    List<TopicSample> sample(
-            Admin admin,
-            PartialResults results,
-            Set<String> names,
-            Set<String> known,
-            Set<Integer> silent,
-            List<GroupSample> groups,
-            boolean describeProducers) {
+    static Starts readStarts(
+            Admin admin, PartialResults results, Set<String> names, Set<String> known, Set<Integer> silent) {
+        if (names.isEmpty()) {
+            return new Starts(names, List.of(), Map.of());
+        }
         DescribeTopicsOptions options = results.timed(new DescribeTopicsOptions().includeAuthorizedOperations(true));
         Collection<TopicDescription> topics = results.required(
                         "the topic", admin.describeTopics(names, options).topicNameValues(), known::remove)
@@ -107,7 +114,31 @@ final class TopicSampler {
             }
         }
         results.failed(OFFSETS, offline, partition -> {});
-        var starts = offsets(admin, results, online, OffsetSpec.earliest());
+        return new Starts(names, topics, offsets(admin, results, online, OffsetSpec.earliest()));
+    }
+
+    /**
+     * Samples topics.
+     *
+     * @param early what {@link #readStarts} has read before the groups. It may lack some of the topics, and have others
+     */
+    List<TopicSample> sample(
+            Admin admin,
+            PartialResults results,
+            Set<String> names,
+            Starts early,
+            Set<String> known,
+            Set<Integer> silent,
+            List<GroupSample> groups,
+            boolean describeProducers) {
+        Set<String> remaining = new HashSet<>(names);
+        remaining.removeAll(early.names());
+        Starts late = readStarts(admin, results, remaining, known, silent);
+        List<TopicDescription> topics = new ArrayList<>(late.topics());
+        early.topics().stream().filter(topic -> names.contains(topic.name())).forEach(topics::add);
+        Map<TopicPartition, ListOffsetsResultInfo> starts = new HashMap<>(early.offsets());
+        starts.keySet().removeIf(partition -> !names.contains(partition.topic()));
+        starts.putAll(late.offsets());
         // The ends come first. Otherwise a record that arrives between the two reads looks like an open transaction.
         var ends = offsets(admin, results, starts.keySet(), OffsetSpec.latest());
         var stables = lastStableOffsets(admin, results, ends);

@@ -131,6 +131,15 @@ class DoctorTest {
     }
 
     @Test
+    void aDeletedTopicThatIsStillAssignedIsNoMissingPermission() {
+        story.log("returns", 0).deletedAt(60);
+        story.group("billing", until(NEVER)).commits("returns", 0, until(60));
+
+        assertThat(story.to(120).snapshot().coverage().gaps()).isEmpty();
+        assertThat(story.snapshot().groups().get("billing").lag()).isZero();
+    }
+
+    @Test
     void saysWhatItCannotCheck() {
         story.group("quiet", until(NEVER));
         story.client("once").with(Signal.PRODUCER_LATENCY, second -> 1);

@@ -129,14 +129,13 @@ class GroupsTest {
     }
 
     @Test
-    void hiddenTopicIsAGapAndNoPartitionWithoutCommits() {
-        fleet.add(new Samples().group("g", "secret", List.of("a")).at(T));
+    void aTopicThatCannotBeDescribedIsNoPartitionWithoutCommits() {
+        ClusterSample sample = new Samples().group("g", "secret", List.of("a")).at(T);
+        fleet.add(new ClusterSample(
+                T, sample.groupIds(), sample.groups(), Set.of("secret"), List.of(), List.of(), List.of(), null));
 
         assertThat(fleet.snapshot(T).groups().get("g").partitions()).isEmpty();
-        assertThat(fleet.snapshot(T).coverage().gaps())
-                .singleElement()
-                .asString()
-                .contains("DENIED", "secret");
+        assertThat(fleet.snapshot(T).groups().get("g").unknownTopics()).containsExactly("secret");
     }
 
     @Test

@@ -55,6 +55,22 @@ class TrafficCountersTest {
     }
 
     @Test
+    void countsOnAfterTheClockHasSteppedBack() {
+        fleet.idle(0);
+        fleet.idle(-86_400_000);
+        long steppedMs = fleet.nowMs();
+
+        for (long timeMs : new long[] {steppedMs - 1, steppedMs + 59_999}) {
+            byte[] push = PushBytes.delta(timeMs - 60_000, timeMs)
+                    .with(Signal.NODE_BYTES_SENT, 100, "node_id", "node-1")
+                    .bytes();
+            fleet.fleet().add(Records.of(1, "shop").at(timeMs, push));
+        }
+
+        assertThat(totals(fleet.idle(60_000))).containsExactly(entry("shop produced unknown az1", 100.0));
+    }
+
+    @Test
     void countsTheFirstValueOfANewInstanceAndOfANewConnection() {
         fleet.idle(0);
         Client consumer = fleet.consumer("billing", 1);

@@ -5,50 +5,187 @@
 package dev.clienttelemetry.cli.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
+import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Forces a choice of Kafka's client that BlindIT meets only by chance. */
+/** Tests the sources on one broker, with an Admin client and a clock that force what other tests meet only by chance. */
 @Tag("extended")
 class ClusterSamplerIT {
+    private static final ClusterSampler.Request ALL = new ClusterSampler.Request(null, Set.of(), false);
+    private static final Duration DAY = Duration.ofDays(1);
+
+    private static KafkaCluster cluster;
+    private static Admin admin;
+
+    private Duration ahead = Duration.ZERO;
+    private final InstantSource time = () -> Instant.now().plus(ahead);
+    private final ClusterClock clock = new ClusterClock(time.withZone(ZoneOffset.UTC));
+    private final Connection connection = new Connection(settings(), Throwable::toString);
+    private final ClusterSampler sampler = new ClusterSampler(connection, Selection.ALL, clock);
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
+        admin = Admin.create(settings());
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        admin.close();
+        cluster.close();
+    }
+
+    private static Map<String, Object> settings() {
+        return Map.of("bootstrap.servers", cluster.bootstrapServers());
+    }
+
+    /** Creates a topic with ten records, and a group of the same name that has committed none of them. */
+    private static TopicPartition create(String name) throws Exception {
+        admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
+        NewPartitions.commit(admin, name, name, 0);
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(settings(), new StringSerializer(), new StringSerializer())) {
+            IntStream.range(0, 10).forEach(i -> producer.send(new ProducerRecord<>(name, "broker-1", "")));
+        }
+        return new TopicPartition(name, 0);
+    }
+
+    private static Admin intercepted(InvocationHandler handler) {
+        return (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, handler);
+    }
+
+    private static PartitionSample partition(ClusterSample sample, String topic) {
+        return sample.topics().stream()
+                .filter(each -> each.name().equals(topic))
+                .findFirst()
+                .orElseThrow()
+                .partitions()
+                .get(0);
+    }
+
     @Test
     void theGroupsAreSampledIfTheFirstListingAsksASilentBroker() throws Exception {
-        try (KafkaCluster cluster =
-                        KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
-                Admin silent = Admin.create(Map.of("bootstrap.servers", "localhost:1"))) {
-            admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
-                    .all()
-                    .get();
-            NewPartitions.commit(admin, "billing", "orders", 0);
+        create("billing");
+        try (Admin silent = Admin.create(Map.of("bootstrap.servers", "localhost:1"))) {
             AtomicBoolean first = new AtomicBoolean(true);
-            Admin unlucky = (Admin) Proxy.newProxyInstance(
-                    Admin.class.getClassLoader(),
-                    new Class<?>[] {Admin.class},
+            Admin unlucky = intercepted(
                     (proxy, method, arguments) -> method.getName().equals("listGroups") && first.getAndSet(false)
                             ? silent.listGroups(new ListGroupsOptions().timeoutMs(1))
                             : method.invoke(admin, arguments));
-            ClusterSampler sampler = new ClusterSampler(
-                    new Connection(Map.of(), Throwable::toString), Selection.ALL, new ClusterClock(Clock.systemUTC()));
 
-            ClusterSample sample = sampler.sample(unlucky, new ClusterSampler.Request(null, Set.of(), false));
+            ClusterSample sample = sampler.sample(unlucky, ALL);
 
             assertThat(first).isFalse();
-            assertThat(sample.groups()).extracting(GroupSample::id).containsExactly("billing");
+            assertThat(sample.groups()).extracting(GroupSample::id).contains("billing");
         }
+    }
+
+    @Test
+    void recordsThatAreCommittedAndDeletedDuringASampleDoNotLookLost() throws Exception {
+        TopicPartition queue = create("queue");
+        Admin overtaken = intercepted((proxy, method, arguments) -> {
+            Object result = method.invoke(admin, arguments);
+            if (result instanceof ListConsumerGroupOffsetsResult offsets) {
+                offsets.all().get();
+                NewPartitions.commit(admin, "queue", "queue", 8);
+                admin.deleteRecords(Map.of(queue, RecordsToDelete.beforeOffset(8)))
+                        .all()
+                        .get();
+            }
+            return result;
+        });
+
+        ClusterSample sample = sampler.sample(overtaken, ALL);
+
+        assertThat(sample.groups()).anyMatch(group -> group.committed().equals(Map.of(queue, 0L)));
+        assertThat(partition(sample, "queue").start()).isZero();
+    }
+
+    @Test
+    void aTopicThatWasDeletedBeforeTheFirstSampleIsNoGap() throws Exception {
+        create("returns");
+        Map<String, Object> settings = new HashMap<>(settings());
+        settings.putAll(Map.of("group.id", "returns", "allow.auto.create.topics", false, "enable.auto.commit", false));
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("returns"));
+            await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> !consumer.poll(Duration.ofMillis(100))
+                    .isEmpty());
+            admin.deleteTopics(List.of("returns")).all().get();
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> !admin.listTopics().names().get().contains("returns"));
+
+            ClusterSample sample = sampler.sample(admin, ALL);
+
+            assertThat(sample.groups().toString()).contains("assignment=[returns-0]");
+            assertThat(sample.topicNames()).doesNotContain("returns");
+            assertThat(sample.gaps()).noneMatch(Gap::isFailure);
+        }
+    }
+
+    @Test
+    void theAgesOfRecordsAreLookedUpAgainAfterAStepOfTheClock() throws Exception {
+        create("archive");
+        ahead = DAY;
+        sampler.sample(admin, ALL);
+
+        ahead = Duration.ZERO;
+        ClusterSample sample = sampler.sample(admin, ALL);
+
+        assertThat(partition(sample, "archive").earlierEnds().keySet())
+                .isNotEmpty()
+                .allMatch(timeMs -> timeMs < sample.timeMs() + DAY.toMillis() / 2);
+    }
+
+    @Test
+    void theTelemetryTopicIsReplayedAfterAStepOfTheClock() throws Exception {
+        create("telemetry");
+        ahead = DAY;
+        try (TopicFollower follower = new TopicFollower(connection, "telemetry", Duration.ofMinutes(10), clock)) {
+            awaitRecord(follower, record -> true);
+
+            ahead = Duration.ZERO;
+
+            awaitRecord(follower, record -> record.timeMs() < time.millis() + DAY.toMillis() / 2);
+        }
+    }
+
+    private static void awaitRecord(TopicFollower follower, Predicate<Observation> condition) {
+        await().pollInSameThread().atMost(Duration.ofSeconds(30)).until(() -> follower.poll().stream()
+                .filter(TopicRecord.class::isInstance)
+                .anyMatch(condition));
     }
 }
