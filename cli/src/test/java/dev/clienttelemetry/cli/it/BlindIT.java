@@ -29,6 +29,8 @@ import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.client.NewPartitions;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.proxy.ApiVersionsProxy;
+import dev.clienttelemetry.testing.proxy.EmulatedCluster;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +63,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -339,6 +342,38 @@ class BlindIT {
             assertThat(top.findValuesAsText("application"))
                     .as("%s", top.path("not_checked"))
                     .contains("pusher");
+        } finally {
+            signal("-CONT");
+        }
+    }
+
+    /** The sampler detects a silent broker when ListTransactions times out, but that request is never sent to this cluster. */
+    @Test
+    @Order(6)
+    @Tag("extended")
+    void aSilentBrokerIsAlsoNamedIfTheClusterCannotListTransactions() throws Exception {
+        Duration window = FleetSettings.DEFAULT_WINDOW;
+        try (ApiVersionsProxy proxy =
+                        new ApiVersionsProxy(cluster.bootstrapServers(), EmulatedCluster.EVENT_HUBS.maxVersions());
+                FleetReader reader = new FleetReader(
+                        ClusterSource.open(
+                                Map.of("bootstrap.servers", proxy.bootstrapServers(), "request.timeout.ms", 3_000),
+                                TELEMETRY,
+                                window,
+                                Duration.ofMillis(100)),
+                        FleetSettings.of(window),
+                        Clock.systemUTC())) {
+            await().pollInSameThread()
+                    .atMost(BrokerWithPlugin.ARRIVAL)
+                    .until(() -> !reader.nextSample().coverage().readFailed());
+            signal("-STOP");
+
+            await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
+                Snapshot snapshot = reader.nextSample();
+                assertThat(snapshot.coverage().gaps()).anyMatch(gap -> gap.message().startsWith("Broker 3 ("));
+                assertThat(snapshot.groups().values())
+                        .anyMatch(group -> group.id().startsWith("near") && group.current());
+            });
         } finally {
             signal("-CONT");
         }

@@ -75,6 +75,7 @@ class LimitedClusterIT {
     private static final String TELEMETRY = "client-telemetry";
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final String RACK = "zone-a";
     private static final int RECORDS = 10;
     private static final int COMMITTED = 4;
     private static final int LAG = RECORDS - COMMITTED;
@@ -128,6 +129,8 @@ class LimitedClusterIT {
         LAST_STABLE_OFFSETS,
         TOPIC_CONFIGS,
         PRODUCERS,
+        RACKS,
+        IN_SYNC_REPLICAS,
         PUSHES;
 
         boolean worksIn(Snapshot snapshot) {
@@ -141,6 +144,8 @@ class LimitedClusterIT {
                 case TOPIC_CONFIGS ->
                     snapshot.topics().get(ORDERS.topic()).configs().containsKey("retention.ms");
                 case PRODUCERS -> anyPartition(snapshot, log -> log.producers() != null);
+                case RACKS -> snapshot.nodes().get(1).rack().equals(RACK);
+                case IN_SYNC_REPLICAS -> anyPartition(snapshot, log -> log.inSyncReplicas().equals(List.of(1)));
                 case PUSHES -> snapshot.coverage().pushes() > 0;
             };
         }
@@ -165,6 +170,7 @@ class LimitedClusterIT {
     @BeforeAll
     static void start() throws Exception {
         cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                .property("broker.rack", RACK)
                 .property("share.coordinator.state.topic.num.partitions", "1")
                 .property("transaction.max.timeout.ms", "3600000")
                 .start();
@@ -342,9 +348,11 @@ class LimitedClusterIT {
             CommandRun doctor = run(servers, "doctor", "--for", "0", "--where", "group_id = billing");
             CommandRun show = run(servers, "show", "billing", "--topic", "absent", "--format", "json");
             CommandRun topics = run(servers, "topics", TELEMETRY);
+            CommandRun traffic = run(servers, "traffic");
             CommandRun clients = run(servers, "clients");
             CommandRun export = run(servers, "export");
 
+            assertThat(traffic.exitCode()).as("%s", traffic).isZero();
             assertThat(topics.exitCode()).as("%s", topics).isZero();
             assertThat(clients.out()).as("%s", clients).contains("apache-kafka-java");
             assertThat(export.err()).contains("does not support subscriptions");
@@ -355,7 +363,7 @@ class LimitedClusterIT {
             assertThat(group.path("lag").asInt()).isEqualTo(LAG);
             assertThat(group.path("lag_seconds").isNumber()).isTrue();
             assertThat(lostFeatures(read(proxy)))
-                    .doesNotContain(Feature.PUSHES, Feature.TOPIC_CONFIGS, Feature.LAST_STABLE_OFFSETS);
+                    .doesNotContain(Feature.PUSHES, Feature.TOPIC_CONFIGS, Feature.LAST_STABLE_OFFSETS, Feature.RACKS);
             assertTheConsoleExportsLag(servers);
         }
     }
@@ -383,6 +391,10 @@ class LimitedClusterIT {
             assertThat(console.get("metrics"))
                     .containsPattern("client_metrics_console_ready\\{.*} 1")
                     .containsPattern("kafka_consumergroup_lag\\{.*consumergroup=\"billing\".*} " + LAG)
+                    .containsPattern("kafka_brokers\\{.*} 1")
+                    .containsPattern("kafka_broker_info\\{.*address=\"" + servers + "\"")
+                    .containsPattern("kafka_topic_partition_in_sync_replica\\{.*topic=\"orders\".*} 1")
+                    .containsPattern("_under_replicated_partition\\{.*topic=\"orders\".*} 0")
                     .doesNotContainPattern("kind=\"(unavailable|denied|hidden)\"");
             assertThat(Stream.of("", "findings", "topics", "software", "application?name=billing")
                             .map(console::get))
