@@ -13,7 +13,7 @@ groups:
         keep_firing_for: 3m
         annotations:
           summary: >-
-            {{ $labels.subject }} loses data or has stopped:
+            {{ $labels.subject }} is losing data, has stopped or is far behind:
             {{- range printf "group by (rule) (client_metrics_findings{severity='critical', job=%q, subject=%q})" $labels.job $labels.subject | query }}
             {{ .Labels.rule }}{{ end }}
           runbook_url: '{{ $labels.url }}findings?subject={{ urlquery $labels.subject }}'

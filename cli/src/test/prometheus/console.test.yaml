@@ -19,14 +19,14 @@ tests:
         exp_alerts:
           - exp_labels: &identity {job: c, url: "http://c/", severity: critical, subject: 'group "a\b" & c'}
             exp_annotations:
-              summary: 'group "a\b" & c loses data or has stopped: partition-stuck'
+              summary: 'group "a\b" & c is losing data, has stopped or is far behind: partition-stuck'
               runbook_url: &link http://c/findings?subject=group+%22a%5Cb%22+%26+c
       - alertname: KafkaClientCriticalFinding
         eval_time: 6m
         exp_alerts:
           - exp_labels: *identity
             exp_annotations:
-              summary: 'group "a\b" & c loses data or has stopped: open-transaction'
+              summary: 'group "a\b" & c is losing data, has stopped or is far behind: open-transaction'
               runbook_url: *link
       - {alertname: KafkaClientCriticalFinding, eval_time: 15m}
 

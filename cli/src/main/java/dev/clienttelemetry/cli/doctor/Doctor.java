@@ -132,7 +132,7 @@ public final class Doctor {
         followClock(Math.max(snapshot.timeMs(), snapshot.coverage().admin().lastSuccessMs()));
         lostOffsets.update(snapshot);
         Examination examination = new Examination(snapshot, settings);
-        for (Reader reader : harms.assess(examination)) {
+        for (Reader reader : harms.assess(examination, lifecycle::open)) {
             examination.guard(reader.subject(), () -> Causes.explain(examination, reader, lifecycle.open(reader.id())));
             examination.guard(reader.subject(), () -> lostOffsets.report(examination, reader));
         }

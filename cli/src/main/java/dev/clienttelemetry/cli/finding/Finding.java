@@ -82,4 +82,31 @@ public record Finding(
                 consequences,
                 remedy);
     }
+
+    /** Returns this finding with another description. */
+    public Finding describedAs(String newEvidence, List<String> newConsequences, String newRemedy) {
+        return new Finding(
+                id,
+                rule,
+                severity,
+                subject,
+                title,
+                application,
+                principal,
+                groupId,
+                clientIds,
+                applications,
+                groupIds,
+                instanceIds,
+                topic,
+                partition,
+                offset,
+                host,
+                since,
+                start,
+                end,
+                newEvidence,
+                newConsequences,
+                newRemedy);
+    }
 }

@@ -74,8 +74,55 @@ public final class Limits {
     /** A consumer keeps up if it reads this share of what arrives. */
     public static final double PACE_TOLERANCE = 0.95;
 
-    /** Random arrivals change a lag by up to this many times its square root. */
+    /** Random arrivals change a lag by up to this many times the square root of their number. */
     public static final int LAG_NOISE = 3;
+
+    /** A shorter history of offsets, as in a single run of the doctor, cannot confirm a trend by the time lag. */
+    public static final long BRIEF_WATCH_MS = 2 * MINUTE_MS;
+
+    /** A time lag is critical at this many times the normal one. Peaks within this ratio are similar. */
+    public static final int LAG_FACTOR = 2;
+
+    /** A time lag of up to this many times the normal one counts as normal, because ages are estimated to within 20 %. */
+    public static final double LAG_TOLERANCE = 1.2;
+
+    /** The shortest period over which a time lag counts as steady or growing. */
+    public static final long TREND_MS = 10 * MINUTE_MS;
+
+    /** The trend of a long time lag is judged over this share of it, up to {@link #MAX_TREND_MS}. */
+    public static final double TREND_SHARE = 0.25;
+
+    public static final long MAX_TREND_MS = HOUR_MS;
+
+    /** A critical finding becomes a warning only after the lag has fallen by the records of this time. */
+    public static final long DRAINED_MS = 5 * MINUTE_MS;
+
+    /** A long lag must fall by at least this share. */
+    public static final double MIN_DRAINED_SHARE = 0.1;
+
+    /** A short lag needs to fall by at most this share. */
+    public static final double MAX_DRAINED_SHARE = 0.5;
+
+    /** The least growth of a time lag that confirms an early warning. It is two sampling intervals of the console. */
+    public static final long MIN_GROWTH_MS = 30 * SECOND_MS;
+
+    /** A growth of the time lag by this much is no error of its estimate, unless the time lag is very long. */
+    public static final long CLEAR_GROWTH_MS = 4 * MINUTE_MS;
+
+    /** Both lags of a steady consumer vary by this time, because samples and commits are not synchronized. */
+    public static final long COMMIT_JITTER_MS = 10 * SECOND_MS;
+
+    /** The error of an estimated time lag if records arrive unevenly. Older end offsets are five minutes apart. */
+    public static final long TIME_LAG_ERROR_MS = 2 * MINUTE_MS;
+
+    /** The error of a long time lag can reach this share of it. */
+    public static final double TIME_LAG_ERROR_SHARE = 0.1;
+
+    /** That error builds up by at most this share of the elapsed time. */
+    public static final double TIME_LAG_DRIFT = 1.0 / 3;
+
+    /** The most peaks of the time lag that are remembered for one consumer and partition. */
+    public static final int MAX_LAG_PEAKS = 4;
 
     /** Retention is near if a reader is behind by this share of the retained time or records. */
     public static final double RETENTION_SHARE = 0.8;

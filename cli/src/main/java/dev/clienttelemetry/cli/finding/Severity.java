@@ -8,7 +8,7 @@ import java.util.Locale;
 
 /** The harm that a finding reports. The natural order is worst first. */
 public enum Severity {
-    /** Data is lost, or processing has stopped. */
+    /** Data is being lost, or processing has stopped or has fallen far behind. */
     CRITICAL,
     /** The situation gets worse. */
     WARNING,

@@ -15,6 +15,8 @@ public enum Threshold {
     STALL_SECONDS(Rule.PARTITION_STUCK, 120),
     EXTRA_LATENCY_MS(Rule.SLOW_BROKER, 200),
     LAG_SECONDS(Rule.LAG_GROWS, 30),
+    /** The time lag up to which a consumer that still commits does not page, however low its normal time lag is. */
+    CRITICAL_LAG_SECONDS(Rule.LAG_GROWS, 600),
     /** The longest time between two commits that is normal without further evidence. */
     COMMIT_SECONDS(Rule.NO_COMMITS, 180),
     IDLE_PRODUCERS(Rule.PRODUCER_LEAK, 10),

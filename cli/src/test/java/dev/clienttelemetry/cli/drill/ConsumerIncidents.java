@@ -40,7 +40,7 @@ final class ConsumerIncidents {
                 critical("dead-streams", "group-empty", ConsumerIncidents::endStreams),
                 warning("crashing-static", "crash-loop", c -> c.input(10)
                         .every(25_000, () -> c.crashAt(c.seconds() + 20, "group.instance.id=pod-0"))),
-                warning("fetch-quota-python", "throttled-by-quota", c -> c.quota("reader", "consumer_byte_rate", 1024)
+                worsening("fetch-quota-python", "throttled-by-quota", c -> c.quota("reader", "consumer_byte_rate", 1024)
                         .input(30)
                         .python("healthy", FOREVER)),
                 critical("paused", "partition-stuck", ConsumerIncidents::pauseOnePartition),
@@ -66,15 +66,15 @@ final class ConsumerIncidents {
                 // A clean stop may be intended if the reader was not steady for long.
                 advice("abandoned", "group-empty", c -> c.input(10).consumeUntil(100, IGNORE)),
                 warning("wrong-subscription", "no-assignment", c -> c.consume(IGNORE)),
-                warning("slow", "lag-grows", c -> c.input(10, 10, 10).consume(work(100), SMALL_BATCHES)),
-                warning("slow-large-batches", "lag-grows", c -> c.input(20, 20, 20)
+                worsening("slow", "lag-grows", c -> c.input(10, 10, 10).consume(work(100), SMALL_BATCHES)),
+                worsening("slow-large-batches", "lag-grows", c -> c.input(20, 20, 20)
                         .consume(work(50), NEW_PROTOCOL)),
-                warning("slow-no-push", "lag-grows", c -> c.input(10, 10, 10)
+                worsening("slow-no-push", "lag-grows", c -> c.input(10, 10, 10)
                         .consume(work(100), SMALL_BATCHES, NO_PUSH)),
-                warning("slow-python", "lag-grows", c -> c.input(10, 10, 10).python("slow", FOREVER)),
-                warning("slow-streams", "lag-grows", c -> c.input(30, 30)
+                worsening("slow-python", "lag-grows", c -> c.input(10, 10, 10).python("slow", FOREVER)),
+                worsening("slow-streams", "lag-grows", c -> c.input(30, 30)
                         .streams(() -> c.drill().pause(40))),
-                warning("skewed", "hot-partition", ConsumerIncidents::skew),
+                worsening("skewed", "hot-partition", ConsumerIncidents::skew),
                 critical("overtaken", "retention-risk", c -> c.topic(1, "retention.ms=60000", "segment.ms=10000")
                         .feed(30)
                         .consume(work(100), SMALL_BATCHES, "max.partition.fetch.bytes=8192")),

@@ -12,6 +12,7 @@ import static dev.clienttelemetry.cli.drill.Clients.work;
 import static dev.clienttelemetry.cli.drill.Scenario.critical;
 import static dev.clienttelemetry.cli.drill.Scenario.healthy;
 import static dev.clienttelemetry.cli.drill.Scenario.warning;
+import static dev.clienttelemetry.cli.drill.Scenario.worsening;
 import static dev.clienttelemetry.testing.fleet.Framework.BAD;
 import static dev.clienttelemetry.testing.fleet.Framework.SLOW;
 
@@ -62,8 +63,8 @@ final class FrameworkCases {
                 critical("share-hangs", "consumer-hung", c -> c.input(RATE)
                         .fork(() -> hangShareConsumer(c))
                         .fork(() -> hangShareConsumer(c))),
-                warning("flink-back-pressure", "lag-grows", c -> feed(c.topic(1), () -> isFaulty(c) ? SLOW : VALUE)),
-                warning("spark", "lag-grows", c -> {
+                worsening("flink-back-pressure", "lag-grows", c -> feed(c.topic(1), () -> isFaulty(c) ? SLOW : VALUE)),
+                worsening("spark", "lag-grows", c -> {
                     c.input(RATE).idleUntil(FAULT_SECOND);
                     c.feed(9 * RATE);
                 }),

@@ -41,7 +41,7 @@ record Scenario(String name, @Nullable String rule, Severity severity, boolean m
         return new Scenario(name, rule, Severity.WARNING, script);
     }
 
-    /** A quota first slows a client down. After some minutes, its records expire or its fetch takes longer than a stall. */
+    /** A slow client first gets a warning. It pages if it falls ten minutes behind, stalls or loses records before the drill ends. */
     static Scenario worsening(String name, String rule, Script script) {
         return new Scenario(name, rule, Severity.WARNING, true, script);
     }

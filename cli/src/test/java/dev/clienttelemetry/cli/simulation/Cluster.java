@@ -51,6 +51,9 @@ final class Cluster {
     final Reader reader;
     List<Transaction> transactions = List.of();
 
+    /** The previous release's consumers, if they have a group of their own. */
+    final List<Reader> predecessors = new ArrayList<>();
+
     private final Map<String, List<Log>> topics = new LinkedHashMap<>();
     private final List<GroupSample> retiredGroups = new ArrayList<>();
     private final List<Observation> observations = new ArrayList<>();
@@ -120,6 +123,7 @@ final class Cluster {
     List<Observation> step() {
         produce(STEP_MS - COMMIT_AGE_MS);
         reader.work();
+        predecessors.forEach(Reader::work);
         // A sample takes a varying time.
         produce(COMMIT_AGE_MS + chance.between(0, 200));
         observations.add(new TopicStatus(time.nowMs(), 0, 0, isUp() ? null : DOWN));
@@ -140,6 +144,7 @@ final class Cluster {
         if (current != null) {
             groups.add(current);
         }
+        predecessors.forEach(each -> groups.add(each.sample()));
         Set<String> groupIds = new HashSet<>();
         groups.forEach(group -> groupIds.add(group.id()));
         List<TopicSample> samples = new ArrayList<>();

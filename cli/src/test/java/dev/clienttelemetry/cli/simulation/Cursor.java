@@ -61,6 +61,13 @@ final class Cursor {
         committed = Math.max(committed, processed);
     }
 
+    /** Resets the committed offset to an earlier one, as an operator does for a backfill. */
+    void rewind(long offset) {
+        position = Math.max(offset, log.start);
+        processed = position;
+        committed = position;
+    }
+
     boolean isAtEnd() {
         return stuck || position >= log.lastStable();
     }

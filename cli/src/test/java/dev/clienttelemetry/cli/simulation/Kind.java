@@ -279,6 +279,117 @@ enum Kind {
             reader.replicas = 2;
             return reader.runsAsService();
         }
+    },
+
+    /** Processes each record 15 minutes to 4 hours after it was produced. The load changes every ten minutes. */
+    FIXED_DELAY(4 * HOUR, Stop.values()) {
+        @Override
+        Reader create(Cluster cluster) {
+            DoubleSupplier daily = daily(cluster, cluster.chance.magnitude(0.5, 500));
+            Rate share = new Rate();
+            share.value = 1;
+            cluster.time.every(() -> 10 * MINUTE, () -> share.value = cluster.chance.between(50, 150) / 100.0);
+            return delayed(
+                    cluster,
+                    (long) cluster.chance.magnitude(15 * MINUTE, 4 * HOUR),
+                    () -> share.value * daily.getAsDouble());
+        }
+    },
+
+    /** Receives 1.4 to 1.6 times its capacity for an hour each day, and ends up about half an hour behind. */
+    DAILY_PEAK(DAY + 4 * HOUR, Stop.values()) {
+        @Override
+        Reader create(Cluster cluster) {
+            double capacity = cluster.chance.magnitude(20, 200);
+            DoubleSupplier usual = daily(cluster, capacity / 3);
+            Rate peak = new Rate();
+            eachDay(cluster, () -> {
+                peak.value = capacity * cluster.chance.between(140, 160) / 100;
+                cluster.time.after(HOUR, () -> peak.value = 0);
+            });
+            Reader reader = billing(cluster, () -> Math.max(peak.value, usual.getAsDouble()));
+            reader.recordsPerSecond = capacity;
+            return reader.runsAsService();
+        }
+    },
+
+    /** Every three days on average, an operator resets the offsets by 1 to 24 hours. It reads 2 to 10 times its input. */
+    BACKFILL(10 * MINUTE) {
+        @Override
+        Reader create(Cluster cluster) {
+            Chance chance = cluster.chance;
+            double rate = chance.magnitude(20, 200);
+            Reader reader = billing(cluster, daily(cluster, rate));
+            reader.recordsPerSecond = rate * chance.magnitude(2, 10);
+            cluster.time.every(() -> DAY + chance.exponential(2 * DAY), () -> {
+                long records = (long) (rate * chance.between(HOUR, DAY) / SECOND) / reader.cursors.size();
+                reader.restart(chance.between(30 * SECOND, 75 * SECOND));
+                reader.cursors.forEach(cursor -> cursor.rewind(cursor.committed - records));
+            });
+            return reader.runsAsService();
+        }
+    },
+
+    /** Each deployment stops all consumers for two to five minutes. */
+    SLOW_DEPLOYMENTS(10 * MINUTE) {
+        @Override
+        Reader create(Cluster cluster) {
+            Reader reader = STEADY.create(cluster);
+            reader.deployment = () -> reader.restart(cluster.chance.between(2 * MINUTE, 5 * MINUTE));
+            return reader;
+        }
+
+        @Override
+        String helpfulRules() {
+            return "rules: {partition-stuck: {stall-seconds: 360}}";
+        }
+    },
+
+    /** Each deployment starts the other one of two groups. Both run for one to six hours, and then the old one stops. */
+    BLUE_GREEN(10 * MINUTE) {
+        @Override
+        Reader create(Cluster cluster) {
+            List<Log> logs = cluster.topic("orders", daily(cluster, cluster.chance.magnitude(0.5, 500)));
+            Reader reader = new Reader(cluster, "billing-blue", logs);
+            reader.clientIdOfGroup = group -> "billing";
+            reader.deployment = () -> {
+                Reader old = new Reader(cluster, reader.groupId, logs);
+                old.clientIdOfGroup = reader.clientIdOfGroup;
+                reader.close();
+                cluster.predecessors.forEach(Reader::close);
+                cluster.predecessors.clear();
+                cluster.predecessors.add(old);
+                reader.groupId = old.groupId.endsWith("blue") ? "billing-green" : "billing-blue";
+                old.start();
+                reader.start();
+                cluster.time.after(cluster.chance.between(HOUR, 6 * HOUR), old::close);
+            };
+            return reader.runsAsService();
+        }
+
+        @Override
+        String helpfulRules() {
+            return "silence: [{rule: group-empty, group: billing-*}]";
+        }
+    },
+
+    /** Is stopped from Saturday to Monday, while its topic still receives records. */
+    RESTS_AT_WEEKENDS(10 * MINUTE) {
+        @Override
+        Reader create(Cluster cluster) {
+            Reader reader = STEADY.create(cluster);
+            // Day 0 of the epoch was a Thursday.
+            cluster.time.every(() -> 7 * DAY - (cluster.time.nowMs() - 2 * DAY) % (7 * DAY), () -> {
+                reader.close();
+                cluster.time.after(2 * DAY, reader::start);
+            });
+            return reader;
+        }
+
+        @Override
+        String helpfulRules() {
+            return "overrides: [{group: billing, max-lag: 50h}]";
+        }
     };
 
     /** Two of the longest cycles that this kind can have. */
@@ -303,6 +414,11 @@ enum Kind {
 
     /** Creates the topics and the reader, and schedules all that they do. */
     abstract Reader create(Cluster cluster);
+
+    /** Returns the rules file with which this kind meets the goal for false pages, or "" if the defaults must meet it. */
+    String helpfulRules() {
+        return "";
+    }
 
     private static Reader billing(Cluster cluster, DoubleSupplier recordsPerSecond) {
         return new Reader(cluster, "billing", cluster.topic("orders", recordsPerSecond));
@@ -340,7 +456,11 @@ enum Kind {
     }
 
     private static Reader retries(Cluster cluster, long delayMs, double recordsPerSecond) {
-        Reader reader = billing(cluster, () -> recordsPerSecond);
+        return delayed(cluster, delayMs, () -> recordsPerSecond);
+    }
+
+    private static Reader delayed(Cluster cluster, long delayMs, DoubleSupplier recordsPerSecond) {
+        Reader reader = billing(cluster, recordsPerSecond);
         for (Cursor cursor : reader.cursors) {
             cursor.due = cursor.position;
             cursor.seeksBack = true;

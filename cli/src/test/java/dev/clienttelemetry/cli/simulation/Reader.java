@@ -42,6 +42,9 @@ final class Reader {
     /** Whether a deployment may replace one consumer after the other, instead of all at once. */
     boolean rolls = true;
 
+    /** Replaces the usual deployment. */
+    Runnable deployment = this::replaceConsumers;
+
     double recordsPerSecond = 10_000;
     String groupId;
     UnaryOperator<String> clientIdOfGroup = group -> "consumer-" + group + "-1";
@@ -60,6 +63,9 @@ final class Reader {
     private long lastPollMs;
     private long lastReadMs;
     private double idleRatio = 1;
+    /** The work that has been done on the next record, as a share of it. */
+    private double partialRecord;
+
     private int fetched;
     private long fetchedRecords = FETCH_RECORDS;
 
@@ -93,9 +99,12 @@ final class Reader {
     }
 
     private void deploy() {
-        if (stop != null || !isRunning()) {
-            return;
+        if (stop == null && isRunning()) {
+            deployment.run();
         }
+    }
+
+    private void replaceConsumers() {
         if (protocol == Protocol.ASSIGN) {
             restart(chance.between(30 * SECOND, 90 * SECOND));
         } else if (!rolls || chance.oneIn(3)) {
@@ -109,7 +118,7 @@ final class Reader {
         }
     }
 
-    private void restart(long downMs) {
+    void restart(long downMs) {
         close();
         time.after(downMs, this::start);
     }
@@ -217,7 +226,9 @@ final class Reader {
     }
 
     private void poll() {
-        long capacity = Math.round(recordsPerSecond * Cluster.STEP_MS / SECOND);
+        partialRecord += recordsPerSecond * Cluster.STEP_MS / SECOND;
+        long capacity = (long) partialRecord;
+        partialRecord -= capacity;
         long left = capacity;
         for (int idle = 0; left > 0 && idle < cursors.size(); ) {
             long records = cursors.get(fetched).read(Math.min(left, fetchedRecords));
@@ -226,10 +237,12 @@ final class Reader {
             idle = records == 0 ? idle + 1 : 0;
             if (left > 0 || fetchedRecords == 0) {
                 fetched = (fetched + 1) % cursors.size();
-                fetchedRecords = FETCH_RECORDS;
+                // A fetch returns only the records that exist when it is made.
+                Cursor next = cursors.get(fetched);
+                fetchedRecords = Math.max(1, Math.min(FETCH_RECORDS, next.log.lastStable() - next.position));
             }
         }
-        idleRatio = (double) left / capacity;
+        idleRatio = (double) left / Math.max(1, capacity);
         if (left < capacity) {
             lastReadMs = time.nowMs();
             for (Client client : clients) {

@@ -27,6 +27,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Lets the real model and doctor watch one simulated application, as the console does. */
 final class Simulation {
@@ -43,14 +44,19 @@ final class Simulation {
     private final Kind kind;
     private final long seed;
     private final Cluster cluster;
+    private final RuleSettings rules;
     private final Pauses pauses;
+    private final Lags lags;
     private final long startMs;
     private final Deque<Observation> recentPushes = new ArrayDeque<>();
     private Fleet fleet = new Fleet(SETTINGS);
-    private Doctor doctor = new Doctor(RuleSettings.defaults());
+    private Doctor doctor;
     private Map<String, Severity> open = Map.of();
     private long consoleDownUntilMs;
     private long warningMs;
+
+    /** What the doctor has done wrong since the incident began; null before the incident. */
+    private @Nullable List<String> faults;
 
     /** A finding at the time when it reached its severity. */
     record Alarm(Kind kind, long seed, Duration after, Finding finding) {
@@ -74,11 +80,22 @@ final class Simulation {
      */
     record Outcome(long usualMs, long pagedAfterMs, List<String> faults) {}
 
-    Simulation(Kind kind, long seed) {
+    /**
+     * The course of a slowdown.
+     *
+     * @param severities the highest open severity at each step
+     * @param pagedAtMs the true time lag at the first page, or -1 without a page
+     */
+    record Course(List<Severity> severities, long pagedAtMs, List<String> faults) {}
+
+    Simulation(Kind kind, long seed, RuleSettings rules) {
+        this.rules = rules;
+        doctor = new Doctor(rules);
         this.kind = kind;
         this.seed = seed;
         cluster = new Cluster(kind, seed);
         pauses = new Pauses(cluster);
+        lags = new Lags(cluster);
         startMs = cluster.time.nowMs();
         cluster.time.every(() -> DAY + cluster.chance.exponential(10 * DAY), this::restartConsole);
     }
@@ -110,11 +127,11 @@ final class Simulation {
         int earlierPages = pages.size();
         cluster.reader.stop(stop);
         pauses.restart();
+        faults = new ArrayList<>();
         while (!isFiring() && pauses.currentMs(stop) < limitMs + HOUR) {
             step();
         }
         long pagedAfterMs = pauses.currentMs(stop);
-        List<String> faults = new ArrayList<>();
         if (!isFiring()) {
             faults.add("no page; open findings: " + open);
         } else {
@@ -135,6 +152,48 @@ final class Simulation {
         return new Outcome(usualMs, pagedAfterMs, faults);
     }
 
+    /**
+     * Limits the consumer to a share of the last hour's input, and watches it. The console restarts meanwhile. Simulations
+     * with the same kind and seed receive the same records.
+     */
+    Course slowDown(double share, long durationMs) {
+        long before = produced();
+        run(HOUR);
+        cluster.reader.recordsPerSecond = share * (produced() - before) * SECOND / HOUR;
+        // The doctor measures at commits, and estimates ages to within 20 %.
+        long limitMs = (long) (1.2 * Math.max(10 * MINUTE, 2 * lags.longestMs())) + reactionMs();
+        cluster.time.after(cluster.chance.between(0, durationMs), this::restartConsole);
+        faults = new ArrayList<>();
+        List<Severity> severities = new ArrayList<>();
+        long pagedAtMs = -1;
+        long overdueMs = 0;
+        while (severities.size() < durationMs / Cluster.STEP_MS) {
+            step();
+            severities.add(worst(open));
+            pagedAtMs = pagedAtMs < 0 && isFiring() ? lags.timeLagMs() : pagedAtMs;
+            boolean due = lags.timeLagMs() > limitMs && lags.haveGrownOver(10 * MINUTE, 20 * MINUTE, 40 * MINUTE);
+            overdueMs += due && !isFiring() ? Cluster.STEP_MS : 0;
+        }
+        if (overdueMs > reactionMs()) {
+            faults.add("not critical for %d s, although it was falling behind".formatted(overdueMs / SECOND));
+        }
+        faults.replaceAll(fault -> "%s, seed %d, at %s of its input: %s".formatted(kind, seed, share, fault));
+        return new Course(severities, pagedAtMs, faults);
+    }
+
+    /** Returns the time that the doctor may need to see a change: ten minutes, and two of the kind's cycles. */
+    long reactionMs() {
+        return 10 * MINUTE + Math.min(kind.learningMs, 30 * MINUTE);
+    }
+
+    private long produced() {
+        return cluster.reader.cursors.stream().mapToLong(cursor -> cursor.log.end).sum();
+    }
+
+    private static Severity worst(Map<String, Severity> findings) {
+        return findings.values().stream().min(Severity::compareTo).orElse(Severity.ADVICE);
+    }
+
     private boolean isFiring() {
         return open.containsValue(Severity.CRITICAL);
     }
@@ -142,7 +201,7 @@ final class Simulation {
     /** Starts a console with the saved state. It reads the pushes of its window again. */
     private void restartConsole() {
         byte[] state = doctor.save();
-        doctor = new Doctor(RuleSettings.defaults());
+        doctor = new Doctor(rules);
         try {
             doctor.restore(state);
         } catch (IOException e) {
@@ -170,6 +229,7 @@ final class Simulation {
             recentPushes.remove();
         }
         pauses.update();
+        lags.update();
         if (consoleIsUp) {
             Diagnosis diagnosis = doctor.examine(fleet.snapshot(nowMs));
             for (RuntimeException error : diagnosis.errors().values()) {
@@ -189,6 +249,12 @@ final class Simulation {
                 Duration after = Duration.ofSeconds((cluster.time.nowMs() - startMs) / SECOND);
                 (finding.severity() == Severity.CRITICAL ? pages : warnings).add(new Alarm(kind, seed, after, finding));
             }
+        }
+        if (faults != null
+                && !worst(open).isAtLeast(worst(before))
+                && lags.haveGrownOver(2 * MINUTE, 5 * MINUTE, 10 * MINUTE)) {
+            faults.add("went from %s to %s at a time lag of %d s, while both lags were growing"
+                    .formatted(worst(before), worst(open), lags.timeLagMs() / SECOND));
         }
         if (open.containsValue(Severity.WARNING)) {
             warningMs += Cluster.STEP_MS;

@@ -7,27 +7,55 @@ package dev.clienttelemetry.cli.simulation;
 import static dev.clienttelemetry.cli.simulation.Timeline.DAY;
 import static dev.clienttelemetry.cli.simulation.Timeline.HOUR;
 import static dev.clienttelemetry.cli.simulation.Timeline.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.finding.RuleSettings;
+import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.simulation.Simulation.Alarm;
+import dev.clienttelemetry.cli.simulation.Simulation.Course;
 import dev.clienttelemetry.cli.simulation.Simulation.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Counts the doctor's false pages on healthy readers, then stops the readers. It prints a table of the results. */
+/** Counts the doctor's false pages on healthy consumers, and then stops them or slows them down. It prints tables of the results. */
 class SimulationIT {
-    private static final long SEED = Long.getLong("simulation.seed", 1);
+    private static final List<Long> SEEDS = Stream.of(
+                    System.getProperty("simulation.seeds", "1").split(","))
+            .map(Long::valueOf)
+            .toList();
     private static final String KINDS = System.getProperty("simulation.kinds", ".*");
     private static final int DAYS_PER_FALSE_PAGE = 100;
 
-    /** One application's healthy time, and its stops. */
-    private record Result(
-            Kind kind, List<Alarm> pages, List<Alarm> warnings, double warningShare, List<Outcome> stops) {
+    /** The kinds that run continuously, with enough input for a rate to mean something. */
+    private static final Set<Kind> SLOWING_KINDS = Set.of(
+            Kind.STEADY,
+            Kind.STEADY_WITHOUT_PUSHES,
+            Kind.BUSY,
+            Kind.RARE_COMMITS,
+            Kind.RARE_COMMITS_WITHOUT_PUSHES,
+            Kind.FLINK,
+            Kind.FLINK_WITHOUT_CHECKPOINTS,
+            Kind.BEHIND_FLINK,
+            Kind.SPARK,
+            Kind.SHARE_GROUP,
+            Kind.FIXED_DELAY);
+
+    /** The healthy time and the stops of one kind, over all seeds. */
+    private static final class Result {
+        private final List<Alarm> pages = new ArrayList<>();
+        private final List<Alarm> warnings = new ArrayList<>();
+        private final List<Outcome> stops = new ArrayList<>();
+        private long warningMs;
+        private long totalMs;
+
         List<Alarm> falsePages() {
             return pages.stream().filter(page -> !page.isDuringLearning()).toList();
         }
@@ -36,45 +64,60 @@ class SimulationIT {
             return stops.stream().flatMap(stop -> stop.faults().stream()).toList();
         }
 
-        void print() {
+        void print(String name) {
             pages.forEach(page -> System.out.println("page: " + page));
             warnings.stream().limit(2).forEach(warning -> System.out.println("warning: " + warning));
-            faults().forEach(System.out::println);
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %d | %d | %d (%.1f %%) | %s |%n",
-                    kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                    name,
                     falsePages().size(),
                     pages.size() - falsePages().size(),
                     warnings.size(),
-                    100 * warningShare,
+                    100.0 * warningMs / totalMs,
                     stops.stream()
                             .map(each -> each.pagedAfterMs() / SECOND + " (" + each.usualMs() / SECOND + ")")
                             .collect(Collectors.joining(", ")));
         }
     }
 
+    /** Kinds that need a setting show their false pages only over many days. */
     @Test
-    void healthyReadersDoNotPageAndStoppedOnesDo() {
-        simulate(2 * HOUR, 1);
+    void healthyConsumersDoNotPageAndStoppedOnesDo() {
+        simulate(kinds().filter(kind -> kind.helpfulRules().isEmpty()), 2 * HOUR);
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=60")
+    void slowConsumersPage() {
+        slowDown(2 * HOUR, 0.5, 0.01, 0);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=DAYS")
     void manyDays() {
-        simulate(Long.getLong("simulation") * DAY, Stop.values().length);
+        simulate(kinds(), Long.getLong("simulation") * DAY);
     }
 
-    private static void simulate(long healthyMs, int stopsPerKind) {
-        System.out.println(
-                "| kind | false pages | pages while learning | warnings (time) | stop pages after (usual pause), s |");
-        List<Result> results = Stream.of(Kind.values())
-                .parallel()
-                .filter(kind -> kind.name().matches(KINDS))
-                .map(kind -> simulate(kind, healthyMs, stopsPerKind))
-                .toList();
+    @Test
+    @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=DAYS")
+    void manySpeeds() {
+        slowDown(8 * HOUR, 0.9, 0.5, 0.1, 0.01, 0);
+    }
 
-        long days = results.size() * healthyMs / DAY;
+    private static Stream<Kind> kinds() {
+        return Stream.of(Kind.values()).parallel().filter(kind -> kind.name().matches(KINDS));
+    }
+
+    private static String name(Kind kind) {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+
+    private static void simulate(Stream<Kind> kinds, long healthyMs) {
+        System.out.println(
+                "| kind | false pages | pages while learning | warnings (time) | stop pages after (baseline), s |");
+        List<Result> results = kinds.map(kind -> simulate(kind, healthyMs)).toList();
+
+        long days = results.size() * SEEDS.size() * healthyMs / DAY;
         SoftAssertions.assertSoftly(softly -> {
             softly.assertThat(results.stream().flatMap(each -> each.falsePages().stream()))
                     .as("false pages in %d application-days", days)
@@ -83,25 +126,80 @@ class SimulationIT {
         });
     }
 
-    /** The application stops in one way after its healthy time. Its twins stop in the other ways right after learning. */
-    private static Result simulate(Kind kind, long healthyMs, int stopsPerKind) {
-        Simulation simulation = new Simulation(kind, SEED);
-        simulation.run(kind.learningMs + healthyMs);
-        Result result = new Result(
-                kind,
-                List.copyOf(simulation.pages),
-                List.copyOf(simulation.warnings),
-                (double) simulation.warningMs() / (kind.learningMs + healthyMs),
-                new ArrayList<>());
-        for (int i = 0; i < Math.min(stopsPerKind, kind.stops.size()); i++) {
-            if (i > 0) {
-                simulation = new Simulation(kind, SEED);
-                simulation.run(kind.learningMs);
-            }
-            result.stops()
-                    .add(simulation.stop(kind.stops.get(Math.floorMod(SEED + kind.ordinal() + i, kind.stops.size()))));
+    /** Prints the result with the default rules. A kind that needs a setting runs again with it, and that result counts. */
+    private static Result simulate(Kind kind, long healthyMs) {
+        Result result = simulate(kind, healthyMs, RuleSettings.defaults());
+        result.print(name(kind));
+        if (!kind.helpfulRules().isEmpty()) {
+            result = simulate(kind, healthyMs, RuleSettings.parse(kind.helpfulRules()));
+            result.print(name(kind) + ", with `" + kind.helpfulRules() + "`");
         }
-        result.print();
         return result;
+    }
+
+    /** Runs one application for each seed. The seed also selects the way in which it stops after its healthy time. */
+    private static Result simulate(Kind kind, long healthyMs, RuleSettings rules) {
+        Result result = new Result();
+        for (long seed : SEEDS) {
+            Simulation simulation = new Simulation(kind, seed, rules);
+            simulation.run(kind.learningMs + healthyMs);
+            result.pages.addAll(simulation.pages);
+            result.warnings.addAll(simulation.warnings);
+            result.warningMs += simulation.warningMs();
+            result.totalMs += kind.learningMs + healthyMs;
+            if (!kind.stops.isEmpty()) {
+                result.stops.add(
+                        simulation.stop(kind.stops.get(Math.floorMod(seed + kind.ordinal(), kind.stops.size()))));
+            }
+        }
+        return result;
+    }
+
+    private static void slowDown(long durationMs, double... shares) {
+        System.out.println("| kind | seed | time lag at the page for each speed, s |");
+
+        assertThat(kinds().filter(SLOWING_KINDS::contains)
+                        .flatMap(kind -> SEEDS.stream().flatMap(seed -> slowDown(kind, seed, durationMs, shares).stream()))
+                        .toList())
+                .isEmpty();
+    }
+
+    /** Slows twins of one application down to descending shares of their input, and returns the faults. */
+    private static List<String> slowDown(Kind kind, long seed, long durationMs, double... shares) {
+        List<String> faults = new ArrayList<>();
+        List<Course> courses = new ArrayList<>();
+        for (double share : shares) {
+            Simulation simulation = new Simulation(kind, seed, RuleSettings.defaults());
+            simulation.run(kind.learningMs);
+            Course course = simulation.slowDown(share, durationMs);
+            faults.addAll(course.faults());
+            for (int i = 0; i < courses.size(); i++) {
+                int step = firstMilderStep(course, courses.get(i), (int) (simulation.reactionMs() / Cluster.STEP_MS));
+                if (step >= 0) {
+                    faults.add("%s, seed %d: after %d s, the verdict at %s of the input is milder than at %s"
+                            .formatted(kind, seed, step * Cluster.STEP_MS / SECOND, share, shares[i]));
+                }
+            }
+            courses.add(course);
+        }
+        System.out.printf(
+                "| %s | %d | %s |%n",
+                name(kind),
+                seed,
+                courses.stream()
+                        .map(each -> each.pagedAtMs() < 0 ? "no page" : Long.toString(each.pagedAtMs() / SECOND))
+                        .collect(Collectors.joining(", ")));
+        return faults;
+    }
+
+    /** Returns the first step at which the slower twin lacks a severity that the faster one has had for some steps, or -1. */
+    private static int firstMilderStep(Course slower, Course faster, int steps) {
+        for (int step = steps; step < slower.severities().size(); step++) {
+            Severity held = Collections.max(faster.severities().subList(step - steps, step + 1));
+            if (!slower.severities().get(step).isAtLeast(held)) {
+                return step;
+            }
+        }
+        return -1;
     }
 }

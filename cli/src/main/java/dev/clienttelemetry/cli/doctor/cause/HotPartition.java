@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.harm.Harm;
-import dev.clienttelemetry.cli.doctor.harm.Pace;
 import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
@@ -28,7 +27,7 @@ final class HotPartition implements Cause {
                 .summaryStatistics();
         double own = worst.log().end().currentRate();
         if (!(own >= Limits.HOT_FACTOR * (topic.getSum() - own) / (topic.getCount() - 1)
-                && own > Pace.of(symptoms.ofSameConsumer(worst)).read())) {
+                && own > symptoms.reader().pace(worst).read())) {
             return Optional.empty();
         }
         return Optional.of(new Explanation(

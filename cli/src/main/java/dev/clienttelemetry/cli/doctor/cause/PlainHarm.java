@@ -35,7 +35,7 @@ final class PlainHarm {
                                     totalLoss(symptoms),
                                     "Raise the topic's retention.ms or retention.bytes now, to gain time. "
                                             + speedRemedy(symptoms, worst));
-                        default -> slow(symptoms, worst);
+                        default -> symptoms.is(Harm.RECOVERING) ? recovering() : slow(symptoms, worst);
                     });
         }
         if (symptoms.reader().group().isEmpty()) {
@@ -129,6 +129,14 @@ final class PlainHarm {
                                 : " It has not been seen to run continuously or on a schedule."),
                 start
                         + "If the group is retired, delete it with 'kafka-consumer-groups.sh --delete', or silence it in the rules file.");
+    }
+
+    private static Explanation recovering() {
+        return advice(
+                Rule.LAG_GROWS,
+                "",
+                "Let the consumer catch up, because a restart would only delay it. The finding resolves when the time lag is"
+                        + " back to normal.");
     }
 
     private static Explanation slow(Symptoms symptoms, ReaderPartition partition) {

@@ -12,6 +12,8 @@ public enum Harm {
     LOSING_DATA,
     /** The reader makes progress, but its lag grows, nears the retention, or exceeds the operator's objective. */
     BEHIND,
+    /** The consumer is catching up after a finding, but its time lag is not back to normal yet. */
+    RECOVERING,
     /** The offsets are not current, or records wait for a reader from which no progress is expected yet. */
     UNKNOWN,
     OK

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Follows the pauses of all readers through successive snapshots, and judges each partition. For one thread. */
@@ -42,8 +43,12 @@ public final class Harms {
         return memories;
     }
 
-    /** Returns the readers of a snapshot, with a verdict for each partition. */
-    public Collection<Reader> assess(Examination examination) {
+    /**
+     * Returns the consumers of a snapshot, with a verdict for each partition.
+     *
+     * @param open returns the open finding with an id
+     */
+    public Collection<Reader> assess(Examination examination, Function<String, Optional<Finding>> open) {
         List<Reader> all = readers.of(examination);
         Coverage.SourceState admin = examination.snapshot().coverage().admin();
         // A sample that is only late shows no outage, so it must not interrupt the time without progress.
@@ -57,7 +62,11 @@ public final class Harms {
                 reader.partitions().forEach(partition -> stalls.noteTakeover(reader, partition));
                 reader.partitions().forEach(partition -> partition.judge(stalls.judge(reader, partition)));
                 reader.partitions().forEach(stalls::remember);
-                reader.byConsumer().forEach(partitions -> Backlogs.judge(examination, partitions));
+                for (List<ReaderPartition> partitions : reader.byConsumer()) {
+                    Backlogs backlogs = new Backlogs(examination, partitions, open.apply(reader.id()));
+                    backlogs.noteCommits();
+                    backlogs.judge();
+                }
                 current.put(reader.id(), reader);
             });
         }

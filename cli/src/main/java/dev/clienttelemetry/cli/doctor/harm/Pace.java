@@ -23,20 +23,21 @@ public record Pace(double written, double read, double lag, boolean losing) {
     private static final Pace UNKNOWN = new Pace(Double.NaN, Double.NaN, Double.NaN, false);
 
     /** Measures the partitions of one consumer together, because it drains one after the other. Positions replace rare commits. */
-    public static Pace of(List<ReaderPartition> partitions) {
-        Pace byCommits = of(partitions, ReaderPartition::committed);
-        return byCommits.isKnown() ? byCommits : of(partitions, ReaderPartition::positions);
+    static Pace of(List<ConsumerOffsets> partitions) {
+        Pace byCommits = of(partitions, ConsumerOffsets::committed);
+        return byCommits.isKnown() ? byCommits : of(partitions, ConsumerOffsets::positions);
     }
 
-    private static Pace of(List<ReaderPartition> partitions, Function<ReaderPartition, Series> offsetsOf) {
-        List<ReaderPartition> known = partitions.stream()
-                .filter(each -> each.isCurrent() && !offsetsOf.apply(each).isEmpty())
+    private static Pace of(List<ConsumerOffsets> partitions, Function<ConsumerOffsets, Series> offsetsOf) {
+        List<ConsumerOffsets> known = partitions.stream()
+                .filter(each -> each.current() && !offsetsOf.apply(each).isEmpty())
                 .toList();
         List<Series> offsets = known.stream().map(offsetsOf).toList();
         Series end = Trends.sum(known.stream().map(each -> each.log().end()).toList());
         Series progress =
                 Trends.sum(offsets).since(Math.max(Trends.commonStartMs(offsets), end.isEmpty() ? 0 : end.timeMs(0)));
-        Series rises = Trends.rises(progress);
+        // A consumer that had caught up was idle, so its rate is measured from its next commit on.
+        Series rises = Trends.rises(progress).since(lastCaughtUpMs(progress, end, known.size()) + 1);
         Series commits = rises.last(
                 Math.max(Limits.PACE_COMMITS, Trends.tail(rises, Limits.PACE_MS).size()));
         if (commits.size() < Limits.PACE_COMMITS
@@ -50,11 +51,23 @@ public record Pace(double written, double read, double lag, boolean losing) {
         }
         double read = commits.rate();
         double written = read + lag.rate();
-        // After a burst or an outage the lag is higher than before, but it falls.
+        // A burst or an outage raises the lag in one step, so it must have grown in both halves of the period.
+        double middle = lag.value(lag.size() / 2);
         boolean losing = read < Limits.PACE_TOLERANCE * written
-                && lag.increase() > Limits.LAG_NOISE * Math.sqrt(lag.latest())
+                && lag.first() < middle
+                && middle < lag.latest()
+                && lag.increase() > Limits.LAG_NOISE * Math.sqrt(lag.increase() + 2 * commits.increase())
                 && Trends.tail(lag, Limits.MIN_PACE_MS).increase() > 0;
         return new Pace(written, read, lag.latest(), losing);
+    }
+
+    private static long lastCaughtUpMs(Series progress, Series end, int partitions) {
+        for (int i = progress.size() - 1; i >= 0; i--) {
+            if (Trends.valueAt(end, progress.timeMs(i)) - progress.value(i) <= Limits.MARKER_LAG * partitions) {
+                return progress.timeMs(i);
+            }
+        }
+        return 0;
     }
 
     public boolean isKnown() {
@@ -68,6 +81,11 @@ public record Pace(double written, double read, double lag, boolean losing) {
 
     public boolean isGaining() {
         return Limits.PACE_TOLERANCE * read > written;
+    }
+
+    /** Returns whether the lag has grown at all, which may be a fluctuation. */
+    boolean isSlowerThanInput() {
+        return read < written;
     }
 
     public String describe() {

@@ -83,6 +83,14 @@ public record Reader(
         return assigned || settled ? Optional.of(assigned) : Optional.empty();
     }
 
+    /** Returns the pace of the consumer that owns a partition. */
+    public Pace pace(ReaderPartition partition) {
+        return Pace.of(partitions.stream()
+                .filter(each -> each.consumerId().equals(partition.consumerId()))
+                .map(ReaderPartition::offsets)
+                .toList());
+    }
+
     /** Returns the partitions of each consumer. Those without an owner count as one consumer's. */
     public Collection<List<ReaderPartition>> byConsumer() {
         return partitions.stream()

@@ -74,8 +74,7 @@ final class ReaderMemory {
 
     /** Forgets some partitions, and the topics without any. */
     void forget(Predicate<TopicPartition> isGone) {
-        topics.forEach((name, topic) ->
-                topic.pauses().keySet().removeIf(number -> isGone.test(new TopicPartition(name, number))));
+        topics.forEach((name, topic) -> topic.forget(number -> isGone.test(new TopicPartition(name, number))));
         topics.values().removeIf(topic -> topic.pauses().isEmpty());
     }
 

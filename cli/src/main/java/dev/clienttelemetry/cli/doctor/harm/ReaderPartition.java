@@ -72,11 +72,6 @@ public final class ReaderPartition {
         return offsets.position();
     }
 
-    /** Returns the pushed positions; empty unless they may show the reader's progress. */
-    Series positions() {
-        return offsets.positions();
-    }
-
     /** Returns the offset of the first record that the reader is not known to have processed. */
     public double offset() {
         return pause.offset();
@@ -180,6 +175,10 @@ public final class ReaderPartition {
 
     Pause pause() {
         return pause;
+    }
+
+    LagMemory lagMemory() {
+        return memory.lag(id().partition());
     }
 
     TopicMemory memory() {

@@ -5,15 +5,18 @@
 package dev.clienttelemetry.cli.doctor.harm;
 
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import dev.clienttelemetry.cli.doctor.state.SavedLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Holds what is remembered about one reader in one topic. */
 final class TopicMemory {
     private UsualPauses usual = new UsualPauses();
     private final Map<Integer, Pause> pauses = new TreeMap<>();
+    private final Map<Integer, LagMemory> lags = new TreeMap<>();
     private LostRecords lostRecords = new LostRecords(Map.of());
 
     /** Whether a consumer is there for this topic, by the last sample outside a rebalance. */
@@ -27,6 +30,7 @@ final class TopicMemory {
     TopicMemory(SavedConsumer.Topic saved) {
         usual = new UsualPauses(saved.baseline());
         saved.partitions().forEach((number, progress) -> pauses.put(number, new Pause(progress)));
+        saved.lags().forEach((number, lag) -> lags.put(number, new LagMemory(lag)));
         lostRecords = new LostRecords(saved.losses());
         attended = saved.hasActiveConsumer();
         handedOver = saved.handedOver();
@@ -35,7 +39,9 @@ final class TopicMemory {
     SavedConsumer.Topic save() {
         Map<Integer, SavedConsumer.Progress> partitions = new TreeMap<>();
         pauses.forEach((number, pause) -> partitions.put(number, pause.save()));
-        return new SavedConsumer.Topic(usual.save(), partitions, lostRecords.save(), attended, handedOver);
+        Map<Integer, SavedLag> savedLags = new TreeMap<>();
+        lags.forEach((number, lag) -> savedLags.put(number, lag.save()));
+        return new SavedConsumer.Topic(usual.save(), partitions, savedLags, lostRecords.save(), attended, handedOver);
     }
 
     /** Takes a sample of the reader's partitions of this topic. Returns those in which it has moved. */
@@ -67,6 +73,16 @@ final class TopicMemory {
 
     UsualPauses usual() {
         return usual;
+    }
+
+    LagMemory lag(int partition) {
+        return lags.computeIfAbsent(partition, number -> new LagMemory());
+    }
+
+    /** Forgets the partitions with the given numbers. */
+    void forget(Predicate<Integer> isGone) {
+        pauses.keySet().removeIf(isGone);
+        lags.keySet().removeIf(isGone);
     }
 
     Map<Integer, Pause> pauses() {

@@ -9,6 +9,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Report;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.finding.Words;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,6 +33,9 @@ public final class Lifecycle {
     private final Map<String, Open> open = new LinkedHashMap<>();
     private final Deque<Finding> resolved = new ArrayDeque<>();
     private List<Finding> advice = List.of();
+
+    /** The milder reports of the last snapshot, by the id of their open finding. */
+    private final Map<String, Finding> milderReports = new HashMap<>();
 
     /**
      * An open warning or critical finding.
@@ -74,6 +78,7 @@ public final class Lifecycle {
         reports.stream()
                 .filter(each -> each.finding().severity() != Severity.ADVICE)
                 .forEach(each -> alarms.put(each.finding().id(), each));
+        milderReports.clear();
         List<Change> changes = new ArrayList<>();
         Map<String, Integer> unconfirmed = new HashMap<>();
         for (Open before : List.copyOf(open.values())) {
@@ -81,6 +86,9 @@ public final class Lifecycle {
             Report report = alarms.remove(finding.id());
             Open after = report == null ? null : fire(report, before, nowMs);
             if (after == null || !after.finding().severity().isAtLeast(finding.severity())) {
+                if (report != null) {
+                    milderReports.put(finding.id(), report.finding());
+                }
                 after = recover(before, after, visibility.apply(finding), nowMs);
             }
             if (report == null
@@ -171,7 +179,25 @@ public final class Lifecycle {
 
     /** Returns the open findings and the current advice, worst first. */
     public List<Finding> findings() {
-        return Stream.concat(open(), advice.stream()).sorted(Finding.WORST_FIRST).toList();
+        return Stream.concat(open.values().stream().map(this::describe), advice.stream())
+                .sorted(Finding.WORST_FIRST)
+                .toList();
+    }
+
+    /** Replaces the description of a problem that has ended, because its remedy would invite a needless restart. */
+    private Finding describe(Open each) {
+        Finding finding = each.finding();
+        if (each.observedMs() == 0) {
+            return finding;
+        }
+        Finding milder = milderReports.get(finding.id());
+        return milder != null
+                ? finding.describedAs(milder.evidence(), milder.consequences(), milder.remedy())
+                : finding.describedAs(
+                        "The problem is no longer observed, so " + finding.subject() + " is recovering.",
+                        List.of(),
+                        "No action is needed. The finding resolves if the problem does not return within "
+                                + Words.duration(Limits.RECOVERY_MS) + ".");
     }
 
     /** Returns the findings that resolved within {@link Limits#HISTORY_MS}, the latest first. */

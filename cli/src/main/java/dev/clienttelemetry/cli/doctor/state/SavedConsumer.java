@@ -46,12 +46,15 @@ public record SavedConsumer(
     public record Topic(
             @JsonProperty("usual") Baseline baseline,
             @JsonProperty("pauses") Map<Integer, Progress> partitions,
+            @JsonProperty("lags") Map<Integer, SavedLag> lags,
             @JsonProperty("losses") Map<Integer, Loss> losses,
             @JsonProperty("attended") boolean hasActiveConsumer,
             @JsonProperty("handedOver") boolean handedOver) {
         public Topic {
             Objects.requireNonNull(baseline, "usual");
             partitions = sortedCopy(partitions);
+            // Older states have no lags.
+            lags = sortedCopy(Objects.requireNonNullElse(lags, Map.of()));
             losses = sortedCopy(Objects.requireNonNullElse(losses, Map.of()));
         }
     }

@@ -30,7 +30,8 @@ class BacklogsTest {
 
         assertThat(story.to(300).changes()).containsExactly("60 warning lag-grows");
         assertThat(story.finding().evidence())
-                .isEqualTo("The consumer reads 4 records/s, and its partitions receive 10.");
+                .isEqualTo("The time lag in orders-0 is about 3 min. The consumer reads 4 records/s, and its partitions"
+                        + " receive 10.");
     }
 
     @ParameterizedTest
@@ -62,7 +63,7 @@ class BacklogsTest {
         story.orders().end(second -> 10 * second + (second >= 630 ? 5000 : 0));
         story.group("billing", second -> 3000 + 15 * (second - 600));
 
-        assertThat(story.startAt(600).to(900).changes()).endsWith("750 resolved");
+        assertThat(story.startAt(600).to(900).changes()).isEmpty();
     }
 
     @Test
@@ -71,7 +72,7 @@ class BacklogsTest {
 
         assertThat(story.startAt(600).to(600).verdicts()).isEqualTo("advice lag-grows");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(900).restartAt(915).to(1500).changes()).containsExactly("780 warning lag-grows");
+        assertThat(story.to(900).restartAt(915).to(1200).changes()).containsExactly("840 warning lag-grows");
     }
 
     @ParameterizedTest
