@@ -27,6 +27,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,6 +40,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 import org.awaitility.Awaitility;
 
 /**
@@ -57,6 +59,9 @@ public final class ConsoleScale {
     private static final int APPLICATIONS = 1000;
     private static final int INSTANCES_PER_APPLICATION = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(15);
+    /** Shortens the run of {@code export}. The model still gets every sample, so its size is the same. */
+    private static final Duration EXPORT_EVALUATION_PERIOD = Duration.ofMinutes(1);
+
     private static final int REQUESTS = 300;
     private static final int EXPORTED_PARTITIONS = 100;
     private static final Predicate<String> COUNTED_METRIC =
@@ -95,8 +100,8 @@ public final class ConsoleScale {
         int minutes = Integer.parseInt(args[0]);
         try (Console large = console();
                 Console small = console()) {
-            List<URI> largeViews = simulate(large, APPLICATIONS, SyntheticFleet.PARTITIONS, minutes);
-            List<URI> smallViews = simulate(small, APPLICATIONS / 20, SyntheticFleet.PARTITIONS, minutes);
+            List<URI> largeViews = simulate(large, APPLICATIONS, SyntheticFleet.PARTITIONS, minutes, INTERVAL);
+            List<URI> smallViews = simulate(small, APPLICATIONS / 20, SyntheticFleet.PARTITIONS, minutes, INTERVAL);
             for (int view = 0; view < largeViews.size(); view++) {
                 compare(smallViews.get(view), largeViews.get(view));
             }
@@ -145,9 +150,11 @@ public final class ConsoleScale {
     }
 
     private static void export(int applications) throws Exception {
-        // Lag, commit and end of each partition; three sums of lag and the members of each group.
-        // Each application also has traffic in both directions between all zones.
-        long expected = applications * (3L * EXPORTED_PARTITIONS + 4 + 2 * SyntheticFleet.ZONES * SyntheticFleet.ZONES);
+        // A partition has nine series. An application has six for its group and topic, and traffic in both directions
+        // between all zones. Each broker has one, and one counts the brokers.
+        long gauges = applications * (9L * EXPORTED_PARTITIONS + 6) + SyntheticFleet.BROKERS + 1;
+        long counters = applications * 2L * SyntheticFleet.ZONES * SyntheticFleet.ZONES;
+        long expected = gauges + counters;
         LongAccumulator largestRequest = new LongAccumulator(Math::max, 0);
         NavigableMap<Long, Long> pointsByTime = new ConcurrentSkipListMap<>();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {
@@ -162,16 +169,14 @@ public final class ConsoleScale {
                     receiver.grpcEndpoint().toString());
             try (OtlpExport export = new OtlpExport(settings, System.out::println)) {
                 export.observe(console::reading);
-                simulate(console, applications, EXPORTED_PARTITIONS, 12);
+                simulate(console, applications, EXPORTED_PARTITIONS, 12, EXPORT_EVALUATION_PERIOD);
                 Map<Long, Long> laterExports = pointsByTime.tailMap(System.currentTimeMillis() * 1_000_000);
                 Coverage coverage = console.reading().coverage();
                 require("evictions", coverage.evicted(), 0);
                 Awaitility.await("an export of " + expected + " series")
                         .atMost(Duration.ofMinutes(2))
-                        .until(() -> laterExports, counts -> counts.containsValue(expected));
-                for (int i = 0; i < 3; i++) {
-                    require("scraped series", scrape(console.address().resolve("metrics")), expected);
-                }
+                        .until(() -> laterExports, counts -> counts.values().containsAll(List.of(gauges, counters)));
+                require("scraped series", scrape(console.address().resolve("metrics")), expected);
                 System.gc();
                 System.out.printf(
                         "heap %d MiB, model %d MiB; %d series of lag and traffic in both outputs; largest request %d KiB%n",
@@ -179,6 +184,10 @@ public final class ConsoleScale {
                         coverage.bytes() >> 20,
                         expected,
                         largestRequest.get() >> 10);
+            }
+            System.out.println("Without the OTLP export, whose CPU time would be counted too:");
+            for (int i = 0; i < 3; i++) {
+                require("scraped series", scrape(console.address().resolve("metrics")), expected);
             }
         }
     }
@@ -195,8 +204,10 @@ public final class ConsoleScale {
      */
     private static long scrape(URI metrics) throws IOException {
         Duration before = processCpu();
-        try (BufferedReader in =
-                new BufferedReader(new InputStreamReader(metrics.toURL().openStream(), StandardCharsets.UTF_8))) {
+        URLConnection connection = metrics.toURL().openConnection();
+        connection.setRequestProperty("Accept-Encoding", "gzip");
+        try (BufferedReader in = new BufferedReader(
+                new InputStreamReader(new GZIPInputStream(connection.getInputStream()), StandardCharsets.UTF_8))) {
             long series = in.lines().filter(COUNTED_METRIC).count();
             System.out.printf(
                     "scrape: %d series of lag and traffic, %d ms of CPU%n",
@@ -210,7 +221,8 @@ public final class ConsoleScale {
     }
 
     /** Returns the addresses of the views. */
-    private static List<URI> simulate(Console console, int applications, int partitions, int minutes) {
+    private static List<URI> simulate(
+            Console console, int applications, int partitions, int minutes, Duration evaluationPeriod) {
         SyntheticFleet clients = new SyntheticFleet(applications, INSTANCES_PER_APPLICATION, partitions);
         Fleet fleet = new Fleet(SETTINGS);
         long startMs = System.currentTimeMillis();
@@ -224,6 +236,9 @@ public final class ConsoleScale {
                     timeMs < minuteMs + SyntheticFleet.INTERVAL_MS;
                     timeMs += INTERVAL.toMillis()) {
                 fleet.add(clients.sample(timeMs));
+                if ((timeMs - minuteMs) % evaluationPeriod.toMillis() != 0) {
+                    continue;
+                }
                 Snapshot snapshot = fleet.snapshot(timeMs);
                 console.update(snapshot);
                 if (applications == APPLICATIONS && minute % 10 == 0 && timeMs == minuteMs) {

@@ -61,8 +61,7 @@ final class SyntheticFleet {
     static final int PARTITIONS = 10;
     static final int INTERVAL_MS = 60_000;
     static final int ZONES = 3;
-
-    private static final int BROKERS = 6;
+    static final int BROKERS = 6;
 
     /** The broker settings that {@link #writeTo} needs, because its members send only one heartbeat. */
     static final Map<String, String> BROKER_SETTINGS = Map.of(
@@ -242,7 +241,8 @@ final class SyntheticFleet {
                             topic(application),
                             "id",
                             partitions.stream()
-                                    .map(each -> new PartitionSample(each.partition(), 1, 0, end, end, Map.of(), null))
+                                    .map(each -> new PartitionSample(each.partition(), 1, 0, end, end, Map.of(), null)
+                                            .withReplicas(List.of(1, 2, 3), List.of(1, 2, 3)))
                                     .toList(),
                             Map.of()));
         }
