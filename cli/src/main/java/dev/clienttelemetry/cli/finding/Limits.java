@@ -19,7 +19,7 @@ public final class Limits {
 
     // Harm: pauses of readers.
 
-    /** A transaction marker can leave this lag for ever, so only a higher one means that records wait. */
+    /** A transaction marker can leave this lag for ever, so a lag of 1 is not necessarily an unconsumed record. */
     public static final int MARKER_LAG = 1;
 
     /** The markers of two producers, which can follow the last record. */
@@ -39,6 +39,12 @@ public final class Limits {
 
     /** A reader that was steady for this time is expected to go on, so it is stalled also if it leaves. */
     public static final long STEADY_MS = 10 * MINUTE_MS;
+
+    /** A group that has been restarted from zero members this often is expected to start again, as under an autoscaler. */
+    public static final int MIN_RESTARTS = 2;
+
+    /** Such a start counts only if the group commits within this time. A slower start can be part of a cycle instead. */
+    public static final long PROMPT_START_MS = PAUSE_FACTOR * STEADY_PAUSE_MS;
 
     /** A reader runs all day if it has moved for this time without a long pause. */
     public static final long CONTINUOUS_MS = DAY_MS;
@@ -137,6 +143,12 @@ public final class Limits {
 
     /** Evidence of a standstill must cover this time. It is above the commit interval of Kafka Streams. */
     public static final long STANDSTILL_MS = 45 * SECOND_MS;
+
+    /**
+     * Without a baseline, a standstill that began under observation is a warning after this time. It is a little less than the
+     * default of {@code max.poll.interval.ms}, which healthy consumers stay below, so the warning precedes an eviction.
+     */
+    public static final long EARLY_WARNING_MS = 270 * SECOND_MS;
 
     /** A consumer that has not polled for this time is late, unless it usually takes as long. */
     public static final int OVERDUE_SECONDS = 20;

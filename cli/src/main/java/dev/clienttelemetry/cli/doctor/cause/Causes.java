@@ -89,9 +89,10 @@ public final class Causes {
                 .filter(partition -> symptoms.reader().group().isEmpty())
                 .flatMap(symptoms.reader()::instance)
                 .filter(instance -> symptoms.snapshot().groups().containsKey(instance.groupId()));
-        Optional<FindingBuilder> ofGroup =
-                member.flatMap(instance -> symptoms.examination().harm(instance.groupId(), Rule.NO_COMMITS));
-        if (symptoms.is(Harm.STALLED) && member.filter(Instance::isVerified).isPresent()) {
+        boolean proven = symptoms.is(Harm.STALLED) && member.filter(Instance::isVerified).isPresent();
+        Optional<FindingBuilder> ofGroup = member.flatMap(instance -> symptoms.examination()
+                .harm(instance.groupId(), proven ? Severity.ADVICE : Severity.WARNING, Rule.NO_COMMITS));
+        if (proven) {
             ofGroup.ifPresent(finding -> finding.atLeast(Severity.CRITICAL));
         }
         return ofGroup.isPresent();
@@ -154,7 +155,7 @@ public final class Causes {
         finding.application(reader.application().name())
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
-        if (affected.stream().anyMatch(ReaderPartition::waits)) {
+        if (symptoms.is(Harm.STALLED) || affected.stream().anyMatch(ReaderPartition::waits)) {
             finding.consequence(describe(affected));
             place.filter(each -> explanation.rule() != Rule.RETENTION_RISK)
                     .flatMap(each -> RetentionRisk.of(symptoms.snapshot(), each))
@@ -175,7 +176,8 @@ public final class Causes {
 
     private static String describe(List<ReaderPartition> waiting) {
         long oldestMs = waiting.stream().mapToLong(ReaderPartition::ageMs).max().orElse(0);
-        return Words.number(waiting.stream().mapToDouble(ReaderPartition::lag).sum()) + " records wait in "
+        double lag = waiting.stream().mapToDouble(ReaderPartition::lag).sum();
+        return Words.count(lag, "record") + (lag == 1 ? " waits in " : " wait in ")
                 + Words.list(waiting.stream().map(ReaderPartition::id).toList())
                 + (oldestMs < Limits.SECOND_MS
                         ? "."

@@ -59,6 +59,9 @@ final class HungConsumer implements Cause {
                 Limits.SECOND_MS * seconds + Math.min(partition.pauseMs(), partition.sampleMs() - instance.lastMs())
                                 >= symptoms.limitMs(Threshold.NO_POLL_SECONDS)
                         && (group != null || !instance.memberIds().isEmpty());
+        // A group removes a member only after max.poll.interval.ms, which no healthy job exceeds.
+        certain &= evicted
+                || symptoms.justifiesWarning(partition, instance.lastMs() - (long) (Limits.SECOND_MS * seconds));
         if (!certain) {
             symptoms.suspect();
         }

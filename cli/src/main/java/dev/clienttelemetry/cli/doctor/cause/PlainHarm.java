@@ -124,7 +124,7 @@ final class PlainHarm {
         return advice(
                 Rule.GROUP_EMPTY,
                 "The group has no members."
-                        + (symptoms.is(Harm.STALLED)
+                        + (symptoms.is(Harm.STALLED) || partition.isEstablished()
                                 ? ""
                                 : " It has not been seen to run continuously or on a schedule."),
                 start

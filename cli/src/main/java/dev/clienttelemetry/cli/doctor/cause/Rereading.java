@@ -22,6 +22,7 @@ final class Rereading implements Cause {
         return symptoms.paused().stream()
                 .filter(partition -> !partition.committed().isEmpty()
                         && partition.pauseMs() >= Limits.STANDSTILL_MS
+                        && symptoms.justifiesWarning(partition)
                         && rereads(symptoms, partition))
                 .findFirst()
                 .map(partition -> new Explanation(

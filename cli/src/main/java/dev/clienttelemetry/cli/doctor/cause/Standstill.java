@@ -12,6 +12,8 @@ import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.fleet.Series;
+import java.util.Comparator;
 import java.util.Optional;
 
 /** Recognizes a consumer that is alive, but does not move in one partition: a poison pill, or a pause without an end. */
@@ -21,25 +23,33 @@ final class Standstill implements Cause {
         if (symptoms.changedWithin(Limits.STANDSTILL_MS)) {
             return Optional.empty();
         }
-        for (ReaderPartition partition : symptoms.paused()) {
-            boolean frozen = isFrozen(symptoms, partition);
-            if (frozen || (partition.pushed().isEmpty() && movesElsewhere(symptoms, partition))) {
-                return Optional.of(new Explanation(
-                                Rule.PARTITION_STUCK,
-                                Severity.WARNING,
-                                frozen
-                                        ? "The consumer polls, but its position does not move."
-                                        : "The same consumer commits its other partitions.",
-                                symptoms.isStreams()
-                                        ? "Look in the application's log for a task that is paused, restores state, waits for another input"
-                                                + " (max.task.idle.ms) or retries after a timeout."
-                                        : "Either one record fails again and again, or the partition was paused and not resumed. If the"
-                                                + " application's log has an exception at this offset, fix or skip that record. Otherwise look for"
-                                                + " pause() without resume(), and check that the principal may still read the topic.")
-                        .at(partition));
-            }
+        // Advice must not name a finding that the offsets have raised for another reason.
+        return symptoms.paused().stream()
+                .flatMap(partition -> explain(symptoms, partition).stream())
+                .min(Comparator.comparing(Explanation::least))
+                .filter(each -> each.least() != Severity.ADVICE || symptoms.harmed().isEmpty());
+    }
+
+    private static Optional<Explanation> explain(Symptoms symptoms, ReaderPartition partition) {
+        boolean frozen = isFrozen(symptoms, partition);
+        if (!frozen && !(partition.pushed().isEmpty() && movesElsewhere(symptoms, partition))) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        boolean warns = symptoms.is(Harm.STALLED)
+                || (frozen ? isUnusual(symptoms, partition) : symptoms.justifiesWarning(partition));
+        return Optional.of(new Explanation(
+                        Rule.PARTITION_STUCK,
+                        warns ? Severity.WARNING : Severity.ADVICE,
+                        frozen
+                                ? "The consumer polls, but its position does not move."
+                                : "The same consumer commits its other partitions.",
+                        symptoms.isStreams()
+                                ? "Look in the application's log for a task that is paused, restores state, waits for another input"
+                                        + " (max.task.idle.ms) or retries after a timeout."
+                                : "Either one record fails again and again, or the partition was paused and not resumed. If the"
+                                        + " application's log has an exception at this offset, fix or skip that record. Otherwise look for"
+                                        + " pause() without resume(), and check that the principal may still read the topic.")
+                .at(partition));
     }
 
     private static boolean isFrozen(Symptoms symptoms, ReaderPartition partition) {
@@ -54,22 +64,45 @@ final class Standstill implements Cause {
         if (symptoms.is(Harm.STALLED)) {
             return true;
         }
-        // A consumer that delays records on purpose waits until the next one is as old as the last one that it read.
-        long restMs = partition.sampleMs() - position.lead().unchangedSinceMs();
-        long delayMs = Math.max(0, partition.ageMs(partition.offset() - 1) - restMs);
-        long overdueMs =
-                partition.ageMs() - (partition.sampleMs() - position.instance().lastMs()) - delayMs;
         boolean hasRecords = position.lag().latest() > 0
                 || (partition.owner().isPresent()
                         && (partition.lag() >= Limits.FEW_RECORDS
                                 || partition.log().end().increase() > 0));
         return hasRecords
-                && Math.min(
-                                overdueMs,
-                                position.instance().lastMs() - position.lead().unchangedSinceMs())
-                        >= Limits.STANDSTILL_MS
+                && frozenMs(partition, position) >= Limits.STANDSTILL_MS
                 && (partition.position() == partition.offset() || partition.pauseMs() >= Limits.STANDSTILL_MS)
                 && !drainsBacklog(symptoms, partition);
+    }
+
+    /** Returns for how long the position had stood still at the last push, although a record was due. */
+    private static long frozenMs(ReaderPartition partition, Position position) {
+        long pushMs = position.instance().lastMs();
+        // A consumer that delays records on purpose waits until the next one is as old as the last one that it read.
+        long restMs = partition.sampleMs() - position.lead().unchangedSinceMs();
+        long delayMs = Math.max(0, partition.ageMs(partition.offset() - 1) - restMs);
+        long overdueMs = partition.ageMs() - (partition.sampleMs() - pushMs) - delayMs;
+        return Math.min(overdueMs, pushMs - position.lead().unchangedSinceMs());
+    }
+
+    /** The pushes of a consumer with back pressure show earlier standstills, even from before the first sample. */
+    private static boolean isUnusual(Symptoms symptoms, ReaderPartition partition) {
+        Position position = partition.pushed().orElseThrow();
+        long frozenMs = frozenMs(partition, position);
+        return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.PAUSE_FACTOR * longestEndedRestMs(position.lead()))
+                && symptoms.justifiesWarning(partition, position.instance().lastMs() - frozenMs);
+    }
+
+    /** Returns the longest time for which the pushed position stood still before it advanced again. */
+    private static long longestEndedRestMs(Series lead) {
+        long longestMs = 0;
+        int restStart = 0;
+        for (int i = 1; i < lead.size(); i++) {
+            if (lead.value(i) != lead.value(i - 1)) {
+                longestMs = Math.max(longestMs, lead.timeMs(i - 1) - lead.timeMs(restStart));
+                restStart = i;
+            }
+        }
+        return longestMs;
     }
 
     /** A consumer with a backlog drains one partition after the other, so the others can stand still for minutes. */

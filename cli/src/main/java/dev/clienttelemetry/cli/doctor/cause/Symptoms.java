@@ -57,15 +57,18 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
 
     static List<ReaderPartition> waiting(Reader reader) {
         return reader.partitions().stream()
-                .filter(each -> each.isCurrent() && (each.waits() || each.verdict().harm() == Harm.LOSING_DATA))
+                .filter(each -> each.isCurrent()
+                        && (each.waits()
+                                || each.verdict().harm() == Harm.STALLED
+                                || each.verdict().harm() == Harm.LOSING_DATA))
                 .sorted(Comparator.comparingDouble(ReaderPartition::lag).reversed())
                 .toList();
     }
 
-    /** Once the usual pauses or an objective decide, no evidence may raise an earlier alarm. */
+    /** Early alerts apply only until the group has a baseline or a {@code max-lag}. */
     private static boolean isUndecided(Examination examination, ReaderPartition partition) {
         return partition.verdict().overdue()
-                || ((!partition.isEstablished()
+                || ((!partition.hasBaseline()
                                 || partition.committed().isEmpty()
                                         && partition.owner().isEmpty()
                                         && partition.isAttended())
@@ -90,11 +93,32 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
                         .orElse(reader.scope()));
     }
 
-    /** Returns whether records have waited for a while without any progress of the reader. */
+    /** Returns whether the consumer has had lag for a while without any progress. A lag of 1 does not prove that. */
     boolean hasStopped() {
-        return is(Harm.STALLED)
-                || (paused.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.readsOn())
-                        && reader.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS)));
+        if (is(Harm.STALLED)) {
+            return harmed.get(0).waits();
+        }
+        return paused.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.readsOn())
+                && reader.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS));
+    }
+
+    /**
+     * Returns whether a standstill that began at the given time justifies a warning. If it began before the first sample, as
+     * in a single run of the doctor, no better evidence will follow. Otherwise it may still end as back pressure, a long job or
+     * a delayed retry does, so the warning waits.
+     */
+    boolean justifiesWarning(ReaderPartition partition, long sinceMs) {
+        long firstSampleMs = partition.log().end().timeMs(0);
+        return partition.verdict().overdue()
+                || sinceMs <= firstSampleMs - Limits.OVERDUE_SECONDS * Limits.SECOND_MS
+                || partition.sampleMs() - sinceMs >= Limits.EARLY_WARNING_MS;
+    }
+
+    /** Does the same for a standstill that only the committed offset shows. */
+    boolean justifiesWarning(ReaderPartition partition) {
+        boolean startWasSampled = partition.pauseStartMs() > partition.log().end().timeMs(0);
+        return justifiesWarning(
+                partition, partition.sampleMs() - (startWasSampled ? partition.pauseMs() : partition.ageMs()));
     }
 
     /** Returns the severity of a failure that an instance has pushed. Only a trusted push can page. */

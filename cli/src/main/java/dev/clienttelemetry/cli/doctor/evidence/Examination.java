@@ -147,11 +147,11 @@ public final class Examination {
                 .pushedBy(instance.application());
     }
 
-    /** Returns the harm of a group, if it has been reported as a warning or worse, under another rule than this one. */
-    public Optional<FindingBuilder> harm(String groupId, Rule except) {
+    /** Returns the harm of a group, if it has been reported with at least this severity, under another rule than this one. */
+    public Optional<FindingBuilder> harm(String groupId, Severity least, Rule except) {
         return reports.stream()
                 .filter(each -> each.isHarm()
-                        && each.severity() != Severity.ADVICE
+                        && each.severity().isAtLeast(least)
                         && each.rule() != except
                         && groupId.equals(each.scope().group()))
                 .findFirst();

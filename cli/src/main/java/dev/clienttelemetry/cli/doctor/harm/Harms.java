@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
 /** Follows the pauses of all readers through successive snapshots, and judges each partition. For one thread. */
 public final class Harms {
@@ -38,7 +39,7 @@ public final class Harms {
         readers.memories().forEach((id, memory) -> memories.put(id, memory.save()));
         current.values().stream()
                 .filter(reader ->
-                        reader.isDead() && reader.partitions().stream().noneMatch(ReaderPartition::wasActive))
+                        reader.isDead() && reader.partitions().stream().noneMatch(each -> each.wasActive() || each.isEstablished()))
                 .forEach(reader -> memories.remove(reader.id()));
         return memories;
     }
@@ -55,11 +56,14 @@ public final class Harms {
         if (admin.current() || admin.failure() != null) {
             all.forEach(reader -> examination.guard(reader.subject(), () -> update(examination.snapshot(), reader)));
         }
-        Stalls stalls = new Stalls(examination, all);
+        Stalls stalls = new Stalls(examination);
+        Takeovers takeovers = new Takeovers(all);
+        all.forEach(reader -> examination.guard(reader.subject(), () -> reader.partitions().stream()
+                .filter(stalls::isAbandoned)
+                .forEach(partition -> takeovers.examine(reader, partition))));
         current = new LinkedHashMap<>();
         for (Reader reader : all) {
             examination.guard(reader.subject(), () -> {
-                reader.partitions().forEach(partition -> stalls.noteTakeover(reader, partition));
                 reader.partitions().forEach(partition -> partition.judge(stalls.judge(reader, partition)));
                 reader.partitions().forEach(stalls::remember);
                 for (List<ReaderPartition> partitions : reader.byConsumer()) {
@@ -108,15 +112,20 @@ public final class Harms {
                     .filter(ReaderMemory::isInteractive)
                     .isPresent();
         }
-        return reader.group().map(Group::current).orElse(true)
-                && reader.partitions().stream()
-                        .filter(each -> each.id().topic().equals(finding.topic())
-                                && Objects.equals(each.id().partition(), finding.partition()))
-                        .allMatch(each -> each.isCurrent()
-                                && (!each.waits()
-                                        || each.readsOn()
-                                        || each.memory().isHandedOver()
-                                        || hasProgressed(each, finding)));
+        ReaderMemory memory = readers.memories().get(finding.id());
+        if (!reader.group().map(Group::current).orElse(true)
+                || reader.unreadable().anyMatch(id -> isAbout(finding, id) || (memory != null && memory.isStalled(id)))) {
+            return false;
+        }
+        // A partition that is neither unreadable nor present has been deleted or given up.
+        return reader.partitions().stream()
+                .filter(each -> isAbout(finding, each.id()))
+                .allMatch(each ->
+                        !each.waits() || each.readsOn() || each.memory().isHandedOver() || hasProgressed(each, finding));
+    }
+
+    private static boolean isAbout(Finding finding, TopicPartition id) {
+        return id.topic().equals(finding.topic()) && Objects.equals(id.partition(), finding.partition());
     }
 
     /** A warning ends only if the trend of the lag is known again, for example after a restart. */
@@ -131,8 +140,7 @@ public final class Harms {
         return readers.memories().entrySet().stream()
                 .filter(entry -> entry.getValue().application() == null
                         && !entry.getValue().isInteractive()
-                        && entry.getValue().topics().values().stream()
-                                .anyMatch(topic -> topic.usual().isEstablished()))
+                        && entry.getValue().isEstablished())
                 .map(entry -> entry.getKey().substring(Readers.GROUP.length()));
     }
 }

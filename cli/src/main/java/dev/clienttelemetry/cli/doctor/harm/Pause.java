@@ -46,7 +46,11 @@ final class Pause {
     private boolean inheritedWithMembers;
     private boolean stalled;
 
-    Pause() {}
+    private final LagOfOne lagOfOne;
+
+    Pause() {
+        lagOfOne = new LagOfOne();
+    }
 
     Pause(SavedConsumer.Progress saved) {
         mark = saved.mark();
@@ -64,6 +68,8 @@ final class Pause {
         inherited = saved.inherited();
         inheritedWithMembers = saved.inheritedWithMembers();
         stalled = saved.stalled();
+        SavedConsumer.LagOfOne single = saved.lagOfOne();
+        lagOfOne = single == null ? new LagOfOne() : new LagOfOne(single);
     }
 
     SavedConsumer.Progress save() {
@@ -82,7 +88,8 @@ final class Pause {
                 restingEnd,
                 inherited,
                 inheritedWithMembers,
-                stalled);
+                stalled,
+                lagOfOne.save());
     }
 
     /** Takes a sample, and returns whether the reader has moved. */
@@ -98,12 +105,14 @@ final class Pause {
         interrupted = false;
         boolean moved = !first && partition.mark() != mark && !Double.isNaN(partition.mark());
         if (moved) {
+            lagOfOne.committed(partition, partition.sampledOffset() - offset, stalled);
             end(partition, usual, stepMs);
         }
         if (first || moved) {
             mark = partition.mark();
             offset = partition.sampledOffset();
         }
+        lagOfOne.sampled(partition.lag(offset), stepMs);
         if (partition.lag(offset) <= Limits.MARKER_LAG) {
             clear();
         } else if (startMs == 0) {
@@ -201,6 +210,10 @@ final class Pause {
         return lead.increase() > 0
                 && (lead.timeMs(0) >= startMs
                         || partition.ageMs(offset) - partition.ageMs(partition.position()) > Limits.READ_AHEAD_MS);
+    }
+
+    LagOfOne lagOfOne() {
+        return lagOfOne;
     }
 
     long queuedMs() {

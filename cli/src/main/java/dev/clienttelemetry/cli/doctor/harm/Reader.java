@@ -14,8 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * A group, or the consumers of one application that commit no offsets, in one snapshot.
@@ -24,6 +27,7 @@ import org.apache.kafka.common.GroupState;
  * @param group absent if only pushes show the reader
  * @param instances the instances whose pushes may speak for it, also ended ones
  * @param partitions its partitions, without retired and silenced topics
+ * @param unknownPartitions its further partitions, whose offsets this process has never been able to read
  */
 public record Reader(
         String id,
@@ -31,7 +35,8 @@ public record Reader(
         ApplicationId application,
         Optional<Group> group,
         List<Instance> instances,
-        List<ReaderPartition> partitions) {
+        List<ReaderPartition> partitions,
+        Set<TopicPartition> unknownPartitions) {
 
     public Scope scope() {
         return new Scope(application.name(), group.map(Group::id).orElse(null), null, subject);
@@ -43,6 +48,13 @@ public record Reader(
 
     public boolean hasMembers() {
         return !members().isEmpty();
+    }
+
+    /** Returns the partitions whose offsets this snapshot does not show, for example because they have no leader. */
+    Stream<TopicPartition> unreadable() {
+        return Stream.concat(
+                unknownPartitions.stream(),
+                partitions.stream().filter(each -> !each.isCurrent()).map(ReaderPartition::id));
     }
 
     Membership membership(String topic) {

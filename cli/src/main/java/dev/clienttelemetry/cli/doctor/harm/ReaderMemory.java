@@ -65,6 +65,17 @@ final class ReaderMemory {
         return topics.containsKey(id.topic()) && topic(id.topic()).pauses().containsKey(id.partition());
     }
 
+    boolean isStalled(TopicPartition id) {
+        TopicMemory topic = topics.get(id.topic());
+        Pause pause = topic == null ? null : topic.pauses().get(id.partition());
+        return pause != null && pause.isStalled();
+    }
+
+    /** Returns whether the consumer is expected to continue in any topic. */
+    boolean isEstablished() {
+        return topics.values().stream().anyMatch(topic -> topic.usual().isEstablished());
+    }
+
     List<TopicPartition> partitions() {
         List<TopicPartition> all = new ArrayList<>();
         topics.forEach(

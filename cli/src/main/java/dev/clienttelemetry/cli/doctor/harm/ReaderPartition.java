@@ -123,8 +123,12 @@ public final class ReaderPartition {
     }
 
     public String describePause() {
+        return describePause(pauseMs());
+    }
+
+    String describePause(long durationMs) {
         return id() + " has stayed at offset " + (long) offset() + " for at least "
-                + Words.duration(pauseMs() / Limits.SECOND_MS * Limits.SECOND_MS) + ".";
+                + Words.duration(durationMs / Limits.SECOND_MS * Limits.SECOND_MS) + ".";
     }
 
     /** Returns the first sample of the pause; 0 if there is none. */
@@ -141,9 +145,14 @@ public final class ReaderPartition {
         return memory.isAttended();
     }
 
-    /** Returns whether the reader's habits in this topic are known well enough to decide without further evidence. */
+    /** Returns whether the consumer is expected to continue in this topic, even after its members have left. */
     public boolean isEstablished() {
         return memory.usual().isEstablished();
+    }
+
+    /** Returns whether the consumer is expected to continue in this topic, and has committed often enough to have a baseline. */
+    public boolean hasBaseline() {
+        return memory.usual().hasBaseline();
     }
 
     /** Returns whether the reader was seen to move in this topic. */

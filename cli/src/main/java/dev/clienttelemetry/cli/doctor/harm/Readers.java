@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class Readers {
     private static final List<String> CONSOLE_CONSUMERS = List.of("console-consumer", "console-share-consumer");
 
+    /** Kafka Streams reads changelogs only while it restores state or keeps standby tasks. Its group shows whether it runs. */
+    private static final String RESTORE_CONSUMER = "-restore-consumer";
+
     /** These two prefixes start the ids of consumers and their findings in state files, so they must not change. */
     static final String GROUP = "group ";
 
@@ -64,7 +67,8 @@ final class Readers {
                 .values()
                 .forEach(group -> examination.guard(GROUP + group.id(), () -> addGroup(examination, group, readers)));
         Map<ApplicationId, List<Instance>> consumers = examination.instances(ClientKind.CONSUMER).stream()
-                .filter(instance -> !isConsoleConsumer(instance.clientId()))
+                .filter(instance -> !isConsoleConsumer(instance.clientId())
+                        && !instance.clientId().endsWith(RESTORE_CONSUMER))
                 .collect(Collectors.groupingBy(Instance::application, TreeMap::new, Collectors.toList()));
         Map<String, Integer> followed = new HashMap<>();
         for (ReaderMemory memory : memories.values()) {
@@ -74,8 +78,13 @@ final class Readers {
                 followed.merge(id.principal(), memory.partitions().size(), Integer::sum);
             }
         }
-        consumers.forEach((id, instances) ->
-                examination.guard(subject(id), () -> addApplication(examination, id, instances, followed, readers)));
+        Set<ApplicationId> withGroups = readers.stream()
+                .filter(reader -> reader.hasOffsets() && reader.partitions().stream().anyMatch(ReaderPartition::isEstablished))
+                .map(Reader::application)
+                .collect(Collectors.toSet());
+        consumers.forEach((id, instances) -> examination.guard(
+                subject(id),
+                () -> addApplication(examination, id, instances, withGroups.contains(id), followed, readers)));
         return readers;
     }
 
@@ -113,8 +122,14 @@ final class Readers {
         instances.forEach(instance -> byInstance.put(instance.id(), Position.of(instance)));
         Map<TopicPartition, Position> unassigned = Position.latest(
                 instances.stream().filter(each -> each.partitions().isEmpty()).toList());
-        Reader reader =
-                new Reader(subject, subject, group.application(), Optional.of(group), instances, new ArrayList<>());
+        Reader reader = new Reader(
+                subject,
+                subject,
+                group.application(),
+                Optional.of(group),
+                instances,
+                new ArrayList<>(),
+                group.unknownPartitions());
         Set<TopicPartition> existing = new HashSet<>(group.unknownPartitions());
         for (GroupPartition offsets : group.partitions()) {
             existing.add(offsets.id());
@@ -124,7 +139,7 @@ final class Readers {
             // A topic with an open stall is not retired, although a new process has never seen its consumer.
             if (!offsets.retired()
                     || (memory.has(offsets.id())
-                            && memory.topic(offsets.id().topic()).usual().isEstablished())) {
+                            && memory.topic(offsets.id().topic()).expectsProgress())) {
                 add(
                         examination,
                         reader,
@@ -163,11 +178,16 @@ final class Readers {
         return APPLICATION + id.name();
     }
 
-    /** Adds the consumers of an application that have no committed offsets, as one reader. */
+    /**
+     * Adds the consumers of an application that have no committed offsets, as one reader.
+     *
+     * @param hasGroup whether the application also has a group that pages if it stops
+     */
     private void addApplication(
             Examination examination,
             ApplicationId application,
             List<Instance> consumers,
+            boolean hasGroup,
             Map<String, Integer> followed,
             List<Reader> readers) {
         Snapshot snapshot = examination.snapshot();
@@ -190,26 +210,20 @@ final class Readers {
                         && !hasOnlyJustEnded(each.instance(), snapshot));
         memory.forget(partition -> (livesOn && !positions.containsKey(partition))
                 || (isComplete(snapshot) && !snapshot.topicNames().contains(partition.topic())));
-        Reader reader =
-                new Reader(id, subject(application), application, Optional.empty(), instances, new ArrayList<>());
+        // If the whole application is down, its group reports that, and a second finding would page twice.
+        boolean judged = snapshot.coverage().topic().current() && (livesOn || !hasGroup);
+        Reader reader = new Reader(
+                id, subject(application), application, Optional.empty(), instances, new ArrayList<>(), new HashSet<>());
         Set<TopicPartition> partitions = new LinkedHashSet<>(memory.partitions());
         partitions.addAll(positions.keySet());
         for (TopicPartition partition : partitions) {
             Topic topic = snapshot.topics().get(partition.topic());
             Partition log = topic == null ? null : topic.partitions().get(partition.partition());
-            if (log != null
-                    && !log.end().isEmpty()
-                    && (memory.has(partition)
-                            || followed.merge(application.principal(), 1, Integer::sum)
-                                    <= Limits.MAX_PUSHED_PARTITIONS)) {
-                add(
-                        examination,
-                        reader,
-                        memory,
-                        log,
-                        null,
-                        positions.get(partition),
-                        log.current() && snapshot.coverage().topic().current());
+            if (log == null || log.end().isEmpty()) {
+                reader.unknownPartitions().add(partition);
+            } else if (memory.has(partition)
+                    || followed.merge(application.principal(), 1, Integer::sum) <= Limits.MAX_PUSHED_PARTITIONS) {
+                add(examination, reader, memory, log, null, positions.get(partition), log.current() && judged);
             }
         }
         if (memory.topics().isEmpty()) {

@@ -12,24 +12,21 @@ import dev.clienttelemetry.cli.finding.Threshold;
 import dev.clienttelemetry.cli.finding.Words;
 import dev.clienttelemetry.cli.fleet.Instance;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** Decides whether a pause is a stall: records wait, and the reader has made no progress for twice its longest usual pause. */
 final class Stalls {
     private final Examination examination;
-    private final List<Reader> readers;
 
-    Stalls(Examination examination, List<Reader> readers) {
+    Stalls(Examination examination) {
         this.examination = examination;
-        this.readers = readers;
     }
 
     /** Returns the verdict for a partition, without changing anything that has been learned. */
     Verdict judge(Reader reader, ReaderPartition partition) {
         Pause pause = partition.pause();
         if (!partition.isCurrent() || !partition.waits()) {
-            return partition.isCurrent() ? Verdict.OK : Verdict.harmless(Harm.UNKNOWN, false);
+            return partition.isCurrent() ? bySingleRecord(partition) : Verdict.harmless(Harm.UNKNOWN, false);
         }
         Optional<Duration> objective = examination.settings().maxLag(partition.scope());
         if (objective.isPresent()) {
@@ -71,15 +68,17 @@ final class Stalls {
         }
     }
 
-    /** Stops expecting progress from a group whose topic a deployment has taken away. */
-    void noteTakeover(Reader reader, ReaderPartition partition) {
-        if (usesBaseline(partition)
-                && !partition.isAttended()
-                && partition.isEstablished()
-                && (partition.pauseMs() > limitMs(partition) || partition.pause().isStalled())
-                && isHandedOver(reader, partition)) {
-            partition.memory().handOver();
+    /** Returns whether a group that is expected to continue has left a partition for longer than its baseline allows. */
+    boolean isAbandoned(ReaderPartition partition) {
+        if (!partition.isCurrent()
+                || partition.isAttended()
+                || !partition.isEstablished()
+                || examination.settings().maxLag(partition.scope()).isPresent()) {
+            return false;
         }
+        return partition.waits()
+                ? partition.pauseMs() > limitMs(partition) || partition.pause().isStalled()
+                : hasOverdueRecord(partition);
     }
 
     private boolean usesBaseline(ReaderPartition partition) {
@@ -117,33 +116,50 @@ final class Stalls {
                 .isPresent();
     }
 
-    /** Recognizes a deployment after which another group reads the topic, or after which the group reads only others. */
-    private boolean isHandedOver(Reader reader, ReaderPartition partition) {
-        long deployedMs = partition.pauseStartMs() - Limits.HANDOVER_MS;
-        boolean dropped = !partition.pause().isStalled()
-                && reader.hasMembers()
-                && reader.members().stream()
-                        .allMatch(member -> member.firstSeenMs()
-                                > Math.max(
-                                        deployedMs, reader.group().orElseThrow().firstSampleMs()));
-        return dropped
-                || readers.stream()
-                        .filter(other -> other.group().isPresent()
-                                && !other.id().equals(reader.id())
-                                && other.application()
-                                        .name()
-                                        .equals(reader.application().name()))
-                        .flatMap(other -> other.partitions().stream())
-                        .anyMatch(other ->
-                                other.id().topic().equals(partition.id().topic())
-                                        && other.memory().usual().firstMoveMs() > deployedMs);
+    /** A single record pages only by an objective, because the group's history cannot rule out a first transaction marker. */
+    private Verdict bySingleRecord(ReaderPartition partition) {
+        if (!hasOverdueRecord(partition)) {
+            return Verdict.OK;
+        }
+        Optional<Duration> objective = examination.settings().maxLag(partition.scope());
+        return new Verdict(
+                Harm.STALLED,
+                objective.isPresent() ? Severity.CRITICAL : Severity.WARNING,
+                rule(partition),
+                true,
+                partition.describePause(partition.pause().lagOfOne().durationMs())
+                        + " The lag of 1 is unlikely to be a transaction marker, because the group usually reaches a lag of 0"
+                        + " in this partition."
+                        + objective.map(maxLag -> " " + describe(maxLag.toMillis())).orElse(""));
+    }
+
+    private boolean hasOverdueRecord(ReaderPartition partition) {
+        LagOfOne single = partition.pause().lagOfOne();
+        if (!single.isRecord(partition.offsets())) {
+            return false;
+        }
+        long normalMs = Math.max(partition.usualPauseMs(), single.normalMs());
+        return examination
+                .settings()
+                .maxLag(partition.scope())
+                .map(maxLag -> single.durationMs() > maxLag.toMillis())
+                .orElseGet(() -> (partition.isAttended() || partition.isEstablished())
+                        && single.durationMs() > Math.max(leastMs(partition), Limits.PAUSE_FACTOR * normalMs));
+    }
+
+    private static String describe(long maxLagMs) {
+        return "The rules file allows a lag of " + Words.duration(maxLagMs) + ".";
+    }
+
+    private static Rule rule(ReaderPartition partition) {
+        return partition.isAttended() ? Rule.PARTITION_STUCK : Rule.GROUP_EMPTY;
     }
 
     private static Verdict byObjective(ReaderPartition partition, long maxLagMs) {
         if (partition.ageMs() <= maxLagMs || partition.readsOn()) {
             return Verdict.OK;
         }
-        String objective = "The rules file allows a lag of " + Words.duration(maxLagMs) + ".";
+        String objective = describe(maxLagMs);
         return partition.pauseMs() >= Math.min(maxLagMs, limitOfMoves(partition))
                 ? stalled(partition, objective)
                 : new Verdict(
@@ -163,7 +179,7 @@ final class Stalls {
         return new Verdict(
                 Harm.STALLED,
                 Severity.CRITICAL,
-                partition.isAttended() ? Rule.PARTITION_STUCK : Rule.GROUP_EMPTY,
+                rule(partition),
                 true,
                 partition.describePause() + " " + usual);
     }

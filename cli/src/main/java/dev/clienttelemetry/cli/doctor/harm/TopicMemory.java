@@ -9,6 +9,7 @@ import dev.clienttelemetry.cli.doctor.state.SavedLag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -48,7 +49,7 @@ final class TopicMemory {
     List<ConsumerOffsets> update(List<ConsumerOffsets> partitions, Membership members) {
         List<ConsumerOffsets> moved = new ArrayList<>();
         for (ConsumerOffsets partition : partitions) {
-            if (pauses.get(partition.log().id().partition()).update(partition, usual, members)) {
+            if (pauseOf(partition).update(partition, usual, members)) {
                 moved.add(partition);
             }
         }
@@ -61,7 +62,20 @@ final class TopicMemory {
         if (attended && !before && !usual.isEstablished()) {
             pauses.values().forEach(Pause::restartLimit);
         }
+        if (!attended) {
+            usual.scaledToZero();
+        } else if (members.assigned().isPresent() && partitions.stream().allMatch(this::hasNoLag)) {
+            usual.keptUp(partitions.get(0).sampleMs());
+        }
         return moved;
+    }
+
+    private boolean hasNoLag(ConsumerOffsets partition) {
+        return partition.current() && !pauseOf(partition).waits(partition);
+    }
+
+    private Pause pauseOf(ConsumerOffsets partition) {
+        return Objects.requireNonNull(pauses.get(partition.log().id().partition()));
     }
 
     /** Forgets the reader's habits, so that no progress is expected from it any more. */
@@ -69,6 +83,11 @@ final class TopicMemory {
         usual = new UsualPauses();
         handedOver = true;
         pauses.values().forEach(pause -> pause.setStalled(false));
+    }
+
+    /** Returns whether the consumer is expected to continue, or has stalled and has not moved since. */
+    boolean expectsProgress() {
+        return usual.isEstablished() || pauses.values().stream().anyMatch(Pause::isStalled);
     }
 
     UsualPauses usual() {

@@ -9,7 +9,9 @@ import static dev.clienttelemetry.cli.finding.Limits.DAY_MS;
 import static dev.clienttelemetry.cli.finding.Limits.LONG_PAUSE_MS;
 import static dev.clienttelemetry.cli.finding.Limits.MEMORY_WEEKS;
 import static dev.clienttelemetry.cli.finding.Limits.MIN_MOVES;
+import static dev.clienttelemetry.cli.finding.Limits.MIN_RESTARTS;
 import static dev.clienttelemetry.cli.finding.Limits.PAUSE_FACTOR;
+import static dev.clienttelemetry.cli.finding.Limits.PROMPT_START_MS;
 import static dev.clienttelemetry.cli.finding.Limits.STEADY_MS;
 import static dev.clienttelemetry.cli.finding.Limits.STEADY_PAUSE_MS;
 
@@ -37,6 +39,14 @@ final class UsualPauses {
     private long continuousUntilMs;
     private long overdueMs;
     private boolean established;
+
+    /** The last time that the consumer committed, or was a member without lag. */
+    private long keptUpMs;
+
+    /** Whether the topic has been without a consumer since the last commit, and its lag has not waited for long. */
+    private boolean scaledToZero;
+
+    private int restarts;
     private Ended lastCycle = new Ended(0, 0);
     private Ended lastOutage = new Ended(0, 0);
 
@@ -69,6 +79,9 @@ final class UsualPauses {
         established = saved.established();
         lastCycle = new Ended(saved.lastCycle().lengthMs(), saved.lastCycle().endMs());
         lastOutage = new Ended(saved.lastOutage().lengthMs(), saved.lastOutage().endMs());
+        keptUpMs = saved.keptUpMs();
+        scaledToZero = saved.scaledToZero();
+        restarts = saved.restarts();
     }
 
     SavedConsumer.Baseline save() {
@@ -85,7 +98,10 @@ final class UsualPauses {
                 overdueMs,
                 established,
                 new SavedConsumer.Interval(lastCycle.lengthMs(), lastCycle.endMs()),
-                new SavedConsumer.Interval(lastOutage.lengthMs(), lastOutage.endMs()));
+                new SavedConsumer.Interval(lastOutage.lengthMs(), lastOutage.endMs()),
+                keptUpMs,
+                scaledToZero,
+                restarts);
     }
 
     /** Notes that the reader has moved in at least one partition, after the pauses that this has ended. */
@@ -93,7 +109,9 @@ final class UsualPauses {
         if (moves == 0) {
             firstMoveMs = nowMs;
         } else {
-            steadyMs += Math.min(nowMs - lastMoveMs, STEADY_PAUSE_MS);
+            if (scaledToZero && nowMs - lastMoveMs > STEADY_PAUSE_MS) {
+                restarts = Math.min(restarts + 1, MIN_RESTARTS);
+            }
             runningMs += Math.min(nowMs - lastMoveMs, LONG_PAUSE_MS);
             if (nowMs / DAY_MS != lastMoveMs / DAY_MS && ++activeDays % DAYS_PER_WEEK == 0) {
                 shortMs[week()] = 0;
@@ -102,11 +120,40 @@ final class UsualPauses {
         }
         moves = Math.min(moves + 1, MIN_MOVES);
         lastMoveMs = nowMs;
-        established |= steadyMs >= STEADY_MS;
+        scaledToZero = false;
+        established |= restarts >= MIN_RESTARTS;
+        keptUp(nowMs);
         if (runningMs >= CONTINUOUS_MS) {
             continuousUntilMs = nowMs + MEMORY_MS;
             Arrays.fill(longMs, 0);
         }
+    }
+
+    /** Notes that the consumer has committed, or is a member without lag. Both count towards its steady time. */
+    void keptUp(long nowMs) {
+        steadyMs += keptUpMs == 0 ? 0 : Math.max(0, Math.min(nowMs - keptUpMs, STEADY_PAUSE_MS));
+        keptUpMs = nowMs;
+        established |= steadyMs >= STEADY_MS;
+    }
+
+    /** Notes that the topic has no active consumer. If lag is later consumed promptly, something has restarted the group. */
+    void scaledToZero() {
+        scaledToZero = true;
+    }
+
+    /** Continues the baseline of a group that this one has replaced, as if the application had kept its group id. */
+    void inherit(UsualPauses predecessor) {
+        long ownShortMs = Arrays.stream(shortMs).max().orElseThrow();
+        long ownLongMs = Arrays.stream(longMs).max().orElseThrow();
+        shortMs = predecessor.shortMs.clone();
+        longMs = predecessor.longMs.clone();
+        activeDays = predecessor.activeDays;
+        shortMs[week()] = Math.max(shortMs[week()], ownShortMs);
+        longMs[week()] = Math.max(longMs[week()], ownLongMs);
+        moves = Math.max(moves, predecessor.moves);
+        continuousUntilMs = Math.max(continuousUntilMs, predecessor.continuousUntilMs);
+        lastOutage = lastOutage.endMs() == 0 ? predecessor.lastOutage : lastOutage;
+        established |= predecessor.established;
     }
 
     /** Notes that a pause exceeds its limit. It and all pauses at the same time belong to an outage. */
@@ -117,6 +164,7 @@ final class UsualPauses {
     /** Learns from a pause that has ended. An outage becomes usual only if a similar one came before it. */
     void ended(long lengthMs, long startMs, long nowMs) {
         boolean outage = startMs <= overdueMs;
+        scaledToZero &= lengthMs <= PROMPT_START_MS;
         if (!outage || (lengthMs > STEADY_PAUSE_MS && lastOutage.isRepeatedBy(lengthMs, startMs))) {
             if (lengthMs <= LONG_PAUSE_MS) {
                 shortMs[week()] = Math.max(shortMs[week()], lengthMs);
@@ -156,13 +204,27 @@ final class UsualPauses {
         return moves >= MIN_MOVES;
     }
 
-    /** Returns whether the reader was steady for a while or has a known cycle, so that it is expected to go on. */
+    /** Returns whether the consumer is expected to continue, because it was steady, has a cycle, or is restarted on demand. */
     boolean isEstablished() {
         return established;
+    }
+
+    /** An idle member is established without any commit, but its baseline needs at least the time between two. */
+    boolean hasBaseline() {
+        return established && moves > 1;
     }
 
     /** Returns when the reader was first seen to move; 0 if it never was. */
     long firstMoveMs() {
         return firstMoveMs;
+    }
+
+    /** Returns when the consumer last committed or was a member without lag, or 0 if that is unknown. */
+    long keptUpMs() {
+        return keptUpMs;
+    }
+
+    long lastMoveMs() {
+        return lastMoveMs;
     }
 }

@@ -85,7 +85,10 @@ public record SavedConsumer(
             @JsonProperty("overdueMs") long overdueMs,
             @JsonProperty("established") boolean established,
             @JsonProperty("lastCycle") Interval lastCycle,
-            @JsonProperty("lastOutage") Interval lastOutage) {
+            @JsonProperty("lastOutage") Interval lastOutage,
+            @JsonProperty("keptUpMs") long keptUpMs,
+            @JsonProperty("scaledToZero") boolean scaledToZero,
+            @JsonProperty("restarts") int restarts) {
         public Baseline {
             shortMs = List.copyOf(shortMs);
             longMs = List.copyOf(longMs);
@@ -116,5 +119,14 @@ public record SavedConsumer(
             @JsonProperty("restingEnd") double restingEnd,
             @JsonProperty("inherited") boolean inherited,
             @JsonProperty("inheritedWithMembers") boolean inheritedWithMembers,
-            @JsonProperty("stalled") boolean stalled) {}
+            @JsonProperty("stalled") boolean stalled,
+            @JsonProperty("lagOfOne") @Nullable LagOfOne lagOfOne) {}
+
+    /** The evidence on whether a lag of 1 in one partition is a record or a transaction marker. */
+    public record LagOfOne(
+            @JsonProperty("timesAtEnd") int timesAtEnd,
+            @JsonProperty("hasRested") boolean hasRested,
+            @JsonProperty("present") boolean present,
+            @JsonProperty("durationMs") long durationMs,
+            @JsonProperty("normalMs") long normalMs) {}
 }

@@ -36,7 +36,7 @@ class HungConsumerTest {
 
         assertThat(story.to(90).verdicts()).isEqualTo("advice consumer-hung");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(400).changes()).containsExactly("135 warning consumer-hung", "315 critical consumer-hung");
+        assertThat(story.to(400).changes()).containsExactly("285 warning consumer-hung", "315 critical consumer-hung");
         assertThat(story.finding().evidence()).contains("no longer a member");
     }
 

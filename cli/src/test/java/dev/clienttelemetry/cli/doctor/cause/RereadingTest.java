@@ -33,7 +33,7 @@ class RereadingTest {
         story.group("billing", until(0));
         story.member("billing").position(second -> ahead).with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
-        assertThat(story.to(150).verdicts()).isEqualTo("warning partition-stuck");
+        assertThat(story.to(345).verdicts()).isEqualTo("warning partition-stuck");
         assertThat(story.finding().remedy()).contains(remedy);
     }
 

@@ -105,7 +105,7 @@ class StandstillTest {
         story.group("retries", read);
         story.member("retries").position(0, read, second -> 5).pushes(0, NEVER, 15);
 
-        assertThat(story.startAt(285).to(645).verdicts().equals("warning partition-stuck"))
+        assertThat(story.startAt(600).to(645).verdicts().equals("warning partition-stuck"))
                 .isEqualTo(warns);
     }
 

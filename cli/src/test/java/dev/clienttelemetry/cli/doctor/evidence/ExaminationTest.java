@@ -101,7 +101,7 @@ class ExaminationTest {
                 .affects(group);
         examination.report(rule, severity, "group billing").affects(group).harm();
 
-        assertThat(examination.harm(groupId, Rule.NO_COMMITS).isPresent()).isEqualTo(expected);
+        assertThat(examination.harm(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent()).isEqualTo(expected);
     }
 
     @ParameterizedTest

@@ -13,12 +13,15 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PushedReadersTest {
+    private static final String[] CHANGELOG = {"topic", "changelog", "partition", "0"};
+
     private final Story story = new Story();
 
     @Test
@@ -123,5 +126,48 @@ class PushedReadersTest {
                 .pushes(30, NEVER, interval);
 
         assertThat(story.to(2000).changes()).last().isEqualTo(page + " critical partition-stuck");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "shop-StreamThread-1-restore-consumer, true",
+        "shop-StreamThread-1-restore-consumer, false",
+        "shop-global-consumer, true",
+        "shop-global-consumer, false"
+    })
+    void aDeadApplicationPagesOnlyAsItsGroup(String clientId, boolean closes) {
+        story.log("changelog", 0);
+        story.group("shop", until(900)).leavesAt(900);
+        for (Story.Client client : List.of(
+                story.member("shop").position(until(900)),
+                story.client(clientId).with(Signal.LEAD, until(900)::applyAsLong, CHANGELOG))) {
+            if (closes) {
+                client.closesAt(900);
+            } else {
+                client.pushes(30, 900, 60);
+            }
+        }
+
+        assertThat(story.to(2400).changes()).containsExactly("1050 critical group-empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop-StreamThread-1-restore-consumer, ''", "shop-global-consumer, critical partition-stuck"})
+    void aRunningApplicationMayLeaveItsChangelogUnreadButNotItsOtherTopics(String clientId, String expected) {
+        story.log("changelog", 0);
+        story.group("shop", until(NEVER));
+        story.member("shop").position(until(NEVER));
+        story.client(clientId).with(Signal.LEAD, until(900)::applyAsLong, CHANGELOG);
+
+        assertThat(story.to(1500).verdicts()).isEqualTo(expected);
+    }
+
+    @Test
+    void theGroupOfAnotherPrincipalDoesNotReportForAnApplication() {
+        story.group("cache", until(NEVER));
+        story.member("cache").as("stranger");
+        story.client("cache").position(until(900)).closesAt(900);
+
+        assertThat(story.to(1500).verdicts()).isEqualTo("critical group-empty");
     }
 }

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.harm;
 
 import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static dev.clienttelemetry.cli.doctor.Story.pausing;
 import static dev.clienttelemetry.cli.doctor.Story.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -124,5 +125,39 @@ class ReadersTest {
                 .members(second -> second <= 660 ? "a=orders-0 b=returns-0" : "b=returns-0");
 
         assertThat(story.step(30).to(900).restartAt(7200).to(7400).verdicts()).isEqualTo("critical group-empty");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true"})
+    void aStallOutlastsARestartWhileItsPartitionHasNoLeader(boolean hasGroup, boolean restart) throws IOException {
+        story.orders().offline(second -> second > 240 && second < 600);
+        if (hasGroup) {
+            story.group("billing", pausing(60, 600));
+        } else {
+            story.member("cache").position(pausing(60, 600)).pushes(0, NEVER, 15);
+        }
+        story.to(255);
+
+        assertThat((restart ? story.restartAt(270) : story).to(585).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.to(720).verdicts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aStallDoesNotResolveWhileAnotherStalledPartitionHasNoLeader(boolean restart) throws IOException {
+        story.log("orders", 1).offline(second -> second > 240);
+        story.group("billing", pausing(60, 300)).commits("orders", 1, until(75));
+        story.to(255);
+
+        assertThat((restart ? story.restartAt(270) : story).to(600).verdicts()).isEqualTo("critical partition-stuck");
+    }
+
+    @Test
+    void aStalledTopicWithoutABaselineIsNotRetiredByARestart() throws IOException {
+        story.group("shop", until(60))
+                .commits("returns", 0, until(NEVER))
+                .members(second -> second <= 300 ? "a=orders-0 b=returns-0" : "b=returns-0");
+
+        assertThat(story.to(330).restartAt(7200).to(7400).verdicts()).isEqualTo("critical group-empty");
     }
 }

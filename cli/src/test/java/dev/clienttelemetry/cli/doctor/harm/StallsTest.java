@@ -12,11 +12,17 @@ import static dev.clienttelemetry.cli.doctor.Story.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import dev.clienttelemetry.cli.doctor.state.StateFormat;
 import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.function.LongUnaryOperator;
 import org.apache.kafka.common.GroupType;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,8 +83,8 @@ class StallsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, ''", "2, critical partition-stuck"})
-    void aLagOfOneMayBeAMarker(int lag, String expected) {
+    @CsvSource({"1, warning partition-stuck", "2, critical partition-stuck"})
+    void aLagOfOneMayBeAMarkerAndDoesNotPage(int lag, String expected) {
         story.orders().end(second -> Math.min(10 * second, 9000 + lag));
         story.group("billing", until(900));
 
@@ -325,5 +331,21 @@ class StallsTest {
         story.member("billing").position(second -> pausing(885, 1200).applyAsLong(Math.min(second, 1500)));
 
         assertThat(story.to(1800).changes()).containsExactly("1650 critical partition-stuck");
+    }
+
+    @Test
+    void judgingChangesNothingThatWasLearned() throws IOException {
+        story.group("billing", until(900));
+        Readers readers = new Readers(
+                StateFormat.read(story.to(990).savedState(), Assertions::fail).consumers());
+        Examination examination =
+                new Examination(story.snapshot(), RuleSettings.parse("rules: {partition-stuck: {stall-seconds: 20}}"));
+        Reader reader = readers.of(examination).get(0);
+        SavedConsumer before = readers.memories().get(reader.id()).save();
+
+        Verdict verdict = new Stalls(examination).judge(reader, reader.partitions().get(0));
+
+        assertThat(verdict.harm()).isEqualTo(Harm.STALLED);
+        assertThat(readers.memories().get(reader.id()).save()).isEqualTo(before);
     }
 }

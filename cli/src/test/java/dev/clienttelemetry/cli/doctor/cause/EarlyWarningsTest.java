@@ -1,0 +1,93 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.cause;
+
+import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static dev.clienttelemetry.cli.doctor.Story.every;
+import static dev.clienttelemetry.cli.doctor.Story.pausing;
+import static dev.clienttelemetry.cli.doctor.Story.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Checks the warnings about a consumer that makes no progress and has no baseline yet. */
+class EarlyWarningsTest {
+    private final Story story = new Story();
+
+    /** The consumer calls {@code pause()} for 100 s out of every 150 s. */
+    private static long backPressure(long second) {
+        return 10 * (second % 150 < 100 ? second / 150 * 150 : second);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 10", "0, 60", "695, 10", "695, 60"})
+    void backPressureGetsNoWarningWheneverTheConsoleStarts(int start, int pushInterval) {
+        story.group("billing", EarlyWarningsTest::backPressure);
+        story.member("billing").position(EarlyWarningsTest::backPressure).pushes(30, NEVER, pushInterval);
+
+        assertThat(story.startAt(start).to(start + 900).changes()).isEmpty();
+    }
+
+    @Test
+    void backPressureOnOnePartitionGetsNoWarningWithoutPushes() {
+        story.group("billing", pausing(120, 220)).commits("orders", 1, until(NEVER));
+
+        assertThat(story.to(400).changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 0", "true, 900", "false, 900"})
+    void jobsOfFourMinutesGetNoWarning(boolean blocksPolling, int deployed) {
+        LongUnaryOperator written = second -> 2 + Math.max(0, second - deployed) / 240;
+        LongUnaryOperator done = second -> Math.max(0, second - deployed) / 240;
+        story.orders().end(written);
+        story.group("jobs", done).exists(second -> second >= deployed);
+        story.member("jobs")
+                .position(0, second -> done.applyAsLong(second) + 1, second -> 1)
+                .with(Signal.LAST_POLL, second -> blocksPolling ? (second - deployed) % 240 : 0)
+                .pushes(deployed + 30, NEVER, 60);
+
+        assertThat(story.to(deployed + 1500).changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void theFirstRecordsOfARetryTopicGetNoWarning(int fetchedAhead) {
+        LongUnaryOperator written = second -> 3 * (Math.max(0, second) / 400);
+        LongUnaryOperator read = second -> written.applyAsLong(second - 240);
+        story.orders().end(written);
+        story.group("retries", read);
+        story.member("retries")
+                .position(0, second -> read.applyAsLong(second) + fetchedAhead, second -> 2)
+                .with(Signal.RECORDS_CONSUMED, second -> second);
+
+        assertThat(story.startAt(300).to(1500).changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 285 warning consumer-hung", "false, 315 warning partition-stuck"})
+    void aStandstillThatBeganUnderObservationIsAWarningShortlyBeforeTheDefaultPollInterval(boolean hangs, String expected) {
+        story.group("billing", until(15));
+        story.member("billing").position(until(15)).with(Signal.LAST_POLL, second -> hangs ? second - 15 : 0);
+
+        assertThat(story.to(600).changes()).containsExactly(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, warning consumer-hung", "false, warning partition-stuck"})
+    void aSingleRunWarnsOfAShorterStandstill(boolean hangs, String expected) {
+        story.group("billing", every(15, 600));
+        story.member("billing")
+                .position(until(600))
+                .with(Signal.LAST_POLL, second -> hangs ? Math.max(0, second - 600) : 0);
+
+        assertThat(story.startAt(750).to(750).verdicts()).isEqualTo(expected);
+    }
+}
