@@ -124,8 +124,13 @@ final class ConsoleCommand implements Callable<Integer> {
             spec.commandLine().getOut().flush();
             export.observe(console::reading);
             reader.watch(doctor.watchedGroups());
+            if (partitionLag) {
+                // Alerts on under-replicated partitions must cover __consumer_offsets too.
+                reader.sampleInternalTopics();
+            }
             boolean loaded = false;
             while (true) {
+                reader.retire(doctor.droppedTopics());
                 Snapshot snapshot = loaded ? reader.followUntilSample(interval) : reader.follow(INTERVAL_WHILE_LOADING);
                 rules.changed(this::log).ifPresent(doctor::use);
                 console.update(snapshot).ifPresent(diagnosis -> {

@@ -183,6 +183,7 @@ final class DoctorCommand implements Callable<Integer> {
     private static Diagnosis examine(Snapshot snapshot, Doctor doctor, FleetReader reader) {
         Diagnosis diagnosis = doctor.examine(snapshot);
         reader.watch(diagnosis.watchedGroups());
+        reader.retire(doctor.droppedTopics());
         return diagnosis;
     }
 

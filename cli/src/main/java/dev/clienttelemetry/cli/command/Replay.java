@@ -79,6 +79,7 @@ final class Replay {
     }
 
     private void examine(Fleet fleet, long timeMs) {
+        fleet.retire(doctor.droppedTopics());
         Snapshot snapshot = fleet.snapshot(timeMs);
         if (!snapshot.coverage().loaded()) {
             return;

@@ -136,6 +136,7 @@ final class TopCommand implements Callable<Integer> {
                 // The command's writer does not notice that a pipe was closed, for example by head.
                 while (!once && !System.out.checkError()) {
                     reader.watch(doctor.watchedGroups());
+                    reader.retire(doctor.droppedTopics());
                     show(screen, reader.follow(Duration.ofSeconds(every)), doctor, rows, selection);
                 }
             }

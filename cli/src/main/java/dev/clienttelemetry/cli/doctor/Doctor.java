@@ -182,6 +182,11 @@ public final class Doctor {
         return Stream.concat(alarmed, harms.establishedGroups()).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Returns the topics that a deployment has removed from a group which still has other topics, by group id. */
+    public Map<String, Set<String>> droppedTopics() {
+        return harms.droppedTopics();
+    }
+
     private Visibility visibility(Examination examination, Finding finding) {
         Rule rule = Rule.named(finding.rule());
         boolean ofReader = Harms.isOfReader(finding);

@@ -61,6 +61,7 @@ public final class Fleet {
     private SourceState topic = new SourceState(0, null, false);
     private SourceState admin = new SourceState(0, null, false);
     private Set<String> watched = Set.of();
+    private Map<String, Set<String>> droppedTopics = Map.of();
     private Set<String> clusterTopics = Set.of();
     private TopicNames topicNames = new TopicNames(Set.of(), Selection.ALL.topics());
     private List<Gap> sampleGaps = List.of();
@@ -91,6 +92,16 @@ public final class Fleet {
     /** Names the groups that are never dead, instead of the previous ones. */
     public void watch(Set<String> groupIds) {
         watched = Set.copyOf(groupIds);
+    }
+
+    /**
+     * Leaves topics out of the totals of groups that have dropped them, without waiting a day. Replaces the previous topics. A topic
+     * still counts if the latest sample shows an assignment or a new commit in it.
+     *
+     * @param topicsByGroup the names of the topics, by group id
+     */
+    public void retire(Map<String, Set<String>> topicsByGroup) {
+        droppedTopics = Map.copyOf(topicsByGroup);
     }
 
     /** Adds an observation. A malformed record is counted and skipped. */
@@ -304,7 +315,11 @@ public final class Fleet {
             groups.put(
                     group.id(),
                     group.join(
-                            byGroup.getOrDefault(group.id(), List.of()), named, watched.contains(group.id()), nowMs));
+                            byGroup.getOrDefault(group.id(), List.of()),
+                            named,
+                            watched.contains(group.id()),
+                            droppedTopics.getOrDefault(group.id(), Set.of()),
+                            nowMs));
         }
         return Collections.unmodifiableMap(groups);
     }

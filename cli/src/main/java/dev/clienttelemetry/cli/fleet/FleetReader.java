@@ -11,6 +11,7 @@ import dev.clienttelemetry.cli.source.Source;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,16 @@ public final class FleetReader implements AutoCloseable {
     /** Names the groups that are never dead, and so are sampled each time. Replaces the previous ones. */
     public void watch(Set<String> groupIds) {
         fleet.watch(groupIds);
+    }
+
+    /** Names the topics that groups have dropped; see {@link Fleet#retire}. */
+    public void retire(Map<String, Set<String>> topicsByGroup) {
+        fleet.retire(topicsByGroup);
+    }
+
+    /** Adds Kafka's internal topics to further samples, even if no group consumes them. */
+    public void sampleInternalTopics() {
+        source.sampleInternalTopics();
     }
 
     /** Writes all further observations and the times of snapshots to a recording, which this reader then owns. */

@@ -321,8 +321,14 @@ final class GroupHistory {
      * Joins the group with the instances that push its id, and remembers its application for when it is empty.
      *
      * @param named finds the application of a name, if the group's principal is unknown
+     * @param droppedTopics the topics that a deployment has removed from the group, according to the doctor
      */
-    Group join(List<Entry> instances, Function<String, ApplicationId> named, boolean watched, long pushClockMs) {
+    Group join(
+            List<Entry> instances,
+            Function<String, ApplicationId> named,
+            boolean watched,
+            Set<String> droppedTopics,
+            long pushClockMs) {
         List<Entry> speaking =
                 speakers.select(instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
         if (speaking.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE)) {
@@ -351,7 +357,7 @@ final class GroupHistory {
                 joined,
                 join.former(former.values()),
                 offsets.values().stream()
-                        .map(each -> partition(each, owners.get(each.log().id())))
+                        .map(each -> partition(each, owners.get(each.log().id()), droppedTopics))
                         .toList(),
                 unknownPartitions,
                 current,
@@ -360,7 +366,9 @@ final class GroupHistory {
                 speaking.stream().map(Entry::id).toList());
     }
 
-    private GroupPartition partition(Offsets each, @Nullable Member owner) {
+    private GroupPartition partition(Offsets each, @Nullable Member owner, Set<String> droppedTopics) {
+        String topic = each.log().id().topic();
+        boolean dropped = droppedTopics.contains(topic) && topicActiveMs.getOrDefault(topic, 0L) != lastMs;
         double lag = each.current() ? each.lag().latest() : Double.NaN;
         double position = each.committed().isEmpty() ? 0 : each.committed().latest();
         return new GroupPartition(
@@ -371,7 +379,7 @@ final class GroupHistory {
                 each.lag(),
                 Double.isNaN(lag) ? lag : lag <= 1 ? 0 : each.log().ageSeconds(position),
                 each.current(),
-                retiredTopics.contains(each.log().id().topic()));
+                dropped || retiredTopics.contains(topic));
     }
 
     boolean isVerified(String instanceId) {

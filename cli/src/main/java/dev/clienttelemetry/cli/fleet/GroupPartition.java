@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     empty, unless a stable group reads the topic and no member has this partition: then all its records count
  * @param lagSeconds the estimated age of the oldest uncommitted record; 0 for a lag of 1, which may be a transaction marker; NaN unless current
  * @param current whether the group and the partition were read when they were last due
- * @param retired whether the group stopped reading this topic long ago, while its members read others. It counts in no total
+ * @param retired whether a deployment has dropped this topic, or the group has long consumed only other topics. A retired topic is
+ *     left out of all totals
  */
 public record GroupPartition(
         Partition log,

@@ -79,8 +79,13 @@ final class ClusterSampler implements AutoCloseable {
      *
      * @param focus the groups to sample, instead of all groups and topics
      * @param inactiveGroups the groups that are sampled rarely while they have no members
+     * @param internalTopics whether to sample Kafka's internal topics even if no group consumes them
      */
-    record Request(@Nullable Set<String> focus, Set<String> inactiveGroups, boolean describeProducers) {}
+    record Request(
+            @Nullable Set<String> focus,
+            Set<String> inactiveGroups,
+            boolean describeProducers,
+            boolean internalTopics) {}
 
     /** The groups that the brokers have listed. It is complete if all brokers have answered. */
     private record Listing(Map<String, GroupState> states, boolean complete) {}
@@ -94,6 +99,9 @@ final class ClusterSampler implements AutoCloseable {
 
     ClusterSample sample(Request request) {
         try {
+            if (client != null && Connection.hasFailedAuthentication(client)) {
+                close();
+            }
             if (client == null) {
                 client = connection.admin();
             }
@@ -155,7 +163,7 @@ final class ClusterSampler implements AutoCloseable {
         // The order of reads is log start, committed offset, end offset. Otherwise records that are consumed and deleted between
         // two reads would look lost, and lag could be negative.
         boolean onlyUsed = request.focus() != null && !request.describeProducers();
-        topicListing.values().stream().filter(topic -> !topic.isInternal()).forEach(topic -> knownTopics.add(topic.name()));
+        topicListing.values().stream().filter(topic -> !topic.isInternal() || request.internalTopics()).forEach(topic -> knownTopics.add(topic.name()));
         Set<String> expected = knownTopics.stream()
                 .filter(name -> selection.topics().selects(name) && (!onlyUsed || usedTopics.contains(name)))
                 .collect(Collectors.toSet());

@@ -33,6 +33,7 @@ public final class ClusterSource implements Source {
     private volatile @Nullable Set<String> focus;
     private volatile Set<String> inactiveGroups = Set.of();
     private volatile boolean describeProducers;
+    private volatile boolean internalTopics;
     private volatile boolean closed;
     private volatile @Nullable Throwable crash;
 
@@ -100,7 +101,8 @@ public final class ClusterSource implements Source {
     private void sample(ClusterSampler sampler, Duration period) {
         try (sampler) {
             while (!closed) {
-                queue.put(List.of(sampler.sample(new ClusterSampler.Request(focus, inactiveGroups, describeProducers))));
+                queue.put(List.of(sampler.sample(
+                        new ClusterSampler.Request(focus, inactiveGroups, describeProducers, internalTopics))));
                 long dueNanos = System.nanoTime() + Math.min(period.toNanos(), MAX_PERIOD.toNanos());
                 // Further samples would slow the replay down, and most commands need only one.
                 replayed.await();
@@ -133,6 +135,11 @@ public final class ClusterSource implements Source {
     @Override
     public void describeProducers(boolean enabled) {
         describeProducers = enabled;
+    }
+
+    @Override
+    public void sampleInternalTopics() {
+        internalTopics = true;
     }
 
     @Override

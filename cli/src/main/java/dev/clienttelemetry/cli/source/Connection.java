@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -138,6 +139,19 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
         all.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, enabled);
         all.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, requestTimeoutMs());
         return all;
+    }
+
+    /**
+     * Returns whether a client has ever failed to authenticate. It must then be replaced, because it reads its certificate only
+     * once. Its results do not tell: brokers that it is still connected to keep answering, and other requests may just time out.
+     */
+    static boolean hasFailedAuthentication(Admin admin) {
+        // With TLS 1.3, a broker rejects a certificate after the handshake, which Kafka counts as a re-authentication.
+        Set<String> names = Set.of("failed-authentication-total", "failed-reauthentication-total");
+        return admin.metrics().values().stream()
+                .anyMatch(metric -> names.contains(metric.metricName().name())
+                        && metric.metricValue() instanceof Double count
+                        && count > 0);
     }
 
     /** Waits for a result, at most for the client's {@code default.api.timeout.ms}, and throws its failure unwrapped. */

@@ -22,6 +22,9 @@ public interface Source extends AutoCloseable {
     /** Sets whether samples describe the producer ids of partitions, which is expensive. Thread-safe. */
     default void describeProducers(boolean enabled) {}
 
+    /** Adds Kafka's internal topics to further samples, even if no group consumes them. Thread-safe. */
+    default void sampleInternalTopics() {}
+
     @Override
     void close();
 }

@@ -115,6 +115,9 @@ final class TopicFollower implements AutoCloseable {
 
     /** Asks for the partitions and their ends. A consumer alone would not notice that the cluster is away. */
     private TopicStatus check() {
+        if (admin != null && Connection.hasFailedAuthentication(admin)) {
+            close();
+        }
         Layout current = describe();
         if (consumer == null || !current.equals(layout)) {
             closeConsumer();

@@ -317,7 +317,7 @@ final class TopicSampler {
         producersReadMs = nowMs;
         // Low partition numbers come first, so that the limit covers as many topics as possible.
         List<TopicPartition> partitions = topics.stream()
-                .filter(topic -> mayAllow(topic, AclOperation.READ))
+                .filter(topic -> !topic.isInternal() && mayAllow(topic, AclOperation.READ))
                 .flatMap(topic ->
                         topic.partitions().stream().map(each -> new TopicPartition(topic.name(), each.partition())))
                 .filter(online::contains)

@@ -226,6 +226,7 @@ public final class Story {
             if (second % samplePeriod == 0) {
                 fleet.add(away.test(second) ? ClusterSample.failed(clockMs(second), AWAY) : sample(second));
             }
+            fleet.retire(doctor.droppedTopics());
             snapshot = fleet.snapshot(clockMs(second));
             diagnosis = doctor.examine(snapshot);
             assertThat(diagnosis.errors()).isEmpty();

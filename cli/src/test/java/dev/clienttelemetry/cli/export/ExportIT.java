@@ -8,15 +8,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.cli.ClientMetrics;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,18 +57,25 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs a console that sends metrics to VictoriaMetrics over HTTP, and log records to a Collector over gRPC. */
+/**
+ * Runs a console that sends metrics to VictoriaMetrics over HTTP, and log records to a Collector over gRPC. A second
+ * VictoriaMetrics receives the same requests and translates the names as Prometheus does.
+ */
 @Tag("extended")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExportIT {
     private static final String OTELCOL = System.getenv().getOrDefault("OTELCOL", "");
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("patience.seconds", 300));
+    private static final Path PAGE = Path.of("../src/site/markdown/console.md");
     private static final int POISON_OFFSET = 137;
 
     private final Deque<AutoCloseable> resources = new ArrayDeque<>();
     private volatile boolean skipsPoison;
     private VictoriaMetrics victoria;
+    private VictoriaMetrics translating;
+    private String otlpEndpoint;
+    private int pluginScrapePort;
     private BrokerWithPlugin broker;
     private Admin admin;
     private JavaProcess collector;
@@ -74,11 +86,16 @@ class ExportIT {
     void start(@TempDir Path directory) throws Exception {
         assumeTrue(VictoriaMetrics.binary() != null, "needs VictoriaMetrics: run .ci/run, or set VICTORIA_METRICS");
         victoria = closedAtEnd(VictoriaMetrics.start(VictoriaMetrics.binary(), directory));
+        translating = closedAtEnd(VictoriaMetrics.start(
+                VictoriaMetrics.binary(), directory.resolve("translating"), "-opentelemetry.usePrometheusNaming"));
+        otlpEndpoint = startRelay();
+        pluginScrapePort = FreePorts.next();
         broker = closedAtEnd(BrokerWithPlugin.builder()
                 .interval(Duration.ofSeconds(2))
                 .protocol("http/protobuf")
-                .property("otel.exporter.otlp.endpoint", victoria.otlpEndpoint())
-                .property("client.telemetry.exporters", "otlp,topic")
+                .property("otel.exporter.otlp.endpoint", otlpEndpoint)
+                .property("client.telemetry.exporters", "otlp,topic,prometheus")
+                .property("client.telemetry.prometheus.port", Integer.toString(pluginScrapePort))
                 .property("client.telemetry.topic.replication.factor", "1")
                 .property("client.telemetry.applications.interval.ms", "2000")
                 .start());
@@ -96,9 +113,28 @@ class ExportIT {
         return resource;
     }
 
+    /** Returns an OTLP endpoint that passes each request on to both instances of VictoriaMetrics. */
+    private String startRelay() throws IOException {
+        HttpServer relay = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        relay.createContext("/", exchange -> {
+            try (exchange) {
+                byte[] body = exchange.getRequestBody().readAllBytes();
+                for (VictoriaMetrics backend : List.of(victoria, translating)) {
+                    backend.store(exchange.getRequestURI().getPath(), "application/x-protobuf", body);
+                }
+                exchange.sendResponseHeaders(200, -1);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        relay.start();
+        resources.push(() -> relay.stop(0));
+        return "http://127.0.0.1:" + relay.getAddress().getPort() + "/opentelemetry";
+    }
+
     private void startConsole(Path directory) throws Exception {
         Map<String, String> environment = new HashMap<>(Map.of(
-                "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT", victoria.otlpEndpoint() + "/v1/metrics",
+                "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT", otlpEndpoint + "/v1/metrics",
                 "OTEL_EXPORTER_OTLP_METRICS_PROTOCOL", "http/protobuf",
                 "OTEL_METRIC_EXPORT_INTERVAL", "2000"));
         if (!OTELCOL.isEmpty()) {
@@ -251,6 +287,7 @@ class ExportIT {
                     .allSatisfy(expression -> {
                         String selecting = expression
                                 .replace("$cluster", broker.clusterId())
+                                .replace("$window", "5m")
                                 .replace("$application", "invoicing-service");
                         eventually(
                                 () -> assertThat(query(selecting)).as(selecting).isNotEmpty());
@@ -260,15 +297,52 @@ class ExportIT {
 
     @Test
     @Order(3)
-    void theDocumentedQueryJoinsLagAndClientMetrics() throws Exception {
-        String join = Stream.of(Files.readString(Path.of("../src/site/markdown/console.md"))
-                        .split("```"))
-                .filter(block -> block.startsWith("\nsum by"))
-                .findAny()
-                .orElseThrow();
+    void theDocumentedQueriesJoinLagAndClientMetricsFromOtlp() throws Exception {
+        List<String> joins = documentedJoins();
 
-        eventually(() -> assertThat(query(join))
-                .containsKey(Map.of("cluster_id", broker.clusterId(), "client_application", "analytics-service")));
+        eventually(() -> {
+            assertThat(PromqlAnswer.of(translating.query(joins.get(0))).values()).containsKey(analytics());
+            assertThat(query(joins.get(1))).containsKey(analytics());
+        });
+    }
+
+    @Test
+    @Order(3)
+    void theFirstDocumentedQueryJoinsLagAndClientMetricsFromScrapes(@TempDir Path directory) throws Exception {
+        assumeTrue(Prometheus.binaries() != null, "needs PROMETHEUS, the directory of its binary; .ci/run sets it");
+        List<String> targets = List.of(address.getAuthority(), "localhost:" + pluginScrapePort);
+
+        try (Prometheus prometheus = Prometheus.start(Prometheus.binaries(), directory, targets)) {
+            eventually(() -> assertThat(prometheus.query(documentedJoins().get(0))).containsKey(analytics()));
+        }
+    }
+
+    private static List<String> documentedJoins() throws IOException {
+        return Stream.of(Files.readString(PAGE).split("```"))
+                .filter(block -> block.startsWith("\nsum by"))
+                .toList();
+    }
+
+    private Map<String, String> analytics() throws IOException {
+        return Map.of("cluster_id", broker.clusterId(), "client_application", "analytics-service");
+    }
+
+    @Test
+    @Order(3)
+    void thePageHasTheTranslatedNameOfEachMetricOfKafkaExporter() throws Exception {
+        // The name in Prometheus is the last one in each row, because a row does not repeat a name that stays the same.
+        List<String> documented = Pattern.compile("(?m)^(?=\\| `kafka_).*`(kafka_\\w+)`")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(row -> row.group(1))
+                .toList();
+        String ofConsole = "{__name__=~'kafka.+', service_name='client-metrics-console'}";
+
+        eventually(() -> assertThat(PromqlAnswer.of(translating.query(ofConsole))
+                        .values()
+                        .keySet())
+                .extracting(labels -> labels.get("__name__"))
+                .hasSameElementsAs(documented));
     }
 
     @Test

@@ -49,6 +49,7 @@ class DeadGroupsIT {
     private static final int PARTITIONS = 24;
     private static final int SAMPLES_PER_MINUTE = 4;
     private static final int MINUTES = 5;
+    private static final int NEW_RECORDS = 5_000;
 
     private final AtomicLong aheadMs = new AtomicLong();
 
@@ -115,8 +116,29 @@ class DeadGroupsIT {
                 assertThat(snapshot.groups().values())
                         .hasSize(GROUPS)
                         .allMatch(group -> group.dead() && group.lag() == PARTITIONS);
+
+                long writtenMs = write(cluster, clock);
+                while (snapshot.coverage().admin().lastSuccessMs() <= writtenMs) {
+                    snapshot = reader.nextSample();
+                }
+                assertThat(snapshot.groups().get("console-consumer-10000").lag())
+                        .as("the lag in the first sample after new records")
+                        .isEqualTo(PARTITIONS + NEW_RECORDS);
             }
         }
+    }
+
+    /** Writes to the topic of the first group, and returns the time by which the records had arrived. */
+    private static long write(KafkaCluster cluster, Clock clock) {
+        try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", cluster.bootstrapServers()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            for (int i = 0; i < NEW_RECORDS; i++) {
+                producer.send(new ProducerRecord<>("orders-0", new byte[1]));
+            }
+        }
+        return clock.millis();
     }
 
     private Snapshot follow(FleetReader reader, int minutes) throws InterruptedException {

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the sources on one broker, with an Admin client and a clock that force what other tests meet only by chance. */
 @Tag("extended")
 class ClusterSamplerIT {
-    private static final ClusterSampler.Request ALL = new ClusterSampler.Request(null, Set.of(), false);
+    private static final ClusterSampler.Request ALL = new ClusterSampler.Request(null, Set.of(), false, false);
     private static final Duration DAY = Duration.ofDays(1);
 
     private static KafkaCluster cluster;

@@ -271,7 +271,7 @@ class LimitedClusterIT {
                 follower.poll().forEach(fleet::add);
             } while (follower.isConnected() && !follower.isAtEnd());
             for (int sample = 0; sample < 2; sample++) {
-                fleet.add(sampler.sample(new ClusterSampler.Request(null, Set.of(), true)));
+                fleet.add(sampler.sample(new ClusterSampler.Request(null, Set.of(), true, false)));
             }
         }
         return fleet.snapshot(clock.millis());

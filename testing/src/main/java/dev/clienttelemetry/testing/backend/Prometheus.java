@@ -18,9 +18,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
-/** A Prometheus process with a database of its own, which scrapes one target each second. */
+/** A Prometheus process with a database of its own, which scrapes its targets each second. */
 public final class Prometheus implements AutoCloseable {
     private final BackendProcess process;
     private final URI address;
@@ -38,6 +39,12 @@ public final class Prometheus implements AutoCloseable {
 
     /** Starts Prometheus with the features that make it ask for protobuf. */
     public static Prometheus start(Path binaries, Path directory, String target, Path... ruleFiles) throws IOException {
+        return start(binaries, directory, List.of(target), ruleFiles);
+    }
+
+    /** Starts Prometheus with several targets, each given as {@code host:port}. */
+    public static Prometheus start(Path binaries, Path directory, List<String> targets, Path... ruleFiles)
+            throws IOException {
         Path configuration = Files.writeString(
                 directory.resolve("prometheus.yml"), """
                 global:
@@ -48,7 +55,7 @@ public final class Prometheus implements AutoCloseable {
                   - job_name: kafka-client-telemetry
                     static_configs:
                       - targets: ['%s']
-                """.formatted(Arrays.toString(ruleFiles), target));
+                """.formatted(Arrays.toString(ruleFiles), String.join("', '", targets)));
         URI address = URI.create("http://127.0.0.1:" + FreePorts.next());
         BackendProcess process = new BackendProcess(
                 directory.resolve("prometheus.log"),

@@ -13,11 +13,13 @@ import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -133,6 +135,25 @@ public final class Harms {
         return !Objects.equals((long) partition.offset(), finding.offset())
                 && (finding.severity() == Severity.CRITICAL
                         || partition.verdict().harm() != Harm.UNKNOWN);
+    }
+
+    /** Returns the topics that a deployment has removed from a group which still has other topics, by group id. */
+    public Map<String, Set<String>> droppedTopics() {
+        Map<String, Set<String>> byGroup = new HashMap<>();
+        readers.memories().forEach((id, memory) -> {
+            Set<String> dropped = new HashSet<>();
+            memory.topics().forEach((name, topic) -> {
+                if (topic.isHandedOver() && !topic.isAttended()) {
+                    dropped.add(name);
+                }
+            });
+            if (id.startsWith(Readers.GROUP)
+                    && !dropped.isEmpty()
+                    && dropped.size() < memory.topics().size()) {
+                byGroup.put(id.substring(Readers.GROUP.length()), dropped);
+            }
+        });
+        return byGroup;
     }
 
     /** Returns the groups from which further progress is expected, however long they rest. */

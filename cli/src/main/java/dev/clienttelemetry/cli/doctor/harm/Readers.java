@@ -136,8 +136,12 @@ final class Readers {
             Member owner = offsets.owner();
             Map<TopicPartition, Position> positions =
                     owner == null ? unassigned : byInstance.getOrDefault(owner.instanceId(), Map.of());
+            // A dropped topic keeps its advice until its offsets are deleted.
+            boolean dropped = memory.has(offsets.id())
+                    && memory.topic(offsets.id().topic()).isHandedOver();
             // A topic with an open stall is not retired, although a new process has never seen its consumer.
-            if (!offsets.retired()
+            if (dropped
+                    || !offsets.retired()
                     || (memory.has(offsets.id())
                             && memory.topic(offsets.id().topic()).expectsProgress())) {
                 add(
