@@ -130,7 +130,7 @@ class DistributionIT {
         }
     }
 
-    /** Sets the receiver as the collector, and the class that README's table has for a version. */
+    /** Sets the receiver as the collector, and the reporter class that the installation page gives for a version. */
     private static void adapt(KafkaNode broker, KafkaVersion kafka, OtlpReceiver receiver) {
         broker.properties()
                 .put("otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString());
@@ -218,8 +218,8 @@ class DistributionIT {
         String readme = Files.readString(README);
 
         assertThat(Files.readString(Path.of("src/readme/plugin.md")))
-                .contains(readme.substring(readme.indexOf("> **Read"), readme.indexOf("`mvn -B package")))
-                .contains(readme.substring(readme.indexOf("2. Add three"), readme.indexOf("The plugin logs if")));
+                .contains(readme.substring(readme.indexOf("> **Check"), readme.indexOf("1. On each broker")))
+                .contains(readme.substring(readme.indexOf("2. Add three"), readme.indexOf("The plugin logs a warning")));
     }
 
     @Test

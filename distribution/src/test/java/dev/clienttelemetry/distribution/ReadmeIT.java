@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf(value = "hasVictoriaMetrics", disabledReason = "VictoriaMetrics is not installed: see CONTRIBUTING.md")
 class ReadmeIT {
     private static final Path SECURED = Path.of("../src/site/markdown/subscriptions.md");
+    private static final Path INSTALLATION = Path.of("../src/site/markdown/installation.md");
     private static final String SASL = "SASL";
 
     private VictoriaMetrics victoria;
@@ -111,17 +112,17 @@ class ReadmeIT {
         }
     }
 
-    /** Also follows the row of README's table for VictoriaMetrics, and shortens the intervals. */
+    /** Also follows the installation page's advice for VictoriaMetrics, and shortens the intervals. */
     private void install(KafkaNode broker) throws Exception {
         Operator.install(broker, "1s");
-        String endpoint = find(README, "`(http://victoria:8428[^`]*)`");
+        String endpoint = find(INSTALLATION, "`(http://victoria:8428[^`]*)`");
         Operator.configure(
                 broker,
                 String.join(
                         "\n",
                         "otel.exporter.otlp.endpoint="
                                 + endpoint.replace("http://victoria:8428/opentelemetry", victoria.otlpEndpoint()),
-                        find(README, "`(otel.exporter.otlp.protocol=[^`]*)`"),
+                        find(INSTALLATION, "`(otel.exporter.otlp.protocol=[^`]*)`"),
                         "otel.metric.export.interval=1000",
                         "client.telemetry.subscriptions.refresh.ms=1000"));
     }

@@ -266,7 +266,7 @@ class OwnMetricsIT {
         Metric delay = exceedAQuota();
         Set<String> documentedMBeans = new TreeSet<>();
         Map<String, Set<String>> documentedOtel = new TreeMap<>();
-        for (List<String> row : MetricsPage.rows("## The table")) {
+        for (List<String> row : MetricsPage.rows("## All metrics")) {
             documentedMBeans.addAll(MetricsPage.codes(row.get(1)));
             List<String> otel = MetricsPage.codes(row.get(2));
             // In OpenTelemetry failures are counted by the histogram of their durations, and what has no value is

@@ -24,7 +24,7 @@ class MetricsPageTest {
     @Test
     void theTableHasEveryInstrumentWithItsNamesAndUnit() throws IOException {
         List<List<String>> documented = new ArrayList<>();
-        for (List<String> row : MetricsPage.rows("## The table")) {
+        for (List<String> row : MetricsPage.rows("## All metrics")) {
             documented.add(List.of(
                     row.get(0).isEmpty() ? MetricsPage.codes(row.get(1)).get(0).split(",")[0] : row.get(0),
                     MetricsPage.codes(row.get(2)).get(0),
