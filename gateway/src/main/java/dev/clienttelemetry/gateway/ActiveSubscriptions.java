@@ -30,7 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the subscriptions at the start and whenever their source changes. If the source becomes invalid, the last valid set stays active.
+ * Reads the subscriptions at startup and whenever their source changes. If the source becomes invalid, the last valid
+ * set stays active.
  */
 final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ActiveSubscriptions.class);
@@ -66,8 +67,8 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
      * Reads the subscriptions and watches their source.
      *
      * @param included the metrics that the gateway exports, against which the subscriptions are reviewed
-     * @param scheduler reads them again; has one thread
-     * @throws ConfigException if the provider cannot be created or its data are invalid
+     * @param scheduler a single-threaded scheduler that rereads them
+     * @throws ConfigException if the provider cannot be created or its data is invalid
      */
     static ActiveSubscriptions read(
             GatewaySettings.Subscriptions settings, IncludedMetrics included, ScheduledExecutorService scheduler) {
@@ -86,7 +87,10 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
         }
     }
 
-    /** Names the directory in which a relative path starts: the proxy's, not that of its configuration file. */
+    /**
+     * Returns a hint that a relative path is resolved against the proxy's working directory, not the directory of its
+     * configuration file.
+     */
     private static String relativePathHint(GatewaySettings.Subscriptions settings) {
         try {
             Path path = Path.of(settings.path());
@@ -95,7 +99,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
                     : ". A relative path starts at the proxy's working directory, "
                             + Path.of("").toAbsolutePath() + "; an absolute one is safer";
         } catch (InvalidPathException e) {
-            // Not a file: another kind of provider.
+            // The path is not a file path, so it belongs to another kind of provider.
             return "";
         }
     }
@@ -111,7 +115,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
                     try {
                         readAgain();
                     } finally {
-                        // Also after an Error: the next reading may succeed.
+                        // Reschedule even after an Error, because the next read may succeed.
                         scheduleNext();
                     }
                 },
@@ -134,7 +138,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
                 LOG.info("The subscriptions at {} are valid again", path);
             }
         } catch (InvalidSourceException e) {
-            // Each reading fails in the same way until someone corrects the source.
+            // Every read fails in the same way until the source is corrected, so log the error only once.
             if (!Objects.equals(e.getMessage(), lastError)) {
                 lastError = e.getMessage();
                 LOG.warn("The last valid subscriptions stay active: {}", lastError);
@@ -145,7 +149,8 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
     }
 
     private synchronized void activate(SubscriptionSet read) {
-        // An equal set must stay the same object: another object makes every client fetch its subscription again.
+        // Keep the same object if the set is unchanged, because a new object makes every client fetch its subscription
+        // again.
         if (read.equals(active)) {
             return;
         }
@@ -164,8 +169,8 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
                 }
             }
         }
-        // Unlike a broker's, the gateway's answer to a push that is too large does not end its client's pushes.
-        // And it does not offer zstd to the clients that can fail with it.
+        // Two warnings do not apply to the gateway. Unlike a broker, it does not make a client stop pushing after a
+        // push that is too large, and it does not offer zstd to clients that can fail with it.
         List<SubscriptionWarning> found = SubscriptionReview.of(read, 1, included).stream()
                 .filter(warning -> warning.kind() != SubscriptionWarning.Kind.BROAD
                         && warning.kind() != SubscriptionWarning.Kind.ZSTD)
@@ -179,7 +184,7 @@ final class ActiveSubscriptions implements Supplier<SubscriptionSet>, AutoClosea
         active = read;
     }
 
-    /** Closes the provider. If the provider hangs, gives up after {@value #CLOSE_SECONDS} s. */
+    /** Closes the provider, but gives up after {@value #CLOSE_SECONDS} s if the provider hangs. */
     @Override
     public void close() {
         closed = true;

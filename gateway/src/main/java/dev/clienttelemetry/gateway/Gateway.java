@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the subscriptions, the rules for requests, the threads that work on them, and the pipeline. All connections share it.
+ * Holds the subscriptions, the request handler, the worker threads and the pipeline. All connections share one gateway.
  * Thread-safe.
  */
 public final class Gateway implements AutoCloseable {
@@ -70,14 +70,15 @@ public final class Gateway implements AutoCloseable {
     }
 
     /**
-     * Reads the subscriptions, starts the pipeline and the threads.
+     * Reads the subscriptions, and starts the pipeline and the threads.
      *
      * @param settings the settings
-     * @throws org.apache.kafka.common.config.ConfigException if a setting is wrong; no thread runs then
+     * @throws org.apache.kafka.common.config.ConfigException if a setting is invalid, in which case no thread is left
+     *     running
      */
     public static Gateway start(GatewaySettings settings) {
         ScheduledExecutorService scheduler = scheduler("client-telemetry-gateway-scheduler");
-        // On a thread of its own, because the other one calls the subscriptions' provider, which may hang.
+        // Deadlines get their own thread, because the other scheduler calls the subscription provider, which may hang.
         ScheduledExecutorService deadlines = scheduler("client-telemetry-gateway-deadlines");
         ActiveSubscriptions subscriptions = null;
         Pipeline pipeline = null;
@@ -104,7 +105,8 @@ public final class Gateway implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        // Nearly every answer comes before its deadline, which would otherwise stay in memory for seconds.
+        // Almost every response arrives before its deadline, and the cancelled task would otherwise stay in memory for
+        // seconds.
         scheduler.setRemoveOnCancelPolicy(true);
         return scheduler;
     }
@@ -123,7 +125,7 @@ public final class Gateway implements AutoCloseable {
         return settings;
     }
 
-    /** Returns the rules that answer telemetry requests; to be called on {@link #workers}. */
+    /** Returns the handler of telemetry requests, which must be called on the {@link #workers}. */
     public TelemetryRequests requests() {
         return requests;
     }
@@ -133,17 +135,17 @@ public final class Gateway implements AutoCloseable {
         return metrics;
     }
 
-    /** Returns a payload above the limit, which replaces any that is too large; always the same bytes. */
+    /** Returns a shared placeholder that exceeds the size limit, and stands in for any payload that is too large. */
     public ByteBuffer tooLargePayload() {
         return tooLarge.duplicate();
     }
 
-    /** Returns the payloads that wait for the upstream's answer. */
+    /** Returns the payloads that are waiting for the upstream broker's response to the authentication probe. */
     public PendingPayloads pendingPayloads() {
         return pendingPayloads;
     }
 
-    /** Returns the timer that ends the wait for an answer. */
+    /** Returns the scheduler for response timeouts. */
     public ScheduledExecutorService deadlines() {
         return deadlines;
     }
@@ -158,18 +160,18 @@ public final class Gateway implements AutoCloseable {
         return workers;
     }
 
-    /** Returns the log for conditions that clients can cause at will. */
+    /** Returns the rate-limited log for conditions that clients can trigger at will. */
     public RateLimitedLog log() {
         return limitedLog;
     }
 
-    /** Ends the threads, and closes the pipeline after it has sent its pending pushes. */
+    /** Stops the threads, and closes the pipeline after it has sent its pending pushes. */
     @Override
     public void close() {
         close(scheduler, deadlines, subscriptions, workers, pipeline);
     }
 
-    /** Closes each of them even if another one throws, because some of the code is the provider's and the pipeline's. */
+    /** Closes every component even if one of them throws, which the provider's or the pipeline's code may do. */
     private static void close(
             ScheduledExecutorService scheduler,
             ScheduledExecutorService deadlines,

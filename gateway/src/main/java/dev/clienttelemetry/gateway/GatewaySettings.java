@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks and holds the gateway's settings. {@code src/site/markdown/gateway.md} lists the keys.
  *
- * @param name the value of the tag {@code gateway} of the metrics; unique in a process
+ * @param name the value of the metrics' {@code gateway} tag, which must be unique within the process
  * @param exporterConfig the plugin's configuration; may contain secrets, so {@link #toString} omits the values
  * @param subscriptions the source of subscriptions
  * @param telemetryMaxBytes the maximum size of a push in bytes, both compressed and decompressed
- * @param instancesMax the maximum number of client instances remembered
+ * @param instancesMax the maximum number of client instances to track
  * @param headerRule whether KIP-1313's rule for request headers applies
  * @param headerIdMayBeOmitted whether requests after a connection's first one may omit the id
  * @param workers the number of threads that decompress pushes and call the plugin
- * @param waitingMaxBytes the maximum number of bytes of the requests that wait for these threads
+ * @param waitingMaxBytes the maximum total size in bytes of the requests waiting for these threads
  * @param brokerId the value of the label {@code broker_id}
  * @param clusterId the value of the label {@code cluster_id}
  */
@@ -66,7 +66,7 @@ public record GatewaySettings(
      * @param provider the class of the ConfigProvider
      * @param parameters its parameters
      * @param path the path passed to it
-     * @param refreshMs the interval between readings if the provider returns no TTL, in milliseconds
+     * @param refreshMs the interval between reads if the provider returns no TTL, in milliseconds
      */
     public record Subscriptions(String provider, Map<String, String> parameters, String path, long refreshMs) {
         /** The default of {@code refreshMs}, as in the plugin. */
@@ -75,7 +75,7 @@ public record GatewaySettings(
         /**
          * Checks the settings.
          *
-         * @throws ConfigException for a wrong value, with its key
+         * @throws ConfigException if a value is invalid; the message names its key
          */
         public Subscriptions {
             parameters = Map.copyOf(parameters);
@@ -90,7 +90,7 @@ public record GatewaySettings(
     /**
      * Checks the settings.
      *
-     * @throws ConfigException for a wrong value, with its key
+     * @throws ConfigException if a value is invalid; the message names its key
      */
     public GatewaySettings {
         if (name == null || name.isBlank()) {
@@ -122,7 +122,10 @@ public record GatewaySettings(
         return Map.copyOf(checked);
     }
 
-    /** The plugin finds its cluster through the inter-broker listener, which a gateway does not have. */
+    /**
+     * Requires the cluster's address for the topic exporter. In a broker, the plugin derives it from the inter-broker
+     * listener, which a gateway does not have.
+     */
     private static void requireClusterOfTopic(Map<String, String> config) {
         if (!ConfigText.list(config.getOrDefault(EXPORTERS_KEY, "")).contains("topic")) {
             return;

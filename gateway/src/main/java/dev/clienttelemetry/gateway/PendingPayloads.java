@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the payloads of pushes while the upstream is asked whether it serves their connections. Beyond a bound it releases the
- * oldest payload, because an upstream answers an authenticated connection within milliseconds and others never. Thread-safe.
+ * Holds the payloads of pushes while the gateway checks with the upstream broker that their connections are
+ * authenticated. If the memory limit is exceeded, the oldest payload is released first, because the broker responds
+ * within milliseconds on an authenticated connection and never on any other. Thread-safe.
  */
 public final class PendingPayloads {
     /** Roughly the memory of a request without its payload. */
@@ -33,7 +34,7 @@ public final class PendingPayloads {
         this.maxBytes = maxBytes;
     }
 
-    /** A payload until it is taken or released. */
+    /** Holds one payload until it is taken or released. */
     public final class Pending {
         private @Nullable ByteBuffer payload;
 
@@ -61,7 +62,7 @@ public final class PendingPayloads {
     }
 
     /**
-     * Holds a payload while the upstream is asked.
+     * Holds a payload during the authentication probe.
      *
      * @param payload the payload as the client sent it; empty for a request without one
      */

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs work that must not run on an event loop, on a few threads, and bounds the requests that wait for them. Thread-safe;
- * {@link #submit} never blocks.
+ * Runs work that must stay off the event loops on a small thread pool, and limits the requests waiting for it.
+ * Thread-safe; {@link #submit} never blocks.
  */
 public final class Workers implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
@@ -36,8 +36,8 @@ public final class Workers implements AutoCloseable {
     private static final long CLOSE_SECONDS = 5;
 
     /**
-     * How long the work may take. Meanwhile Kroxylicious holds back the connection's other requests, and after 20 s, of which the
-     * upstream's answer may have used 14, it closes the connection.
+     * How long the work may take. During this time Kroxylicious holds back the connection's other requests. It closes
+     * the connection after 20 s, of which the authentication probe may already have used 14 s.
      */
     static final long TIMEOUT_MS = 5_000;
 
@@ -52,20 +52,20 @@ public final class Workers implements AutoCloseable {
     private final ScheduledExecutorService timer;
 
     /**
-     * Limits a connection to one request that is queued or in progress, also after that request has timed out.
-     * So a connection cannot fill the queue, and the plugin gets its pushes in order.
+     * Limits a connection to one request that is queued or in progress, even after that request has timed out. This
+     * keeps one connection from filling the queue, and ensures that the plugin receives its pushes in order.
      */
     public static final class Lane {
         private final AtomicBoolean taken = new AtomicBoolean();
     }
 
     /**
-     * Creates workers. Their threads start with the first work.
+     * Creates the workers. Their threads start when the first work is submitted.
      *
      * @param count the number of threads
-     * @param maxRequests the maximum number of requests that wait or are in progress
-     * @param maxBytes the maximum number of bytes of their payloads
-     * @param timer ends the wait for work that takes too long; the caller closes it
+     * @param maxRequests the maximum number of requests that are queued or in progress
+     * @param maxBytes the maximum total size of their payloads in bytes
+     * @param timer times out work that takes too long; the caller closes it
      */
     Workers(int count, int maxRequests, long maxBytes, ScheduledExecutorService timer) {
         this.timer = timer;
@@ -80,13 +80,13 @@ public final class Workers implements AutoCloseable {
     }
 
     /**
-     * Accepts work.
+     * Submits work.
      *
      * @param lane the connection's lane
      * @param payloadBytes the size of the request's payload
      * @param work runs on one of the threads; skipped if it has not begun within {@value #TIMEOUT_MS} ms
-     * @param fallback gives the answer if the work fails or takes longer than that
-     * @return the answer; empty if the bounds are reached, the lane is taken or the workers are closed
+     * @param fallback supplies the response if the work fails or takes longer than that
+     * @return the response; empty if a limit has been reached, the lane is taken or the workers are closed
      */
     public <T> Optional<CompletionStage<T>> submit(
             Lane lane, int payloadBytes, Supplier<T> work, Supplier<T> fallback) {
@@ -96,7 +96,7 @@ public final class Workers implements AutoCloseable {
         }
         long bytes = HeapSize.ofArray(payloadBytes) + REQUEST_BYTES;
         int requests = waitingRequests.incrementAndGet();
-        // A single payload of the largest permitted size may occupy more heap than the bound, and must still be served.
+        // A single payload of the largest permitted size may occupy more heap than the limit, and must still be served.
         boolean full = waitingBytes.addAndGet(bytes) > maxBytes + REQUEST_BYTES && requests > 1;
         if (full || requests > maxRequests) {
             release(lane, bytes);
@@ -110,7 +110,7 @@ public final class Workers implements AutoCloseable {
             ScheduledFuture<?> scheduled = deadline;
             threads.execute(() -> work(lane, bytes, work, fallback, done, scheduled));
         } catch (RejectedExecutionException | OutOfMemoryError noThread) {
-            // Closed, or the process may not start another thread.
+            // The workers are closed, or the process has reached its thread limit.
             if (deadline != null) {
                 deadline.cancel(false);
             }
@@ -142,12 +142,12 @@ public final class Workers implements AutoCloseable {
         try {
             answer = work.get();
         } catch (Throwable e) {
-            // Out of memory, or a bug. The host would close the connection, on which a producer's records may be in
-            // flight.
+            // This is an OutOfMemoryError or a bug. If it propagated, the proxy would close the connection, on which a
+            // producer may have records in flight.
             limitedLog.error("A telemetry request failed. Its client is throttled and tries again later", e);
             answer = fallback.get();
         }
-        // Before the answer, because the client may send its next request at once.
+        // Release the lane before responding, because the client may send its next request immediately.
         release(lane, bytes);
         deadline.cancel(false);
         done.complete(answer);
@@ -159,22 +159,22 @@ public final class Workers implements AutoCloseable {
         lane.taken.set(false);
     }
 
-    /** Returns the bytes of the requests that wait or are in progress. */
+    /** Returns the bytes of the requests that are queued or in progress. */
     public long waitingBytes() {
         return waitingBytes.get();
     }
 
-    /** Returns the number of requests that wait or are in progress. */
+    /** Returns the number of requests that are queued or in progress. */
     public int waitingRequests() {
         return waitingRequests.get();
     }
 
-    /** Returns how many requests were refused because a bound was reached or their lane was taken. */
+    /** Returns how many requests were rejected because a limit was reached or their lane was taken. */
     public long refused() {
         return refused.sum();
     }
 
-    /** Returns how many requests were answered because their work took too long. */
+    /** Returns how many requests got the fallback response because their work took too long. */
     public long late() {
         return late.sum();
     }

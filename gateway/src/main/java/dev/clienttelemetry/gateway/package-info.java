@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Settings and lifecycle of the gateway: subscriptions, worker threads, and payloads that wait for the upstream. Uses
- * {@code protocol} and the plugin's pipeline, and nothing of the host.
+ * Contains the gateway's settings and lifecycle: its subscriptions, its worker threads, and the payloads waiting for
+ * the upstream broker. It uses {@code protocol} and the plugin's pipeline, but no Kroxylicious API.
  */
 package dev.clienttelemetry.gateway;

@@ -13,7 +13,7 @@ enum Aggregate {
     MIN(Kind.GAUGE),
     MAX(Kind.GAUGE),
     AVG(Kind.GAUGE),
-    /** The weight of {@link #AVG} in an average over brokers. */
+    /** The number of samples, which is the weight to give {@link #AVG} when averaging across brokers. */
     SAMPLES(Kind.GAUGE),
     HISTOGRAM(Kind.HISTOGRAM),
     INSTANCES(Kind.GAUGE);

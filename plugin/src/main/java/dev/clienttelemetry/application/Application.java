@@ -18,12 +18,12 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The series of one application. Thread-safe; a worker holds its monitor while it adds a push. */
+/** Holds the series of one application. Thread-safe; a worker holds this object's monitor while it adds a push. */
 final class Application {
-    /** This object, its empty map, its resource without the values, and its entry in the registry. */
+    /** The heap size of this object, its empty map, its resource without the values, and its registry entry. */
     private static final int BYTES = 512;
 
-    /** The owner of its first push. Anonymous clients of other addresses may add series. */
+    /** The owner of the application's first push. Anonymous clients at other addresses may also add series. */
     final Owner owner;
 
     private final String id;
@@ -40,7 +40,7 @@ final class Application {
     @GuardedBy("this")
     private int peakSize;
 
-    /** The weight of all series in the series limit. */
+    /** The total weight of this application's series, as counted by the {@link SeriesLimit}. */
     @GuardedBy("this")
     private long weight;
 
@@ -52,7 +52,7 @@ final class Application {
         this.limit = limit;
     }
 
-    /** Reserves the memory of the application without series; returns false if the budget refuses it. */
+    /** Reserves the memory for an empty application, and returns false if the state budget has no room for it. */
     synchronized boolean open(Runnable evict) {
         long bytes = BYTES;
         for (Object value : resource.getAttributes().asMap().values()) {
@@ -72,7 +72,7 @@ final class Application {
         return series.get(key);
     }
 
-    /** Adds a series. Returns why it is refused, or null if it was added. */
+    /** Adds a series. Returns the reason if the series is rejected, or null if it was added. */
     @GuardedBy("this")
     @Nullable
     ApplicationDropReason create(SeriesKey key, Owner charged, long epochNanos) {
@@ -106,10 +106,11 @@ final class Application {
     }
 
     /**
-     * Ends an interval: drops expired series and publishes the others. Closes the application if none is left.
+     * Ends an interval by dropping the expired series and publishing the others. Closes the application if no series is
+     * left.
      *
      * @param published called for each published series
-     * @return whether all points are published
+     * @return whether all points have been published
      */
     synchronized boolean publish(Interval interval, BiConsumer<ApplicationMetric, ApplicationSeries.Cell> published) {
         boolean complete = true;

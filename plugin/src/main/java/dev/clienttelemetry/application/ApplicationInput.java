@@ -23,25 +23,26 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds pushes to the metrics of their applications. For one thread: each worker has its own.
+ * Adds pushes to the metrics of their applications. Not thread-safe; each worker has its own instance.
  *
- * <p>Baselines are left out. Gaps and the times of the client's clock do not matter here.
+ * <p>Baseline points, which carry a client's lifetime total, are left out. Gaps between pushes and the client's
+ * timestamps do not affect application metrics.
  */
 public final class ApplicationInput {
     private static final List<AttributeKey<String>> SOFTWARE = List.of(
             AttributeKey.stringKey(Label.CLIENT_SOFTWARE_NAME.key()),
             AttributeKey.stringKey(Label.CLIENT_SOFTWARE_VERSION.key()));
 
-    /** The maximum length of a name and the values of its kept attributes together. */
+    /** The maximum combined length of a metric name and the values of its kept attributes. */
     private static final int MAX_IDENTITY_LENGTH = 1024;
-    /** Clients count in 64-bit integers. Sums of values in that range stay finite. */
+    /** The largest accepted value. Clients count in 64-bit integers, and sums of values in that range stay finite. */
     private static final double MAX_VALUE = 0x1p63;
 
     private final ApplicationMetrics applications;
     private final MetricSelection selection;
     private final List<AttributeKey<String>> keys;
     private final byte[][] pushedKeys;
-    /** librdkafka pushes {@code node.id} for {@code node_id}. */
+    /** The same keys spelled with dots, because librdkafka pushes {@code node.id} instead of {@code node_id}. */
     private final byte[][] dottedKeys;
 
     private final String[] noValues;
@@ -61,7 +62,7 @@ public final class ApplicationInput {
     }
 
     /**
-     * Adds a push to its application. Does nothing if application metrics are off.
+     * Adds a push to its application. Does nothing if application metrics are disabled.
      *
      * @param instance the instance that pushed
      * @param client the client as the host knew it when it pushed
@@ -73,7 +74,8 @@ public final class ApplicationInput {
         }
         Membership membership = instance.state(Membership.class);
         if (membership == null) {
-            // If it is refused, the points still count, but the instance does not.
+            // If the state budget has no room for the membership, the points are still aggregated, but the instance is
+            // not counted.
             membership = new Membership();
             instance.keep(membership, Membership.BYTES);
         }
@@ -99,7 +101,9 @@ public final class ApplicationInput {
         }
     }
 
-    /** Returns the values of the kept attributes: the inherited array itself if the reader has none of them. */
+    /**
+     * Returns the values of the kept attributes, or the inherited array itself if {@code attributes} has none of them.
+     */
     private String[] keptValues(AttributeReader attributes, String[] inherited) {
         String[] values = inherited;
         while (attributes.next()) {
@@ -107,7 +111,7 @@ public final class ApplicationInput {
                 if (attributes.key().is(pushedKeys[i]) || attributes.key().is(dottedKeys[i])) {
                     values = values.clone();
                     String value = attributes.valueText();
-                    // The constant, because the budget does not count empty values.
+                    // Use the shared empty string, because the budget does not account for empty values.
                     values[i] = value.isEmpty() ? "" : value;
                 }
             }
@@ -149,7 +153,7 @@ public final class ApplicationInput {
         private final ClientInstance instance;
         private final Client client;
         private final long nowNanos = applications.nowNanos();
-        /** After one refusal, the push does not contend for the budget's lock again. */
+        /** Why a series was rejected. Once it is set, this push does not contend for the budget's lock again. */
         private @Nullable ApplicationDropReason refusal;
 
         Addition(Application application, ClientInstance instance, Client client) {
@@ -158,7 +162,7 @@ public final class ApplicationInput {
             this.client = client;
         }
 
-        /** Returns false, without adding anything, if the application was closed meanwhile. */
+        /** Returns false without adding anything if the application has been closed in the meantime. */
         boolean run(Push push, Membership membership) {
             SeriesKey software = new SeriesKey(
                     ApplicationMetric.INSTANCES,
@@ -203,7 +207,7 @@ public final class ApplicationInput {
             }
         }
 
-        /** Adds a value and returns the cell of its series, unless a new series is refused. */
+        /** Adds a value and returns the cell of its series, or null if the series is new and was rejected. */
         @GuardedBy("application")
         private ApplicationSeries.@Nullable Cell add(SeriesKey key, double value) {
             ApplicationSeries series = application.find(key);

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Names the aggregates of a client's metric.
+ * Derives the exported names for the aggregates of a client metric.
  *
- * <p>Clients choose their names, but two exported names never collide in OTLP or in a scrape: a name has only letters,
- * digits and single dots, and its last segment determines its type. The prefix keeps queries for the metrics of
- * instances from matching those of applications.
+ * <p>Although clients choose their metric names, two exported names never collide in OTLP or in a scrape, because a
+ * name contains only letters, digits and single dots, and its last segment determines its type. The prefix keeps
+ * queries for per-instance metrics from also matching application metrics.
  *
  * @param stem the exported name without the aggregate's suffix
  * @param aggregates empty if the metric is not aggregated
@@ -20,13 +20,16 @@ import java.util.stream.Stream;
 record ApplicationMetric(String stem, List<Aggregate> aggregates) implements Comparable<ApplicationMetric> {
     private static final String PREFIX = "kafka.application";
 
-    /** The classic buckets of a histogram in a scrape, its count and its sum. */
+    /** The number of series that a histogram has in a scrape: its classic buckets, its count and its sum. */
     private static final int HISTOGRAM_SERIES = 55;
 
     static final ApplicationMetric INSTANCES = new ApplicationMetric(PREFIX, List.of(Aggregate.INSTANCES));
     static final ApplicationMetric NONE = new ApplicationMetric(PREFIX, List.of());
 
-    /** OpenMetrics names a counter's family by its stem, which therefore must not end like any other name. */
+    /**
+     * The suffixes that a counter's stem must not end with. OpenMetrics names a counter's family after the stem, which
+     * would otherwise collide with another exported name.
+     */
     private static final List<String> RESERVED_ENDINGS = Stream.concat(
                     Stream.of(Aggregate.values()).map(aggregate -> aggregate.suffix),
                     Stream.of(".created", ".histogram.count", ".histogram.sum", ".bucket", ".info"))

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApplicationMetrics {
     private static final String SCOPE = "dev.clienttelemetry.application";
     private static final AttributeKey<String> SERVICE_INSTANCE_ID = AttributeKey.stringKey("service.instance.id");
-    /** Keeps an item below the 4 MiB that a gRPC server accepts by default, also with the longest names. */
+    /** Keeps an export item below the 4 MiB that a gRPC server accepts by default, even with the longest names. */
     private static final int MAX_SERIES_PER_ITEM = 250;
 
     private final ApplicationSettings settings;
@@ -60,14 +60,14 @@ public final class ApplicationMetrics {
     private final LongSupplier epochNanos;
     private final Set<Label> identifyingLabels = EnumSet.of(Label.PRINCIPAL);
     private final Set<Label> resourceLabels = EnumSet.of(Label.BROKER_ID, Label.CLUSTER_ID);
-    /** By {@code service.instance.id}. */
+    /** The applications, keyed by {@code service.instance.id}. */
     private final ConcurrentMap<String, Application> applications = new ConcurrentHashMap<>();
 
     private volatile Snapshot snapshot = new Snapshot(new Interval(0, 0, 0), List.of());
 
     /**
-     * Identifies an application across intervals, and describes it for logs. Equality ignores the owner, so that intervals
-     * stay in order if an anonymous application expires and returns on another address.
+     * Identifies an application across intervals, and describes it for logs. Equality ignores the owner, so that
+     * intervals stay in order if an anonymous application expires and reappears at another address.
      */
     public record ItemKey(String id, Owner owner) {
         @Override
@@ -134,9 +134,10 @@ public final class ApplicationMetrics {
     }
 
     /**
-     * Ends an interval: publishes the points that were added, and drops expired series. For one thread.
+     * Ends an interval by publishing the points that were added and dropping the expired series. Must always be called
+     * from the same thread.
      *
-     * @return false if a new series was published at zero, so that its points need another interval
+     * @return false if a new series was published as zero, in which case its points are published in the next interval
      */
     public boolean advance() {
         Interval interval = snapshot.interval().next(nowEpochNanos(), nowNanos());
@@ -163,7 +164,8 @@ public final class ApplicationMetrics {
     }
 
     /**
-     * Produces the metrics of the last interval in the configured temporality. For the thread that calls {@link #advance}.
+     * Produces the metrics of the last interval in the configured temporality. Must be called from the thread that
+     * calls {@link #advance}.
      *
      * @param items called once for each application, and several times for a large one
      */
@@ -186,7 +188,10 @@ public final class ApplicationMetrics {
         return snapshot;
     }
 
-    /** Returns the application of an instance, unless the budget refuses a new one. Another thread may close it. */
+    /**
+     * Returns the application of an instance, or null if the application is new and the state budget has no room for
+     * it. Another thread may close the application at any time.
+     */
     @Nullable
     Application applicationOf(ClientInstance instance, Client client) {
         StringBuilder text = new StringBuilder(128);
@@ -219,7 +224,7 @@ public final class ApplicationMetrics {
         return Resource.create(attributes.build());
     }
 
-    /** Returns the value of a label for a series; empty if it is unknown or switched off. */
+    /** Returns the value of a label for a series, or an empty string if the label is unknown or disabled. */
     String visible(Label label, ClientInstance instance, Client client) {
         return host.exclusion().redaction().hides(label) ? "" : host.value(label, instance, client);
     }

@@ -12,23 +12,32 @@ import java.util.DoubleSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Accumulates the points of one series and publishes its values once per interval. Guarded by its application. */
+/**
+ * Accumulates the points of one series and publishes its values once per interval. Guarded by the monitor of its
+ * application.
+ */
 final class ApplicationSeries {
-    /** This object, its key, metric and attributes without their text, its values, and its entries in map and snapshot. */
+    /**
+     * The heap size of this object, its key, metric and attributes (without their text), its values, and its entries in
+     * the map and the snapshot.
+     */
     private static final int BYTES = 672;
-    /** The current, the published and the previous histogram, each at its full range. */
+    /** The heap size of the current, the published and the previous histogram when all their buckets are in use. */
     private static final int HISTOGRAM_BYTES = 3 * Buckets.MAX_BYTES;
-    /** From here on a double loses increments of 1. */
+    /** Above this total, a double can no longer represent an increment of 1. */
     private static final double MAX_EXACT_TOTAL = 0x1p53;
 
     private static final long MIN_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(5);
     /** Never modified. */
     private static final DoubleSummaryStatistics NO_SAMPLES = new DoubleSummaryStatistics();
 
-    /** Snapshots and instances refer to the series only through this cell, so that they retain nothing after its end. */
+    /**
+     * Snapshots and instances refer to the series only through this cell, so that they retain no memory once the series
+     * has been removed.
+     */
     final Cell cell = new Cell();
 
-    /** Its {@linkplain SeriesLimit#weight weight} in the series limit. */
+    /** The {@linkplain SeriesLimit#weight weight} with which this series counts towards the series limit. */
     final long weight;
 
     private final ApplicationMetric metric;
@@ -48,7 +57,7 @@ final class ApplicationSeries {
 
     static final class Cell {
         volatile @Nullable SeriesValues values;
-        /** Live instances that count in this series. Only the thread that ends intervals uses it. */
+        /** The number of live instances in this series. Used only by the thread that ends intervals. */
         int instances;
     }
 
@@ -63,7 +72,7 @@ final class ApplicationSeries {
         this.startEpochNanos = startEpochNanos;
     }
 
-    /** Returns the most heap that a series retains. */
+    /** Returns an upper bound for the heap that a series retains. */
     static long bytes(SeriesKey key) {
         return BYTES
                 + key.textBytes()
@@ -72,7 +81,7 @@ final class ApplicationSeries {
                 + (key.metric.has(Aggregate.MAX) ? RecentExtreme.BYTES : 0);
     }
 
-    /** Adds a delta or a sample. The series then lives as long as the instance would without another push. */
+    /** Adds a delta or a sample, and keeps the series alive for as long as the instance is retained after this push. */
     void add(double value, ClientInstance instance, long nowNanos) {
         pending.accept(value);
         if (histogram != null) {
@@ -82,7 +91,7 @@ final class ApplicationSeries {
         expiresAtNanos = Math.max(expiresAtNanos, nowNanos + Math.max(MIN_RETENTION_NANOS, instance.retentionNanos()));
     }
 
-    /** Returns whether the series can be dropped: all its points are published, and nobody updates it. */
+    /** Returns whether the series can be dropped because all its points are published and no instance updates it. */
     boolean isExpired(long nowNanos) {
         return pending.getCount() == 0
                 && cell.instances == 0
@@ -90,7 +99,7 @@ final class ApplicationSeries {
     }
 
     /**
-     * Publishes the values of an interval. A new counter or histogram is published at zero first, because Prometheus
+     * Publishes the values of an interval. A new counter or histogram is published as zero first, because Prometheus
      * does not count a series' first value as an increase.
      *
      * @return whether all points are published
@@ -115,7 +124,8 @@ final class ApplicationSeries {
         }
         total = counter ? total + samples.getSum() : cell.instances;
         cell.instances = 0;
-        // After the host's clock has stepped back, the zero can lie in the future, and the backend has rejected it.
+        // If the host's clock has stepped back, the initial zero may lie in the future, in which case the backend has
+        // rejected it.
         boolean repeatsZero = zeroEpochNanos >= interval.endEpochNanos();
         if (previous == null || repeatsZero) {
             startEpochNanos =
@@ -129,7 +139,10 @@ final class ApplicationSeries {
         return !zeroFirst;
     }
 
-    /** An interval's extreme counts until the instances that pushed in that interval are overdue. */
+    /**
+     * Returns the recent minimum or maximum. An interval's value is taken into account until the instances that pushed
+     * in that interval are overdue.
+     */
     private double recent(@Nullable RecentExtreme extreme, double ofInterval, Interval interval) {
         return extreme == null ? ofInterval : extreme.update(ofInterval, overdueAtNanos, interval.endNanos());
     }

@@ -11,12 +11,14 @@ import java.util.Set;
 /**
  * The validated settings of application metrics.
  *
- * @param labels the labels that identify an application, together with the principal; empty to turn application metrics off
+ * @param labels the labels that identify an application, together with the principal; empty to disable application
+ *     metrics
  * @param metrics prefixes of the metrics to aggregate, {@link #DEFAULT_METRICS} or {@link #ALL_METRICS}
  * @param attributes the attributes of resources and points that series keep
  * @param histograms prefixes of the gauges that get a histogram
  * @param intervalMs the export interval in milliseconds
- * @param maxSeries the most series that the applications of one owner export; one application may use half of them
+ * @param maxSeries the maximum number of series that the applications of one owner may export; one application may use
+ *     half of them
  */
 public record ApplicationSettings(
         Set<Label> labels,
@@ -34,7 +36,7 @@ public record ApplicationSettings(
     /** Selects all metrics. */
     public static final String ALL_METRICS = "*";
 
-    /** Returns whether there are application metrics. */
+    /** Returns whether application metrics are enabled. */
     public boolean isEnabled() {
         return !labels.isEmpty();
     }

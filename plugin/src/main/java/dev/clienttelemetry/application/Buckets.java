@@ -11,13 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A distribution in the buckets of OTLP's exponential histograms, all of one scale and one range, which never change: the
- * buckets of any two distributions can be added up, and so can those of two times. Backends that derive an increase from
- * buckets get it wrong after a change of scale.
+ * A distribution stored in the buckets of an OTLP exponential histogram. The scale and the range are fixed, so buckets
+ * can be added up across distributions and across time. A fixed scale also matters because backends that derive an
+ * increase from buckets get it wrong after the scale changes.
  *
- * <p>A bucket's upper bound is 2^(1/8), or 9 %, above its lower bound. Positive values below 2^-10 count in the first bucket, and
- * values above 2^36 in the last. Zero and negative values count as zero, in the zero bucket, because backends ignore negative
- * buckets or handle them differently; clients push -1 for "none".
+ * <p>A bucket's upper bound is 2^(1/8) times its lower bound, or 9% higher. Positive values below 2^-10 fall into the
+ * first bucket, and values above 2^36 into the last. Zero and negative values are recorded as zero, in the zero bucket,
+ * because backends ignore negative buckets or handle them inconsistently, and clients push -1 to mean "none".
  */
 final class Buckets {
     /** Eight buckets for each power of two. */
@@ -32,7 +32,7 @@ final class Buckets {
 
     static final int COUNT = (MAX_EXPONENT - MIN_EXPONENT) * PER_OCTAVE;
 
-    /** The most heap of one distribution. */
+    /** The maximum heap size of one distribution. */
     static final int MAX_BYTES = 64 + Long.BYTES * COUNT;
 
     /** Never modified. */
@@ -47,7 +47,7 @@ final class Buckets {
         }
     }
 
-    /** The buckets from the first to the last that has a value. */
+    /** The bucket counts, from the first non-empty bucket to the last. */
     private long[] counts = {};
 
     private int first;
@@ -75,7 +75,7 @@ final class Buckets {
         counts[bucket - first]++;
     }
 
-    /** Returns the bucket of a positive value, from 0. */
+    /** Returns the zero-based index of the bucket for a positive value. */
     static int bucketOf(double value) {
         int exponent = Math.getExponent(value);
         if (exponent < MIN_EXPONENT) {
@@ -87,7 +87,7 @@ final class Buckets {
         double fraction = Math.scalb(value, -exponent);
         int first = (exponent - MIN_EXPONENT) * PER_OCTAVE;
         if (fraction == 1) {
-            // A power of two is the upper bound of the bucket before.
+            // A power of two is the upper bound of the previous bucket.
             return Math.max(0, first - 1);
         }
         int bucket = 0;
@@ -97,7 +97,7 @@ final class Buckets {
         return first + bucket;
     }
 
-    /** Returns a copy without the values of an earlier state of this distribution. */
+    /** Returns the difference between this distribution and an earlier state of it. */
     Buckets since(Buckets earlier) {
         Buckets difference = new Buckets();
         difference.counts = counts.clone();

@@ -7,16 +7,16 @@ package dev.clienttelemetry.application;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An interval of application metrics that has ended.
+ * A completed export interval of application metrics.
  *
  * @param startEpochNanos the end of the previous interval in Unix nanoseconds
  * @param endEpochNanos its end in Unix nanoseconds
- * @param endNanos its end by {@link ApplicationMetrics#nowNanos}
+ * @param endNanos its end according to {@link ApplicationMetrics#nowNanos}
  */
 record Interval(long startEpochNanos, long endEpochNanos, long endNanos) {
     private static final long NANOS_PER_MS = 1_000_000;
 
-    /** If the previous interval ended further ahead than this, the host's clock has stepped back. */
+    /** If the previous interval ended more than this far in the future, the host's clock has stepped back. */
     private static final long MAX_AHEAD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Returns the interval from the end of this one until now. It lasts at least a millisecond. */

@@ -6,11 +6,11 @@ package dev.clienttelemetry.application;
 
 import org.jspecify.annotations.Nullable;
 
-/** The state that application metrics keep of a client instance. */
+/** The state that application metrics keep for each client instance. */
 final class Membership {
-    /** This object, and the cell that it still refers to after an eviction. */
+    /** The heap size of this object and of the cell, which it still refers to after the series is evicted. */
     static final int BYTES = 40;
 
-    /** The series of {@code kafka.application.instances} in which the instance counts while it lives. */
+    /** The series of {@code kafka.application.instances} in which the instance is counted while it is alive. */
     volatile ApplicationSeries.@Nullable Cell cell;
 }

@@ -20,11 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which metrics of clients are aggregated, and how. For one thread, because it caches its decisions. */
+/** Decides which client metrics are aggregated, and how. Not thread-safe, because it caches its decisions. */
 final class MetricSelection {
     private static final Map<String, List<Aggregate>> DEFAULTS = readDefaults();
 
-    /** Kafka Streams pushes these as monotonic sums although they fall. */
+    /** Kafka Streams pushes these as monotonic sums although their values can decrease. */
     private static final Set<String> FALLING_TOTALS = Set.of(
             "org.apache.kafka.stream.state.number.open.files",
             "org.apache.kafka.stream.task.restore.remaining.records.total");
@@ -51,7 +51,9 @@ final class MetricSelection {
                 .toList();
     }
 
-    /** Returns the application metric for a pushed one. It has no aggregates if it is not selected. */
+    /**
+     * Returns the application metric for a pushed metric. The result has no aggregates if the metric is not selected.
+     */
     ApplicationMetric select(PushedMetric pushed) {
         boolean gauge = pushed.kind() == MetricKind.GAUGE;
         long hash = gauge ? pushed.nameHash() : ~pushed.nameHash();

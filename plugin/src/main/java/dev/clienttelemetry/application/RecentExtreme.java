@@ -5,14 +5,15 @@
 package dev.clienttelemetry.application;
 
 /**
- * Tracks the maximum or the minimum of the values that have not expired, in constant memory. An interval contains the
- * pushes of only some instances if the push interval is longer, so its own extreme would miss the others. Not thread-safe.
+ * Tracks the maximum or the minimum of the values that have not expired, in constant memory. If the push interval is
+ * longer than the export interval, each export interval contains the pushes of only some instances, so its own maximum
+ * or minimum would miss the other instances. Not thread-safe.
  */
 final class RecentExtreme {
-    /** Enough to be exact for pushes every five minutes and intervals of one minute. */
+    /** Large enough for exact results with a push interval of five minutes and an export interval of one minute. */
     private static final int CAPACITY = 8;
 
-    /** This object and its arrays. */
+    /** The heap size of this object and its arrays. */
     static final int BYTES = 32 + 2 * (16 + CAPACITY * Long.BYTES);
 
     /** 1 for a maximum, and -1 for a minimum, which is the maximum of the negated values. */

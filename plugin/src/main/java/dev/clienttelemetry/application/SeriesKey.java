@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies a series within its application. Immutable. Comparable, so that colliding hash codes cost the search of a
- * tree.
+ * Identifies a series within its application. Immutable. It is comparable so that {@code HashMap} can fall back to a
+ * tree search when hash codes collide.
  */
 final class SeriesKey implements Comparable<SeriesKey> {
     final ApplicationMetric metric;
@@ -38,7 +38,7 @@ final class SeriesKey implements Comparable<SeriesKey> {
         return attributes.build();
     }
 
-    /** Returns the heap of the name, which is ASCII, and of the attribute values with the references to them. */
+    /** Returns the heap size of the name, which is ASCII, and of the attribute values and the references to them. */
     long textBytes() {
         long bytes = metric.stem().length();
         for (String value : values) {

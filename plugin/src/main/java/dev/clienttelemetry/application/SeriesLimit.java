@@ -17,12 +17,15 @@ import java.util.function.LongSupplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the series that one owner's applications export, and gives each application at most half of that limit. The state
- * budget does not suffice: a series is small in the heap, but each of its lines in a scrape repeats all labels. Series are
- * therefore weighed by their exported size. Thread-safe.
+ * Limits the series that one owner's applications export, and gives each application at most half of that limit. The
+ * state budget alone is not enough, because a series takes little heap but repeats all its labels on every line of a
+ * scrape. Series are therefore weighted by their exported size. Thread-safe.
  */
 final class SeriesLimit {
-    /** The weight of an exported series of ordinary size. The default limit of 100,000 series then stays below 64 MiB. */
+    /**
+     * The weight of an exported series of ordinary size. At this weight, the default limit of 100,000 series stays
+     * below 64 MiB.
+     */
     private static final int SERIES_BYTES = 640;
 
     /** An upper bound for a point's suffix, times and value, its scope, and the OTLP messages that enclose them. */
@@ -44,7 +47,10 @@ final class SeriesLimit {
         this.log = new RateLimitedLog(LoggerFactory.getLogger(SeriesLimit.class), nanoClock);
     }
 
-    /** Returns the weight of a series: at least the bytes that it adds to an interval, with a resource for each point. */
+    /**
+     * Returns the weight of a series. It is an upper bound for the bytes that the series adds to an interval, assuming
+     * that each point repeats the resource.
+     */
     static long weight(SeriesKey key, Attributes resource) {
         long bytes = POINT_BYTES + key.metric.stem().length() + bytes(key.attributes()) + bytes(resource);
         return key.metric.exportedSeries() * Math.max(SERIES_BYTES, bytes);
@@ -60,7 +66,7 @@ final class SeriesLimit {
     }
 
     /**
-     * Counts a new series, or logs why it is dropped and returns false.
+     * Counts a new series towards the limit. If the limit has been reached, logs a warning and returns false.
      *
      * @param application the application's {@code service.instance.id}
      * @param applicationWeight the weight of the application's existing series
@@ -82,8 +88,9 @@ final class SeriesLimit {
 
     private String message(String subject, String part) {
         return "New series of " + subject + " are dropped, because the existing series have reached " + part
-                + ApplicationSettings.MAX_SERIES_KEY + "=" + maxSeries + ". Existing series continue. Check whether"
-                + " the clients use random or very long topics, group ids or client ids, or raise the limit";
+                + ApplicationSettings.MAX_SERIES_KEY + "=" + maxSeries + ". Existing series are still exported. Check"
+                + " whether the clients use random or very long topic names, group ids or client ids, or raise the"
+                + " limit";
     }
 
     synchronized void release(Owner owner, long weight) {

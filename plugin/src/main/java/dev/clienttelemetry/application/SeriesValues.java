@@ -41,7 +41,10 @@ record SeriesValues(
         };
     }
 
-    /** Returns the value of a counter or a gauge; with {@code delta}, a counter's increase in the interval. */
+    /**
+     * Returns the value of a counter or a gauge. If {@code delta} is set, a counter's value is its increase in the
+     * interval.
+     */
     double value(Aggregate aggregate, boolean delta) {
         return switch (aggregate) {
             case TOTAL -> delta ? samples.getSum() : total;

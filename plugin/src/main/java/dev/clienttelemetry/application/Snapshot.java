@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The published series of an interval. Families and points are created while they are read.
+ * The published series of an interval. Families and points are created lazily during iteration.
  *
  * @param byMetric for each metric, its series in all applications
  */

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the plugin's keys from the host's configuration, and checks that they fit together. Immutable. */
+/** Reads the plugin's settings from the host's configuration, and checks that they are consistent. Immutable. */
 public final class ClientTelemetryConfig extends AbstractConfig {
     public static final String OTLP = "otlp";
     public static final String TOPIC = "topic";
@@ -61,10 +61,10 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     private final BiPredicate<ClientInstance, Client> exportedInstances;
 
     /**
-     * Reads and checks the plugin's keys. An unknown or unused key is only a warning, because the environment can cause it:
-     * Kafka's container images turn variables into keys.
+     * Reads and checks the plugin's keys. An unknown or unused key only causes a warning, because Kafka's container
+     * images turn environment variables into keys.
      *
-     * @param host the host's whole configuration. Kafka passes Strings at its start, and parsed values if the reporter is
+     * @param host the host's whole configuration. Kafka passes Strings at startup, and parsed values if the reporter is
      *     added later. A null value counts as missing
      * @throws ConfigException if a value is invalid, or settings contradict each other
      */
@@ -73,7 +73,8 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     }
 
     ClientTelemetryConfig(Map<String, ?> host, long heapBytes) {
-        // Only our keys, because AbstractConfig would start the host's config.providers a second time.
+        // Pass only our own keys, because AbstractConfig would otherwise start the host's config.providers a second
+        // time.
         super(Keys.DEFINITION, texts(host, Keys.DEFINITION.names()::contains), false);
         this.host = new TreeMap<>(host);
         this.heapBytes = heapBytes;
@@ -94,7 +95,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
     }
 
     /**
-     * Returns the settings of the exporter {@code topic}.
+     * Returns the settings of the {@code topic} exporter.
      *
      * @throws ConfigException if a setting of its producer is invalid
      */
@@ -150,7 +151,10 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         return new IncludedMetrics(getList(Keys.METRICS_INCLUDE));
     }
 
-    /** Returns the excluded attributes, and the labels that neither instances nor applications have. */
+    /**
+     * Returns the redaction of the excluded attributes, and of the labels that are enabled neither for instances nor
+     * for applications.
+     */
     public Redaction redaction() {
         Set<String> hidden = new HashSet<>(getList(Keys.ATTRIBUTES_EXCLUDE));
         Stream.of(Label.values()).map(Label::key).forEach(hidden::add);
@@ -181,7 +185,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
                 getInt(Keys.REQUESTS_IN_FLIGHT_MAX));
     }
 
-    /** Returns the test for instances that the exporter {@code otlp} sends individually. */
+    /** Returns the predicate that selects the instances that the {@code otlp} exporter sends individually. */
     public BiPredicate<ClientInstance, Client> exportedInstances() {
         return exportedInstances;
     }
@@ -190,7 +194,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         return getLabels(Keys.LABELS);
     }
 
-    /** Returns a label's key, or {@code =} and a literal. */
+    /** Returns the source of {@code service.name}: a label's key, or {@code =} followed by a literal. */
     public String serviceName() {
         return getString(Keys.SERVICE_NAME);
     }
@@ -309,7 +313,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         }
     }
 
-    /** The message omits the value, which may be a password. */
+    /** Warns about keys that have no effect. The message omits the value, which may be a password. */
     private void warnIfUnused(String remedy, String... prefixes) {
         for (String key : host.keySet()) {
             if (isSet(key) && Stream.of(prefixes).anyMatch(key::startsWith)) {

@@ -103,8 +103,9 @@ final class Keys {
                     List.of(OTLP),
                     exporters(),
                     HIGH,
-                    "The exporters. otlp sends to an OTLP endpoint, topic writes to a topic of the cluster, and"
-                            + " prometheus serves application metrics and the plugin's own metrics to scrapes.")
+                    "The exporters to enable. The otlp exporter sends metrics to an OTLP endpoint, the topic exporter"
+                            + " writes them to a topic in this cluster, and the prometheus exporter serves"
+                            + " application metrics and the plugin's own metrics on a scrape endpoint.")
             .define(
                     LABELS,
                     LIST,
@@ -118,21 +119,22 @@ final class Keys {
                     Label.CLIENT_APPLICATION.key(),
                     serviceName(),
                     HIGH,
-                    "The source of service.name. If the label has no value, the name is unknown_service.")
+                    "The label or literal that provides service.name. If the label has no value, the name is"
+                            + " unknown_service.")
             .define(
                     APPLICATION_RULES,
                     STRING,
                     "",
                     applicationRules(),
                     MEDIUM,
-                    "Rules for the label client_application, tried before the built-in rules.")
+                    "Rules that derive the client_application label. They are tried before the built-in rules.")
             .define(
                     NAN_GAUGES,
                     STRING,
                     "drop",
                     in("drop", "pass"),
                     LOW,
-                    "Whether gauges without a measurement (NaN) are dropped or sent. If they are sent, sums over"
+                    "Whether gauges without a measurement (NaN) are dropped or sent. If they are sent, sums across"
                             + " clients become NaN.")
             .define(
                     INSTANCES_EXPORT,
@@ -140,21 +142,23 @@ final class Keys {
                     "all",
                     in("all", "none", "selected"),
                     HIGH,
-                    "The client instances that the exporter otlp sends individually. The topic always gets all.")
+                    "Which client instances the otlp exporter sends individually. The topic exporter always sends all"
+                            + " of them.")
             .define(
                     INSTANCES_MATCH,
                     STRING,
                     null,
                     new NonEmptyString(),
                     MEDIUM,
-                    "The selected instances, written like the match of a subscription: client_id=orders-.*")
+                    "The client instances to export when instances.export is selected, in the syntax of a"
+                            + " subscription's match selectors, for example client_id=orders-.*")
             .define(
                     METRICS_INCLUDE,
                     LIST,
                     List.of(IncludedMetrics.KAFKA_PREFIX),
                     Validators.includedPrefixes(),
                     MEDIUM,
-                    "Prefixes of the client metrics that are exported, for instances and applications. Even * does"
+                    "The prefixes of the client metrics to export, both per instance and per application. Even * does"
                             + " not include the reserved prefixes " + IncludedMetrics.RESERVED_PREFIXES)
             .define(
                     METRICS_EXCLUDE,
@@ -162,31 +166,31 @@ final class Keys {
                     List.of(),
                     names(),
                     MEDIUM,
-                    "Prefixes of metrics that are dropped, for instances and applications.")
+                    "The prefixes of the client metrics to drop, both per instance and per application.")
             .define(
                     ATTRIBUTES_EXCLUDE,
                     LIST,
                     List.of(),
                     names(),
                     MEDIUM,
-                    "Attributes that are dropped, for instances and applications. If points become equal, sums"
-                            + " are added up, and gauges keep their maximum.")
+                    "The attributes to drop, both per instance and per application. Data points that differed only in"
+                            + " these attributes are merged: sums are added up, and gauges keep their maximum.")
             .define(
                     APPLICATIONS_LABELS,
                     LIST,
                     List.of(Label.CLIENT_APPLICATION.key(), Label.PRINCIPAL.key()),
                     labels(),
                     HIGH,
-                    "The labels that identify an application, together with the principal. An empty list turns"
-                            + " application metrics off.")
+                    "The labels that identify an application, together with the principal. An empty list disables"
+                            + " application metrics.")
             .define(
                     APPLICATIONS_METRICS,
                     LIST,
                     List.of(ApplicationSettings.DEFAULT_METRICS),
                     names(),
                     MEDIUM,
-                    "Prefixes of the metrics to aggregate. The entry default selects those that dashboards and"
-                            + " alerts need, and * selects all.")
+                    "The prefixes of the metrics to aggregate per application. The entry default selects the metrics"
+                            + " that the dashboards and alerts need, and * selects all metrics.")
             .define(
                     APPLICATIONS_ATTRIBUTES,
                     LIST,
@@ -201,141 +205,148 @@ final class Keys {
                     List.of(),
                     names(),
                     MEDIUM,
-                    "Prefixes of the gauges that are also exported as histograms.")
+                    "The prefixes of the gauges that are also exported as histograms.")
             .define(
                     APPLICATIONS_INTERVAL_MS,
                     INT,
                     60_000,
                     atLeast(100),
                     MEDIUM,
-                    "How often application metrics are exported. Should be at least the push interval.")
+                    "How often application metrics are exported. This should be at least the push interval.")
             .define(
                     APPLICATIONS_SERIES_MAX,
                     INT,
                     100_000,
                     atLeast(2),
                     MEDIUM,
-                    "The most series that the applications of one principal or anonymous address export. Each"
-                            + " aggregate and bucket counts, and a series above 640 bytes counts in proportion to its size."
-                            + " One application may use half of the limit.")
+                    "The maximum number of series that the applications of one principal or anonymous address may"
+                            + " export. Every aggregate and histogram bucket counts as a series, and a series larger"
+                            + " than 640 bytes counts in proportion to its size. A single application may use half of"
+                            + " the limit.")
             .define(
                     BUFFER_MAX_BYTES,
                     LONG,
                     64L * MIB,
                     atLeast(MIB),
                     MEDIUM,
-                    "The memory for pending pushes. The default is at most 1/16 of the heap.")
+                    "The maximum memory for pushes that have not been delivered yet. The default is capped at 1/16 of"
+                            + " the heap.")
             .define(
                     STATE_MAX_BYTES,
                     LONG,
                     256L * MIB,
                     atLeast(MIB),
                     MEDIUM,
-                    "The memory for the state of client instances and applications. The default is at most 1/8 of"
-                            + " the heap.")
+                    "The maximum memory for the state of client instances and applications. The default is capped at"
+                            + " 1/8 of the heap.")
             .define(
                     BATCH_MAX_BYTES,
                     INT,
                     2 * MIB,
                     between(1024, 1024 * MIB),
                     MEDIUM,
-                    "The largest request before compression, at most the buffer's size. A larger push is sent"
-                            + " alone. Collectors accept 4 MiB over gRPC by default.")
+                    "The maximum size of an export request before compression. It must not exceed the buffer size. A"
+                            + " larger push is sent in a request of its own. By default, OpenTelemetry Collectors"
+                            + " accept 4 MiB over gRPC.")
             .define(
                     BATCH_LINGER_MS,
                     INT,
                     500,
                     between(0, 60_000),
                     LOW,
-                    "How long a push waits for others to share its request. Each request in flight adds this time"
-                            + " again, so batches grow if the backend is slow.")
+                    "How long to wait for more pushes before sending a batch. The wait is extended by the same amount"
+                            + " for each request in flight, so batches grow when the backend is slow.")
             .define(
                     BATCH_MAX_AGE_MS,
                     INT,
                     2_700_000,
                     atLeast(1000),
                     LOW,
-                    "A push or an interval of application metrics that is not delivered within this time is"
-                            + " dropped and counted. The backend must accept points of this age.")
+                    "How long to keep trying to deliver a push or an interval of application metrics before it is"
+                            + " dropped and counted. The backend must accept data points of this age.")
             .define(
                     REQUESTS_IN_FLIGHT_MAX,
                     INT,
                     8,
                     between(1, 1024),
                     LOW,
-                    "The maximum number of parallel requests to the OTLP endpoint.")
+                    "The maximum number of concurrent requests to the OTLP endpoint.")
             .define(
                     PROMETHEUS_HOST,
                     STRING,
                     "localhost",
                     new NonEmptyString(),
                     MEDIUM,
-                    "The address on which scrapes are accepted; 0.0.0.0 for all.")
-            .define(PROMETHEUS_PORT, INT, 9464, between(1, 65_535), MEDIUM, "The port for scrapes.")
-            .define(TOPIC_NAME, STRING, "client-telemetry", topicName(), MEDIUM, "The topic's name.")
+                    "The address that the scrape endpoint listens on. Use 0.0.0.0 to listen on all interfaces.")
+            .define(PROMETHEUS_PORT, INT, 9464, between(1, 65_535), MEDIUM, "The port that the scrape endpoint listens"
+                    + " on.")
+            .define(TOPIC_NAME, STRING, "client-telemetry", topicName(), MEDIUM, "The name of the telemetry topic.")
             .define(
                     TOPIC_CREATE,
                     BOOLEAN,
                     true,
                     MEDIUM,
-                    "Whether the plugin creates a missing topic, with the next four keys. An existing topic is"
-                            + " not changed.")
-            .define(TOPIC_PARTITIONS, INT, 6, between(1, 10_000), LOW, "The number of partitions.")
+                    "Whether the plugin creates the topic if it does not exist, using the partition, replication and"
+                            + " retention settings below. An existing topic is never changed.")
+            .define(TOPIC_PARTITIONS, INT, 6, between(1, 10_000), LOW, "The number of partitions of the topic.")
             .define(
                     TOPIC_REPLICATION_FACTOR,
                     INT,
                     3,
                     between(1, 100),
                     LOW,
-                    "The number of replicas. A cluster with fewer brokers gets one for each broker, after a wait of 10 s.")
+                    "The replication factor of the topic. If the cluster has fewer brokers, the plugin waits 10 s and"
+                            + " then creates one replica per broker.")
             .define(
                     TOPIC_RETENTION_MS,
                     LONG,
                     21_600_000L,
                     unlimitedOrAtLeast(60_000),
                     MEDIUM,
-                    "How long records are kept.")
+                    "How long the topic retains records.")
             .define(
                     TOPIC_RETENTION_BYTES,
                     LONG,
                     1024L * MIB,
                     unlimitedOrAtLeast(MIB),
                     MEDIUM,
-                    "How many bytes each partition keeps.")
+                    "How many bytes each partition of the topic retains.")
             .define(
                     SUBSCRIPTIONS_PROVIDER,
                     STRING,
                     null,
                     new NonEmptyString(),
                     MEDIUM,
-                    "A name in config.providers. Without it, ClientMetricsConfigProvider reads the path.")
+                    "The config provider that supplies the subscriptions, as named in config.providers. If it is not"
+                            + " set, ClientMetricsConfigProvider reads the path.")
             .define(
                     SUBSCRIPTIONS_PATH,
                     STRING,
                     null,
                     new NonEmptyString(),
                     MEDIUM,
-                    "The file or directory of the subscriptions, or the path for another provider. Without it the plugin"
-                            + " does not change the cluster's subscriptions.")
+                    "The file or directory that contains the subscriptions, or the path to pass to another config"
+                            + " provider. If it is not set, the plugin does not change the cluster's subscriptions.")
             .define(
                     SUBSCRIPTIONS_PRUNE,
                     BOOLEAN,
                     false,
                     MEDIUM,
-                    "Whether subscriptions that the provider does not supply are deleted.")
+                    "Whether to delete subscriptions that the provider does not supply.")
             .define(
                     SUBSCRIPTIONS_REFRESH_MS,
                     INT,
                     30_000,
                     atLeast(100),
                     LOW,
-                    "How often the cluster is compared, and a provider without a time to live is read.");
+                    "How often the cluster's subscriptions are compared with the provider's. A provider that returns no"
+                            + " time to live is also read at this interval.");
 
     private Keys() {}
 
     /**
-     * Returns the warning for a key that is meant for the plugin but unknown, or null. The plugin's prefix counts in any letter
-     * case and with any separators.
+     * Returns a warning if a key is meant for the plugin but unknown, and null otherwise. The plugin's prefix is
+     * recognized in any letter case and with any separators.
      */
     static @Nullable String warningIfUnknown(String key) {
         String dotted = key.replace('-', '.').replace('_', '.') + '.';
@@ -343,14 +354,14 @@ final class Keys {
                 || DEFINITION.names().contains(key)) {
             return null;
         }
-        // Without the common prefix, which would make all keys look similar.
+        // Strip the common prefix, which would make all keys look similar.
         String name = key.substring(Math.min(key.length(), PREFIX.length()));
         Set<String> known = new LinkedHashSet<>();
         DEFINITION.names().forEach(defined -> known.add(defined.substring(PREFIX.length())));
         for (PluginClient client : PluginClient.values()) {
             String prefix = client.prefix();
             if (key.startsWith(prefix) && !key.equals(prefix)) {
-                // Only typing errors count, because classes that the settings name may have keys of their own.
+                // Warn only about likely typos, because classes named in the settings may define keys of their own.
                 String meant = NearestName.correctionOf(key.substring(prefix.length()), client.configNames());
                 return meant == null ? null : unknown(key, prefix + meant);
             }

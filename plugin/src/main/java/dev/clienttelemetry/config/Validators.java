@@ -80,7 +80,9 @@ final class Validators {
                 .noneMatch(name -> name.isEmpty() || LABELS.contains(name)));
     }
 
-    /** Refuses an attribute that becomes the same label as another attribute, or as a label of the plugin. */
+    /**
+     * Rejects an attribute that Prometheus maps to the same label as another attribute or one of the plugin's labels.
+     */
     static Validator distinctInPrometheus() {
         return LambdaValidator.with(
                 (key, value) -> {

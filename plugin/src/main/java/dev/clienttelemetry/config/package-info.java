@@ -2,5 +2,5 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-/** The plugin's keys, their defaults and their validation. Creates the settings of the packages below it. */
+/** Defines the plugin's keys, defaults and validation, and creates the settings objects for the packages below it. */
 package dev.clienttelemetry.config;

@@ -21,9 +21,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the settings of a Kafka client with which a broker reaches its own cluster: the advertised address and the
- * security of its inter-broker listener, and over these the operator's keys for the client
- * ({@link PluginClient#prefix}).
+ * Derives the settings for a Kafka client that connects a broker to its own cluster. The defaults are the advertised
+ * address and the security settings of the inter-broker listener, and the operator can override them with the client's
+ * {@linkplain PluginClient#prefix prefixed keys}.
  */
 public final class ClientSettings {
     private static final String INTER_BROKER_LISTENER = "inter.broker.listener.name";
@@ -69,13 +69,13 @@ public final class ClientSettings {
     }
 
     /**
-     * Derives the settings and lets Kafka parse them. Does not create a client, because that resolves names and may log
-     * in, for which a broker's start must not wait.
+     * Derives the settings and validates them with Kafka's parser. It does not create a client, because that resolves
+     * host names and may authenticate, and broker startup must not wait for either.
      *
      * @param kind the kind of client
      * @param broker the broker's whole configuration, values as Strings or parsed
      * @param clientId the client id that the client gets
-     * @throws ConfigException like {@link #of}, and if Kafka does not accept a value
+     * @throws ConfigException in the same cases as {@link #of}, and if Kafka does not accept a value
      */
     public static Map<String, Object> check(PluginClient kind, Map<String, ?> broker, String clientId) {
         Map<String, Object> settings = of(kind, broker, clientId);
@@ -96,26 +96,27 @@ public final class ClientSettings {
     }
 
     /**
-     * Checks that a client can log in. To be called before each client is created, because a missing login must not stop the broker.
+     * Checks that a client has the SASL settings it needs. Call this before creating each client rather than at
+     * startup, because missing credentials must not stop the broker.
      *
      * @param settings as {@link #of} returns them
-     * @throws KafkaException if the client uses SASL and nothing configures the login
+     * @throws KafkaException if the client uses SASL but no credentials are configured
      */
     public static void requireLogin(PluginClient kind, Map<String, Object> settings) {
         String protocol = ConfigText.of(settings.get(SECURITY_PROTOCOL));
         boolean login = settings.containsKey("sasl.jaas.config")
                 || settings.keySet().stream().anyMatch(key -> key.startsWith("sasl.login."))
                 || settings.containsKey("sasl.client.callback.handler.class")
-                // The JVM's login configuration is enough if a mechanism is chosen for this client.
+                // The JVM's JAAS configuration is enough if a mechanism is set for this client.
                 || settings.containsKey("sasl.mechanism")
                         && System.getProperty("java.security.auth.login.config") != null;
         if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
-            throw new KafkaException(protocol + " needs a login. Set " + kind.prefix() + "sasl.mechanism and "
+            throw new KafkaException(protocol + " requires credentials. Set " + kind.prefix() + "sasl.mechanism and "
                     + kind.prefix() + "sasl.jaas.config, and restart");
         }
     }
 
-    /** Refuses a private key in place of its path: Kafka's client would write it to the broker's log. */
+    /** Rejects PEM content given in place of a file path, because Kafka's client would write it to the broker's log. */
     private static void refusePemAsPath(PluginClient kind, Map<String, Object> settings) {
         for (String key : List.of("ssl.keystore.location", "ssl.truststore.location")) {
             if (ConfigText.of(settings.get(key)).contains("-----BEGIN")) {
@@ -127,7 +128,7 @@ public final class ClientSettings {
     }
 
     /**
-     * Returns the explanation of failures of a client with these settings.
+     * Returns an object that explains the connection failures of a client with these settings.
      *
      * @param kind the kind of client
      * @param settings as {@link #of} returns them
@@ -164,7 +165,8 @@ public final class ClientSettings {
                 .endsWith("SSL")) {
             settings.putIfAbsent("ssl.engine.factory.class", RenewingSslEngineFactory.class);
         }
-        // The broker's reporters already run, and this client would push its metrics to the plugin that created it.
+        // Disable reporters and metrics push: the broker's reporters are already running, and this client would
+        // otherwise push its metrics to the plugin that created it.
         settings.put("metric.reporters", List.of());
         putIfKnown(settings, "enable.metrics.push", "false");
         putIfKnown(settings, "auto.include.jmx.reporter", "false");

@@ -10,7 +10,10 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.config.types.Password;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the host's settings. Kafka passes Strings at its start, and parsed values if a reporter is added later. */
+/**
+ * Converts the values of the host's settings to text. Kafka passes Strings at startup, but parsed values if a reporter
+ * is added later.
+ */
 public final class ConfigText {
     private ConfigText() {}
 

@@ -51,7 +51,7 @@ public enum PluginClient {
         return definition.names();
     }
 
-    /** Parses settings as the client does, without the list of all values that a client logs when it is created. */
+    /** Parses settings as the client would, but without logging all values as a new client does. */
     AbstractConfig parse(Map<String, Object> settings) {
         Map<String, Object> complete = new HashMap<>(settings);
         complete.put(ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG, ByteArraySerializer.class);

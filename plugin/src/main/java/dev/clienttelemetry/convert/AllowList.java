@@ -12,9 +12,9 @@ import dev.clienttelemetry.metrics.PointDropReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps only the points that a strict backend accepts, because it refuses the data of all clients in a request for one
- * other point. It runs before application metrics and conversion.
- * {@code data.md} has the list. Not thread-safe.
+ * Keeps only the points that a strict backend accepts, because a single invalid point makes such a backend reject the
+ * whole request, including other clients' data. The allow list is applied before application metrics and conversion,
+ * and is documented in {@code data.md}. Not thread-safe.
  */
 final class AllowList {
     private final Temporality temporality;

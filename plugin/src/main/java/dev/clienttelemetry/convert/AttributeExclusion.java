@@ -24,7 +24,10 @@ final class AttributeExclusion {
     private final byte[][] keys;
     private final Predicate<Utf8> excluded = this::isExcluded;
 
-    /** Whether the coarse and the fine form of a metric could merge, which would count the same records twice. */
+    /**
+     * Whether per-client totals could merge with their per-topic or per-partition breakdown, which would count the same
+     * records twice.
+     */
     private final boolean dropsCoarsePoints;
 
     AttributeExclusion(List<String> keys) {

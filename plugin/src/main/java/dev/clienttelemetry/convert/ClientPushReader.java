@@ -18,7 +18,8 @@ import dev.clienttelemetry.metrics.TelemetryMetrics;
 
 /**
  * Reads a client's push once, for application metrics and for {@link PushConverter}. It skips excluded metrics, removes
- * forged attributes, applies the {@link AllowList} and {@link RepeatsAndBaselines}, and names the instance's application. Not thread-safe.
+ * forged attributes, applies the {@link AllowList} and {@link RepeatsAndBaselines}, and determines the instance's
+ * application name. Not thread-safe.
  */
 public final class ClientPushReader {
     private static final Push.Omission[] OMISSIONS = Push.Omission.values();
@@ -32,7 +33,7 @@ public final class ClientPushReader {
     private final DroppedPoints dropped;
     private final AllowList allowList;
 
-    /** Creates the reader of one worker. */
+    /** Creates the reader for one worker. */
     public ClientPushReader(ConversionSettings settings, TelemetryMetrics metrics) {
         this.reader = new PushReader(settings.exclusion().metrics());
         this.rules = settings.applicationRules();
@@ -51,7 +52,8 @@ public final class ClientPushReader {
             metrics.counter(Instrument.FORGED_ATTRIBUTES).add(forged);
         }
         if (redaction.hides(Label.CLIENT_ID)) {
-            // librdkafka names its scope after the client id, and shortens a long one, so a search could miss it.
+            // librdkafka uses the client id as its scope name and truncates long ids, so searching for the id could
+            // miss it.
             push.removeScopeNames();
         }
         inclusion.apply(push, instance, client);
@@ -64,7 +66,7 @@ public final class ClientPushReader {
         allowList.apply(push);
         RepeatsAndBaselines.apply(push, instance.previousPush(), dropped);
         dropped.log(instance, client);
-        // A push without points does not reveal the group.
+        // A push without points does not reveal the consumer group.
         if (instance.application() == null && !push.metrics().isEmpty()) {
             ApplicationRules.Match match = rules.match(client.clientId(), push.groupId(), client.principal());
             instance.nameApplication(match.name(), redaction.hides(match));

@@ -34,12 +34,12 @@ public enum Codec {
 
     private static final Codec[] ALL = values();
 
-    /** 8 MiB, which RFC 8878 recommends, and which levels up to 19 do not exceed. */
+    /** Limits the zstd window to the 8 MiB that RFC 8878 recommends. Compression levels up to 19 do not exceed it. */
     private static final int ZSTD_MAX_WINDOW_LOG = 23;
 
     private static final int SNAPPY_HEADER_BYTES = 16;
 
-    /** The longest element of snappy, a copy of 64 bytes, takes three bytes. */
+    /** The maximum compression ratio: snappy needs at least three bytes for its longest copy, which is 64 bytes. */
     private static final int MAX_SNAPPY_RATIO = 22;
 
     private final byte[] magic;
@@ -48,7 +48,7 @@ public enum Codec {
         this.magic = HexFormat.of().parseHex(magic);
     }
 
-    /** Returns the codec of a compression type of Kafka's protocol, from 1 to 4. */
+    /** Returns the codec for a compression type in Kafka's protocol, or null if the type is not between 1 and 4. */
     public static @Nullable Codec of(byte compressionType) {
         return compressionType >= 1 && compressionType <= ALL.length ? ALL[compressionType - 1] : null;
     }
@@ -79,7 +79,7 @@ public enum Codec {
                     startsAt(compressed, 0)
                             ? snappyStream(compressed, maxBytes)
                             : snappyBlock(compressed, 0, compressed.length, maxBytes);
-                // Only the first frame, as in Kafka: each frame allocates up to 8 MiB of buffers.
+                // Read only the first frame, as Kafka does, because each frame allocates up to 8 MiB of buffers.
                 case LZ4 -> read(new LZ4FrameInputStream(in, true), maxBytes);
                 case ZSTD -> read(new ZstdInputStreamNoFinalizer(in).setLongMax(ZSTD_MAX_WINDOW_LOG), maxBytes);
             };

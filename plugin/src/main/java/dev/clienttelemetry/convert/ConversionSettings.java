@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of conversion.
+ * The settings for converting pushes.
  *
  * @param labels the labels to add
  * @param serviceName the source of {@code service.name}: a label's key, or {@code =} and a literal
@@ -37,10 +37,10 @@ public record ConversionSettings(
         boolean dropNanGauges,
         Exclusion exclusion,
         ApplicationRules applicationRules) {
-    /** {@code service.name} if its label has no value. */
+    /** The value of {@code service.name} when its source label has no value. */
     public static final String UNKNOWN_SERVICE = "unknown_service";
 
-    /** Returns the value of a label as it may be exported: its hash if it is hidden, and empty if it is unknown. */
+    /** Returns the value to export for a label: a hash if the label is hidden, or an empty string if it is unknown. */
     public String value(Label label, ClientInstance instance, Client client) {
         String value = Objects.requireNonNullElse(Labels.value(label, brokerId, clusterId, instance, client), "");
         return label == Label.CLIENT_APPLICATION && instance.isApplicationHidden()
@@ -51,7 +51,8 @@ public record ConversionSettings(
     /**
      * Returns the attributes that the host adds to a resource, except {@code service.instance.id}.
      *
-     * @param exported the labels to add. A hidden principal is always added as a hash, because principals share no series
+     * @param exported the labels to add. A hidden principal is always added as a hash, because different principals
+     *     must never share a series
      * @param nameSource the source of {@code service.name}
      */
     public Map<String, String> attributes(

@@ -5,10 +5,10 @@
 package dev.clienttelemetry.convert;
 
 /**
- * A push ready to be sent: the {@code resource_metrics} fields of an ExportMetricsServiceRequest. The bytes of several
- * pushes, one after the other, are one request. The bytes must not be changed.
+ * A push that is ready to be sent, encoded as the {@code resource_metrics} fields of an ExportMetricsServiceRequest.
+ * Concatenating the bytes of several pushes gives a valid request. The bytes must not be changed.
  *
- * @param bytes the fields; none if no point of the push is left
+ * @param bytes the fields; empty if no point of the push is left
  * @param points the number of data points in the bytes
  */
 @SuppressWarnings("ArrayRecordComponent")

@@ -12,8 +12,8 @@ import dev.clienttelemetry.core.otlp.SeriesIdentity;
 import dev.clienttelemetry.metrics.PointDropReason;
 
 /**
- * Leaves one point for each series in a push, because all points of a push get the same timestamp. The deltas of a sum
- * are added up, and of any other values the latest one is kept. Not thread-safe.
+ * Reduces each series in a push to a single point, because all points of a push get the same timestamp. The deltas of a
+ * sum are added up, and for all other values the latest point is kept. Not thread-safe.
  */
 final class DistinctPoints {
     private final DroppedPoints dropped;
@@ -33,7 +33,7 @@ final class DistinctPoints {
                 }
                 for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
                     if (isDeltaSum(metric) && !point.isFinite()) {
-                        // The conversion drops it, and it must not spoil the other deltas.
+                        // The conversion drops this point later, and adding it here would corrupt the other deltas.
                         continue;
                     }
                     identity.identify(point);

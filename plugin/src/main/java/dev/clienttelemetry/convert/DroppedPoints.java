@@ -19,9 +19,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.slf4j.LoggerFactory;
 
-/** Counts dropped points by reason, and names their client in the log. Not thread-safe. */
+/** Counts dropped points by reason, and logs which client sent them. Not thread-safe. */
 final class DroppedPoints {
-    /** These are normal, or the state budget or {@link MetricInclusion} logs them. */
+    /** The reasons that are either normal or already logged by the state budget or {@link MetricInclusion}. */
     private static final Set<PointDropReason> NOT_LOGGED = EnumSet.of(
             PointDropReason.NOT_INCLUDED,
             PointDropReason.RESERVED_NAME,
@@ -59,7 +59,7 @@ final class DroppedPoints {
         }
     }
 
-    /** Ends a push: logs each of its reasons, at most once a minute. */
+    /** Logs the reasons for which points of the current push were dropped, each reason at most once a minute. */
     void log(ClientInstance instance, Client client) {
         if (toLog.isEmpty()) {
             return;

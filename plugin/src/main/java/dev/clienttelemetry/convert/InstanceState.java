@@ -13,9 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The encoded labels and the series of one client instance, charged to the state budget. For one worker. */
+/**
+ * Holds the encoded labels and the series of one client instance, and charges them to the state budget. Used only by
+ * the instance's worker.
+ */
 final class InstanceState {
-    /** This object, the label block and the header of its array. */
+    /** The heap size of this object, the label block and its array header. */
     private static final int OBJECT_BYTES = 128;
 
     final SeriesTable table = new SeriesTable();
@@ -32,7 +35,7 @@ final class InstanceState {
         this.instance = instance;
     }
 
-    /** Returns the state of an instance. If the budget refuses it, the state lasts for one push. */
+    /** Returns the state of an instance. If the state budget has no room for it, the state lasts for only one push. */
     static InstanceState of(ClientInstance instance) {
         InstanceState state = instance.state(InstanceState.class);
         if (state == null) {
@@ -56,12 +59,12 @@ final class InstanceState {
         return encoded;
     }
 
-    /** Makes room for one more series; returns false if the budget refuses it. */
+    /** Makes room for one more series, and returns false if the state budget is exhausted. */
     boolean reserveSeries() {
         return !table.isFull() || reserve(labelsBytes + table.bytesAfterGrowth());
     }
 
-    /** Ends a push: expires silent series, at most once a minute, and publishes the number of series. */
+    /** Finishes a push by expiring inactive series, at most once a minute, and publishing the number of series. */
     void finishPush(long minute) {
         if (minute != lastExpiryMinute) {
             lastExpiryMinute = minute;

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * instance. Not thread-safe; all pushes of an instance must reach the same converter, in the order of their reception.
  */
 public final class PushConverter {
-    /** The maximum number of resources in the output. Each repeats the labels; clients send one. */
+    /**
+     * The maximum number of resources in the output. Each resource repeats the labels, and real clients send only one.
+     */
     static final int MAX_RESOURCES = 1024;
 
     /** The maximum size of the labels of all resources together, unless the push itself is larger. */
@@ -44,7 +46,7 @@ public final class PushConverter {
     private long startNanos;
     private long elapsedNanos;
 
-    /** Creates the converter of one worker. All workers share the timestamps. */
+    /** Creates the converter for one worker. All workers share the same {@link Timestamps}. */
     public PushConverter(ConversionSettings settings, TelemetryMetrics metrics, Timestamps timestamps) {
         this.settings = settings;
         this.metrics = metrics;
@@ -55,7 +57,7 @@ public final class PushConverter {
         this.timestamps = timestamps;
     }
 
-    /** Reads and converts a checked payload that has no other consumer. */
+    /** Reads and converts a checked payload that nothing else needs to read. */
     public ConvertedPush convert(ClientInstance instance, Client client, byte[] payload, long receivedNanos) {
         try (Push push = reader.read(instance, client, payload)) {
             return convert(instance, client, push, receivedNanos);
@@ -66,7 +68,7 @@ public final class PushConverter {
      * Converts a push.
      *
      * @param client the client as the push's request describes it
-     * @param push the result of {@link ClientPushReader}. It is changed, so other consumers must come first
+     * @param push the result of {@link ClientPushReader}. This method modifies it, so other code must read it first
      * @param receivedNanos when the push was received, by a monotonic clock
      */
     public ConvertedPush convert(ClientInstance instance, Client client, Push push, long receivedNanos) {
@@ -161,7 +163,10 @@ public final class PushConverter {
         return nanGauge && settings.dropNanGauges() ? PointDropReason.NAN_GAUGE : null;
     }
 
-    /** Returns the minutes since the first push. They never decrease, although pushes of instances are unordered. */
+    /**
+     * Returns the minutes since the first push. The result never decreases, even though the pushes of different
+     * instances may be converted out of order.
+     */
     private long minute(long receivedNanos) {
         if (!started) {
             started = true;

@@ -10,14 +10,17 @@ import dev.clienttelemetry.instance.PreviousPush;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Computes the exported times of the points of one push. They are nanoseconds since the epoch by the host's clock, in
- * whole milliseconds, which is the resolution of backends. Only for the instance's worker.
+ * Computes the exported timestamps for the points of one push. They are nanoseconds since the epoch according to the
+ * host's clock, in whole milliseconds because that is the resolution of backends. Used only by the instance's worker.
  */
 final class PushTimes {
     static final long NANOS_PER_MS = 1_000_000;
 
     private static final long MAX_ZERO_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
-    /** Stands in for an unknown length. It is short, because the client may have pushed to another broker just before. */
+    /**
+     * The length assumed for a delta that has no valid start time. It is short, because the client may have pushed to
+     * another broker just before.
+     */
     private static final long ASSUMED_LENGTH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final PreviousPush previous;
@@ -27,9 +30,9 @@ final class PushTimes {
     private final long time;
 
     /**
-     * Starts a push.
+     * Creates the times for one push.
      *
-     * @param takenMillis no exported point of the instance is later than this, and neither is the plugin's start
+     * @param takenMillis a time that is no earlier than the plugin's start and all exported points of the instance
      * @param timeMillis the timestamp of the push, at least {@link Timestamps#MIN_DISTANCE_MS} later
      */
     PushTimes(ClientInstance instance, long takenMillis, long timeMillis) {
@@ -45,14 +48,14 @@ final class PushTimes {
         return time;
     }
 
-    /** Returns the start of a sequence that begins with this delta. Its zero is one millisecond later. */
+    /** Returns the start time of a sequence that begins with this delta. The initial zero is one millisecond later. */
     long sequenceStart(PushedPoint delta) {
         long age = Math.min(Math.min(length(delta), pushIntervalNanos) / 2, MAX_ZERO_AGE_NANOS);
         return Math.max(before(Math.max(age, 2 * NANOS_PER_MS)), taken + NANOS_PER_MS);
     }
 
     /**
-     * Returns the start of a delta that is exported as a delta.
+     * Returns the start time of a delta that is exported as a delta.
      *
      * @param followsPreviousPush whether no push is missing between the previous push and this delta
      */
@@ -64,9 +67,10 @@ final class PushTimes {
     }
 
     /**
-     * Returns the start of a value that the client has accumulated itself. The client's start time is kept, because it
-     * identifies the sequence at every broker. If it lies in the future, it is exported as unknown, which is 0,
-     * and so are the starts in later pushes, because a start must not change when the host's clock reaches it.
+     * Returns the start time of a value that the client has accumulated itself. The client's start time is kept,
+     * because it identifies the sequence on every broker. A start time in the future is exported as 0, which means
+     * unknown. The same then applies to all later pushes, because the start time must not change once the host's clock
+     * catches up with it.
      */
     long cumulativeStart(PushedPoint point) {
         if (Long.compareUnsigned(point.startTime(), time) > 0) {

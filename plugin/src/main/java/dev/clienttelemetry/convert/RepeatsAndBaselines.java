@@ -12,11 +12,15 @@ import dev.clienttelemetry.metrics.PointDropReason;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the values that must not count as new activity, by comparing a push with the previous one of its instance. It
- * drops a push that repeats the previous one, and marks the lifetime totals of long-running clients as baselines.
+ * Compares a push with the instance's previous push to find values that must not count as new activity. It drops a push
+ * that duplicates the previous one. It also marks baselines, which are first deltas that contain the lifetime total of
+ * a long-running client.
  */
 final class RepeatsAndBaselines {
-    /** An instance expires during an outage, so the delta that covers the outage looks like a first one. */
+    /**
+     * A first delta that covers more than this is a baseline. The limit is generous because an instance expires during
+     * an outage, after which the delta that covers the outage looks like a first delta.
+     */
     private static final long MAX_FIRST_DELTA_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private static final long HASH_MULTIPLIER = 0x9e3779b97f4a7c15L;
@@ -48,7 +52,9 @@ final class RepeatsAndBaselines {
         return product ^ product >>> 29;
     }
 
-    /** A delta that continues the previous push is no baseline, even if a step of the client's clock makes it long. */
+    /**
+     * A delta that continues the previous push is not a baseline, even if a jump of the client's clock makes it long.
+     */
     private static boolean isBaseline(PushedPoint delta, PreviousPush previous) {
         return delta.startTime() != 0
                 && delta.time() - delta.startTime() > MAX_FIRST_DELTA_NANOS

@@ -8,15 +8,16 @@ import dev.clienttelemetry.memory.HeapSize;
 import java.util.Arrays;
 
 /**
- * Holds the cumulative state of the series of one client instance. A series is a row of six longs, less than half the size
- * of an object in a map. Rows are in the order in which the client sends its series, so most lookups need no index.
+ * Holds the cumulative state of the series of one client instance. A series is a row of six longs, less than half the
+ * size of an object in a map. Rows are in the order in which the client sends its series, so most lookups need no
+ * index.
  *
- * <p>The fields of a row are for {@link SumConverter}; times are unix nanoseconds, unsigned as in OTLP.
+ * <p>The fields of a row are read and written by {@link SumConverter}. Times are Unix nanoseconds, unsigned as in OTLP.
  */
 final class SeriesTable {
     static final int ROW = 6;
 
-    /** Identity, 128 bits. */
+    /** The upper half of the 128-bit hash that identifies the series. */
     static final int HASH_HIGH = 0;
 
     static final int HASH_LOW = 1;
@@ -26,14 +27,14 @@ final class SeriesTable {
     static final int LAST_TIME = 3;
     /** The total of the sequence. */
     static final int SUM = 4;
-    /** Bits, see the constants below. */
+    /** A bit field, described by the constants below. */
     static final int FLAGS = 5;
 
     /** {@link #SUM} holds the bits of a double, not an integer. */
     static final long IS_DOUBLE = 1;
-    /** {@link #SUM} includes a baseline, so the sequence must not get a zero. */
+    /** {@link #SUM} includes a baseline, so the sequence must not start with a zero point. */
     static final long HAS_BASELINE = 2;
-    /** When a point of the series last came: 21 bits of minutes of the converter's clock. */
+    /** The position of the 21 bits that record when the series was last seen, in minutes of the converter's clock. */
     static final int SEEN_SHIFT = 43;
 
     static final long SEEN_MASK = (1L << 21) - 1;
@@ -41,28 +42,28 @@ final class SeriesTable {
     private static final int MIN_GROWTH = 4;
     private static final long EXPIRY_MINUTES = 60;
 
-    /** This object and the headers of its arrays. */
+    /** The heap size of this object and its array headers. */
     private static final int OBJECT_BYTES = 80;
 
-    /** {@link #end} if the last push had no point: no start is later than this. */
+    /** The value of {@link #end} if the last push had no points. No start time is later than this. */
     static final long END_UNKNOWN = -1;
 
     /**
-     * The latest time of any point of the instance's last converted push, also of points that were dropped; 0 before
-     * the first push. Not the latest ever, because clocks step back.
+     * The latest timestamp in the instance's last converted push, including dropped points, or 0 before the first push.
+     * This is not the latest timestamp ever seen, because clocks can step back.
      */
     long end;
 
-    /** Since this time no push of the instance is missing. */
+    /** The time since which no push of the instance has been missed. */
     long unbrokenSince;
 
     long[] rows = {};
 
-    /** Row numbers plus 1, 0 if a slot is free; its length is a power of two. */
+    /** A hash index of row numbers plus 1, where 0 marks a free slot. Its length is a power of two. */
     private int[] index = new int[slots(0)];
 
     private int size;
-    /** The position in {@link #rows} after the row found last. */
+    /** The position in {@link #rows} that follows the most recently found row. */
     private int expected;
 
     int size() {
@@ -114,7 +115,10 @@ final class SeriesTable {
         return at;
     }
 
-    /** Removes the series without a point for an hour. A consumer abandons all its series if its member id changes. */
+    /**
+     * Removes the series that have had no point for an hour. This happens to all series of a consumer when its member
+     * id changes.
+     */
     void expire(long minute) {
         int live = 0;
         for (int at = 0; at < size * ROW; at += ROW) {

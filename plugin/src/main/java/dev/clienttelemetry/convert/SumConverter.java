@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the deltas of one push into cumulative values. It follows OTLP's data model for sequences, which are the points
- * of a series with the same start time. The client's times only decide whether a delta continues its sequence;
- * {@code design/series.md} has the rules. Not thread-safe.
+ * of a series with the same start time. The client's times only decide whether a delta continues its sequence; the
+ * rules are in {@code design/series.md}. Not thread-safe.
  */
 final class SumConverter {
     private final TelemetryMetrics metrics;
@@ -27,12 +27,12 @@ final class SumConverter {
     private final long minute;
 
     private long[] rows;
-    /** Whether the budget has refused a series. It is asked only once for a push. */
+    /** Whether the state budget has rejected a series. After that, the budget is not asked again during this push. */
     private boolean stateFull;
     /** The latest time of a delta that was lost; 0 if there is none. */
     private long lostUntil;
 
-    /** Starts a push. {@code minute} is never negative and never decreases. */
+    /** Creates the converter for one push. {@code minute} is never negative and never decreases. */
     SumConverter(
             InstanceState state,
             Push push,
@@ -119,7 +119,8 @@ final class SumConverter {
             rows[row + SeriesTable.FLAGS] |= point.isBaseline() ? SeriesTable.HAS_BASELINE : 0;
             begin(row, point);
         } else if (rows[row + SeriesTable.SEQUENCE_START] + PushTimes.NANOS_PER_MS >= times.time()) {
-            // The backend has rejected the points from the future, so the new sequence keeps their total.
+            // The clock has stepped back, and the backend has rejected the points from the future, so the new sequence
+            // carries their total over.
             restart = SequenceRestart.CLOCK_BACK;
             begin(row, point);
         }
@@ -144,7 +145,7 @@ final class SumConverter {
         if (Long.compareUnsigned(start, last) < 0) {
             return SequenceRestart.OVERLAP;
         }
-        // A client may leave out a series for as long as its delta is 0.
+        // A client may omit a series for as long as its delta is 0.
         boolean unchangedSinceLast = Long.compareUnsigned(last, table.unbrokenSince) >= 0 && followsPreviousPush(point);
         if (start != last && !unchangedSinceLast) {
             return SequenceRestart.GAP;
@@ -155,7 +156,10 @@ final class SumConverter {
         return overflows ? SequenceRestart.OVERFLOW : null;
     }
 
-    /** Begins a sequence. It gets a zero, because Prometheus does not count the first value of a series as an increase. */
+    /**
+     * Begins a sequence with a zero point, because Prometheus does not count the first value of a series as an
+     * increase.
+     */
     private void begin(int row, PushedPoint point) {
         long start = times.sequenceStart(point);
         rows[row + SeriesTable.SEQUENCE_START] = start;

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
-/** {@code otel.exporter.otlp.metrics.temporality.preference}. */
+/** The values of {@code otel.exporter.otlp.metrics.temporality.preference}. */
 public enum Temporality {
     /** Delta sums become cumulative. */
     CUMULATIVE,

@@ -13,12 +13,13 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each push its timestamp: the time of its reception, but later than all points that were exported for its client
- * instance id. Thread-safe.
+ * Assigns each push its timestamp. This is the time at which the push was received, moved forward if necessary so that
+ * it is later than all points already exported for the same client instance id. Thread-safe.
  *
- * <p>That must also hold if the id has no state, because its instance has terminated, has expired or did not fit in the
- * budget. So the latest timestamps are kept in a table of fixed size, indexed by a hash of the id. If two ids share a
- * slot, a zero point moves closer to its push, or a timestamp moves by a few milliseconds.
+ * <p>That order must also hold for an id without state, whose instance has terminated, has expired or did not fit in
+ * the state budget. The latest timestamps are therefore kept in a fixed-size table indexed by a hash of the id. If two
+ * ids share a slot, the only effect is that a zero point moves closer to its push, or that a timestamp moves by a few
+ * milliseconds.
  */
 public final class Timestamps {
     /** The start of a sequence, its zero and its first value each take a millisecond. */
@@ -27,7 +28,10 @@ public final class Timestamps {
     /** Limits how far a flood of pushes can move timestamps into the future. */
     static final long MAX_AHEAD_MS = 10_000;
 
-    /** The ids that share a slot with a flood can each move it a few milliseconds beyond {@link #MAX_AHEAD_MS}. */
+    /**
+     * Each id that shares a slot with a flooding client can move the slot a few milliseconds beyond
+     * {@link #MAX_AHEAD_MS}.
+     */
     private static final long MAX_FLOODED_MS = MAX_AHEAD_MS + 100;
 
     private static final int SLOT_BITS = 14;
@@ -61,7 +65,7 @@ public final class Timestamps {
         long hash = instance.idMostSignificantBits() * upperFactor + instance.idLeastSignificantBits() * lowerFactor;
         int slot = (int) (hash >>> (Long.SIZE - SLOT_BITS));
         long now = clock.nowMillis();
-        // Only a step back of the host's clock can leave a time this far ahead.
+        // A timestamp can only be this far ahead if the host's clock has stepped back.
         long taken = latest[slot] - now > MAX_FLOODED_MS ? 0 : latest[slot];
         long own = instance.previousPush().exportedEpochMillis();
         boolean floodIsOfAnotherId = own != 0 && own <= now;

@@ -8,14 +8,18 @@ import com.github.luben.zstd.util.Native;
 import dev.clienttelemetry.core.message.Causes;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that zstd works. Clients prefer it for pushes, also if no application uses it, so its failure can be new to a host. */
+/**
+ * Checks that the zstd library can be loaded. Clients prefer zstd for pushes even if no application uses it for
+ * records, so the plugin may be the first to need it on a host.
+ */
 public final class ZstdLibrary {
     private ZstdLibrary() {}
 
-    /** Loads the native library. Returns why that failed and what to do, or null if it works. Thread-safe. */
+    /** Loads the native library. Returns null on success, or otherwise the cause and the remedy. Thread-safe. */
     public static @Nullable String failure() {
         try {
-            // Unlike the initializer of a class, this can succeed later, so a failure here does not affect Kafka.
+            // Unlike a class initializer, this call can be repeated after a failure, so a failure here does not affect
+            // Kafka.
             Native.load();
             return null;
         } catch (RuntimeException | LinkageError e) {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * The cumulative application metrics at the end of an interval, by metric family. Any number of threads may iterate it
  * without locks or copies.
  *
- * <p>A slow reader does not keep outdated values in memory: it skips a series that was dropped meanwhile, and it reads
- * the newer value of a series if another interval has ended.
+ * <p>A slow scrape does not keep outdated values in memory. It skips any series that has been dropped in the meantime,
+ * and sees a series' newer value if another interval has ended.
  */
 public interface ApplicationSnapshot {
     /** Returns each family once. */
@@ -28,10 +28,10 @@ public interface ApplicationSnapshot {
     }
 
     /**
-     * The series of all applications that have one name.
+     * The series that share a metric name, across all applications.
      *
-     * @param name ASCII letters and digits, separated by single dots. It collides with no other family, also after a
-     *     format of Prometheus adds or removes its suffixes
+     * @param name ASCII letters and digits, separated by single dots. It collides with no other family, even after a
+     *     Prometheus exposition format adds or removes its suffixes
      * @param kind the type of all points
      * @param points each combination of resource and attributes once; may be empty
      */

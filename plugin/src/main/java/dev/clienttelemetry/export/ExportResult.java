@@ -21,37 +21,39 @@ public record ExportResult(
         Outcome outcome, String errorType, String detail, long retryAfterNanos, long rejectedPoints) {
     /** What a result means for the content of its request. */
     public enum Outcome {
-        /** The backend accepted it, except for {@link ExportResult#rejectedPoints}. */
+        /** The backend accepted the request, except for {@link ExportResult#rejectedPoints}. */
         ACCEPTED,
-        /** The endpoint cannot be reached or cannot accept it now. To be retried later. */
+        /** The endpoint is unreachable or temporarily unavailable. The request is retried later. */
         RETRY,
-        /** No answer in time, possibly because of the content. To be retried later. */
+        /** There was no response in time, possibly because of the content. The request is retried later. */
         TIMEOUT,
-        /** The endpoint closed a connection that was kept from an earlier request. To be retried at once. */
+        /** The endpoint closed a connection that was reused from an earlier request. The request is retried at once. */
         STALE_CONNECTION,
-        /** The backend will never take this content. */
+        /** The backend permanently rejects this content. */
         CONTENT_REFUSED,
-        /** The backend will never take a request of this size. */
+        /** The backend permanently rejects requests of this size. */
         TOO_LARGE,
-        /** The backend will never take this push, because it is too large. */
+        /** The backend permanently rejects this push because it is too large. */
         RECORD_TOO_LARGE,
-        /** The backend has reached a limit, possibly because of the content. To be retried like a timeout. */
+        /**
+         * The backend has reached a limit, possibly because of the content. The request is retried as after a timeout.
+         */
         OVER_LIMIT,
-        /** The endpoint refuses any content: credentials, address or protocol are wrong. */
+        /** The endpoint rejects every request, because the credentials, the address or the protocol are wrong. */
         ENDPOINT_REFUSES,
-        /** Cancelled, because the plugin stops. */
+        /** The request was cancelled because the plugin is shutting down. */
         CANCELLED
     }
 
-    /** The endpoint asked for no pause. */
+    /** The value of {@link #retryAfterNanos} if the endpoint did not ask for a delay. */
     public static final long NO_RETRY_AFTER = -1;
 
-    /** The {@code error.type} of an answer with a success status and a body that is not an OTLP response. */
+    /** The {@code error.type} of a response with a success status and a body that is not an OTLP response. */
     public static final String INVALID_RESPONSE = "invalid_response";
 
     /**
-     * The longest pause that an endpoint gets if it asks for one: the default push interval. An endpoint that asks for
-     * an hour may recover in a minute, and a request every five minutes costs it little.
+     * The longest delay that an endpoint can request, which equals the default push interval. An endpoint that asks for
+     * an hour may recover within a minute, and one request every five minutes is little load.
      */
     public static final long MAX_RETRY_AFTER_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -68,7 +70,7 @@ public record ExportResult(
         }
     }
 
-    /** Returns a result that asks for no pause. */
+    /** Returns a result without a retry delay. */
     public static ExportResult of(Outcome outcome, String errorType, String detail) {
         return new ExportResult(outcome, errorType, detail, NO_RETRY_AFTER, 0);
     }
@@ -83,12 +85,12 @@ public record ExportResult(
         return new ExportResult(Outcome.ACCEPTED, "", message, NO_RETRY_AFTER, rejectedPoints);
     }
 
-    /** Returns the same result with another detail. */
+    /** Returns a copy of this result with a different detail. */
     public ExportResult withDetail(String other) {
         return new ExportResult(outcome, errorType, other, retryAfterNanos, rejectedPoints);
     }
 
-    /** Returns the same result with another outcome and an addition to the detail. */
+    /** Returns a copy of this result with a different outcome and with text appended to the detail. */
     public ExportResult withOutcome(Outcome other, String addition) {
         return new ExportResult(other, errorType, detail + addition, retryAfterNanos, rejectedPoints);
     }

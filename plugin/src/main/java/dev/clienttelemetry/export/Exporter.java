@@ -38,10 +38,10 @@ public interface Exporter extends AutoCloseable {
     boolean accepts(ExportItem.Kind kind);
 
     /**
-     * Sends a batch once, without retrying. Returns at once.
+     * Sends a batch once, without retrying. Does not block.
      *
      * @param batch readable until the result is reported
-     * @param onResult to be called once, on any thread; it does not block
+     * @param onResult must be called exactly once, on any thread; it does not block
      */
     void export(Batch batch, Consumer<ExportResult> onResult);
 
@@ -49,8 +49,8 @@ public interface Exporter extends AutoCloseable {
     Reachability reachability();
 
     /**
-     * Announces the last batches. An exporter that cannot deliver them cancels all requests from now on, so that closing
-     * does not wait for it. Takes at most half a second.
+     * Signals that the remaining batches are the last ones. An exporter that cannot deliver them cancels all requests
+     * from now on, so that shutdown does not wait for it. Takes at most half a second.
      */
     default void prepareClose() {}
 

@@ -11,24 +11,24 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Tracks from the results whether an exporter's backend processes requests, and logs each change with the endpoint
- * and the cause. Thread-safe.
+ * Tracks whether an exporter's backend is processing requests, based on their results, and logs each change with the
+ * endpoint and the cause. Thread-safe.
  */
 public final class Reachability {
-    /** The state of the backend, by the latest answers. */
+    /** The state of the backend according to the latest responses. */
     public enum State {
-        /** No request was answered yet. */
+        /** No request has completed yet. */
         UNKNOWN,
-        /** The backend accepts requests, or refuses only the content of some. */
+        /** The backend accepts requests, or rejects some only because of their content. */
         REACHABLE,
-        /** The backend cannot be connected to, does not answer in time, or answers every request with an error. */
+        /** The backend cannot be connected to, does not respond in time, or returns an error for every request. */
         UNREACHABLE
     }
 
     private static final String NEVER_ACCEPTED =
             "; the endpoint has never accepted anything, not even the plugin's own metrics: check its host, port and path";
 
-    /** Longer than any pause between two attempts: a push that failed that long ago is not retried any more. */
+    /** A push that failed this long ago is no longer being retried, because no back-off lasts this long. */
     private static final long PUSH_GIVEN_UP_NANOS = TimeUnit.MINUTES.toNanos(6);
 
     /** Shorter failures are normal, for example while the leader of a partition moves. */
@@ -79,13 +79,16 @@ public final class Reachability {
         return state;
     }
 
-    /** Returns whether the backend is known to be down: it is unreachable for five seconds, or because of a timeout. */
+    /**
+     * Returns whether the backend is known to be down, because it has been unreachable for five seconds or a request
+     * has timed out.
+     */
     public synchronized boolean isDown() {
         return state == State.UNREACHABLE
                 && (timedOut || nanoClock.getAsLong() - unreachableSinceNanos >= DOWN_AFTER_NANOS);
     }
 
-    /** Returns how many requests the backend has accepted, or refused because of their content. */
+    /** Returns how many requests the backend has accepted, or rejected because of their content. */
     public long processed() {
         return processed;
     }
@@ -95,8 +98,8 @@ public final class Reachability {
      *
      * @param processedBefore {@link #processed} when the request was sent. If other requests were processed since then,
      *     a failure does not show that the backend is unreachable
-     * @param ownMetrics whether the request had the plugin's own metrics. They are small: if they are accepted while
-     *     pushes fail, the backend still counts as unreachable
+     * @param ownMetrics whether the request contained the plugin's own metrics. Such requests are small, so if they are
+     *     accepted while pushes fail, the backend still counts as unreachable
      */
     public synchronized void answered(ExportResult result, long processedBefore, boolean ownMetrics) {
         switch (result.outcome()) {
@@ -105,7 +108,7 @@ public final class Reachability {
                 everAccepted |= result.outcome() == ExportResult.Outcome.ACCEPTED;
                 refusesOwnMetrics = !everAccepted && (refusesOwnMetrics || ownMetrics);
                 if (refusesOwnMetrics) {
-                    // Some backends answer a wrong path as if the content were malformed.
+                    // Some backends respond to a wrong path as if the content were malformed.
                     unreachable(result.withOutcome(ExportResult.Outcome.ENDPOINT_REFUSES, NEVER_ACCEPTED));
                 } else if (!ownMetrics
                         || !pushesFail
@@ -123,7 +126,7 @@ public final class Reachability {
                 }
             }
             case STALE_CONNECTION, CANCELLED -> {
-                // Not an answer of the backend.
+                // These outcomes say nothing about the backend.
             }
         }
     }
@@ -156,8 +159,8 @@ public final class Reachability {
     }
 
     /**
-     * During one outage, requests fail in many ways: connections break, then they are refused, then the host is
-     * unknown.
+     * Groups failures for the log. During a single outage, requests fail in many ways: first connections break, then
+     * they are refused, and then the host is unknown.
      */
     private static String kind(ExportResult result) {
         String errorType = result.errorType();
@@ -172,7 +175,7 @@ public final class Reachability {
     }
 
     /**
-     * Logs the current state if its last change was suppressed and may be logged now. To be called about once a second.
+     * Logs the current state if its last change was suppressed and may be logged now. Call this about once a second.
      */
     public void tick() {
         stateLog.tick();

@@ -20,11 +20,11 @@ import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client instance (KIP-714): the identity under which a client pushes from its start to its end. Thread-safe.
- * Instances are compared by object identity: an instance that pushes again after it ended is another object.
+ * Represents one client instance (KIP-714), the identity under which a client pushes throughout its lifetime. Objects
+ * are compared by identity, so an instance that pushes again after it has ended gets a new object. Thread-safe.
  *
- * <p>The stages {@linkplain #keep keep} their state of an instance here, so that all of it is counted in the budget and
- * ends with the instance.
+ * <p>The stages of the pipeline {@linkplain #keep keep} their per-instance state here, so that all of it is charged to
+ * the state budget and is released with the instance.
  */
 public final class ClientInstance {
     /** The default of {@code interval.ms}, assumed until an interval is known. */
@@ -32,12 +32,14 @@ public final class ClientInstance {
 
     private static final long MIN_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** This object, its previous push, its list of states, its id and its entry in the table. */
+    /** The heap size of this object, its previous push, its list of states, its id and its entry in the table. */
     private static final int INSTANCE_BYTES = 336;
 
     private static final int KEPT_BYTES = 32;
 
-    /** Reserved until the application is named, so that a full budget cannot refuse the name. */
+    /**
+     * The memory reserved for the application name until it is known, so that the name fits even if the budget is full.
+     */
     private static final long MAX_NAME_BYTES = HeapSize.of("x".repeat(ApplicationRules.MAX_NAME_LENGTH));
 
     private static final AtomicLongFieldUpdater<ClientInstance> LAST_PUSH =
@@ -54,16 +56,16 @@ public final class ClientInstance {
     private volatile boolean applicationHidden;
 
     /**
-     * The time of the latest push in nanoseconds since the table was created, or its bitwise complement after the
-     * instance ended. One field for both, so that an instance that just pushed cannot be ended because it was silent
-     * before.
+     * The time of the latest push in nanoseconds since the table was created, or its bitwise complement once the
+     * instance has ended. Both share one field, so that expiry cannot race with a push and end an instance that has
+     * just pushed.
      */
     private volatile long lastPush;
 
     private volatile boolean terminated;
     private volatile boolean lastPushDropped;
     private volatile int unconverted;
-    // Milliseconds are ints, because there may be a million instances.
+    // The intervals are ints to save memory, because there may be a million instances.
     private volatile int latestIntervalMs;
     private volatile int previousIntervalMs;
 
@@ -104,27 +106,30 @@ public final class ClientInstance {
         return client;
     }
 
-    /** Returns the owner of its first push. It stays if the client's address changes, so that pushes stay in order. */
+    /**
+     * Returns the owner of the instance's first push. The owner does not change with the client's address, so that
+     * pushes stay in order.
+     */
     public Owner owner() {
         return owner;
     }
 
-    /** Returns what is remembered of its previous push. */
+    /** Returns what is remembered about the instance's previous push. */
     public PreviousPush previousPush() {
         return previousPush;
     }
 
-    /** Returns the value of {@code client_application}. It is known after the first push with points was read. */
+    /** Returns the value of {@code client_application}, or null until the first push with points has been read. */
     public @Nullable String application() {
         return application;
     }
 
-    /** Returns whether only the topic's headers may have the name of its application in clear text. */
+    /** Returns whether the application name must be hashed everywhere except in the telemetry topic's headers. */
     public boolean isApplicationHidden() {
         return applicationHidden;
     }
 
-    /** Names the instance's application. Only the first call has an effect. */
+    /** Sets the instance's application name. Only the first call has an effect. */
     public synchronized void nameApplication(String name, boolean hidden) {
         if (application == null) {
             applicationHidden = hidden;
@@ -135,7 +140,10 @@ public final class ClientInstance {
         }
     }
 
-    /** Returns whether the instance can keep state. It cannot if it was refused, evicted or released, or has expired. */
+    /**
+     * Returns whether the instance can keep state. It cannot once it has been rejected, evicted or released, or has
+     * expired.
+     */
     public synchronized boolean hasState() {
         return lease != null;
     }
@@ -147,11 +155,12 @@ public final class ClientInstance {
     }
 
     /**
-     * Keeps state, in place of other state of the same class. Call it again before the state grows, and after it shrinks.
+     * Stores state, replacing any state of the same class. Call this again before the state grows, and after it
+     * shrinks.
      *
      * @param state must not be referenced elsewhere between pushes, because any thread may evict it
      * @param bytes the heap that the state retains
-     * @return false if the budget refuses it; nothing has changed then
+     * @return false if the state budget has no room, in which case nothing changes
      */
     public synchronized boolean keep(Object state, long bytes) {
         int index = indexOf(state.getClass());
@@ -185,7 +194,7 @@ public final class ClientInstance {
         return -1;
     }
 
-    /** Reserves the memory of a new instance; returns false if the budget refuses it. */
+    /** Reserves the memory for a new instance, and returns false if the state budget has no room for it. */
     synchronized boolean lease(StateBudget budget, Runnable evict) {
         lease = budget.leaseForInstance(owner, INSTANCE_BYTES + MAX_NAME_BYTES + HeapSize.of(client), evict);
         if (lease != null) {
@@ -198,7 +207,7 @@ public final class ClientInstance {
         return lease != null && lease.isUnderPressure();
     }
 
-    /** Drops all state for good. */
+    /** Drops all state permanently. */
     synchronized void release() {
         if (lease != null) {
             lease.close();
@@ -214,20 +223,23 @@ public final class ClientInstance {
         }
     }
 
-    /** Returns whether the instance expired, was evicted, was refused, or sent its terminating push. */
+    /** Returns whether the instance has expired, has been evicted or rejected, or has sent its terminating push. */
     public boolean ended() {
         return lastPush < 0;
     }
 
     /**
-     * Returns whether it sent its terminating push. It has then {@linkplain #ended() ended}, but that push and earlier
-     * ones may not be converted yet.
+     * Returns whether the instance has sent its terminating push. If so, it has {@linkplain #ended() ended}, but that
+     * push and earlier ones may not have been converted yet.
      */
     public boolean terminated() {
         return terminated;
     }
 
-    /** Changes the number of its pushes that wait for a worker or are being converted. Its end waits for them. */
+    /**
+     * Adjusts the number of this instance's pushes that are waiting for a worker or being converted. The instance's end
+     * is not reported until they are done.
+     */
     public void addUnconverted(int pushes) {
         UNCONVERTED.addAndGet(this, pushes);
     }
@@ -236,7 +248,9 @@ public final class ClientInstance {
         return unconverted > 0;
     }
 
-    /** Records that its terminating push will not reach a worker, so that {@link ClientInstances#expire} reports its end. */
+    /**
+     * Records that the terminating push was dropped, so that {@link ClientInstances#expire} reports the instance's end.
+     */
     public void dropLastPush() {
         lastPushDropped = true;
     }
@@ -252,21 +266,23 @@ public final class ClientInstance {
     }
 
     /**
-     * Returns the push interval in nanoseconds: the one that the host reported with the latest push. If the host does
-     * not report it, the longer of the last two gaps between pushes, because a client sends its first push after half
-     * an interval to one and a half; five minutes before the second push.
+     * Returns the push interval in nanoseconds, as the host reported it with the latest push. If the host does not
+     * report it, the interval is estimated as the longer of the last two gaps between pushes, because a client sends
+     * its first push after 0.5 to 1.5 intervals. Before the second push, the estimate is five minutes.
      */
     public long pushIntervalNanos() {
         int known = Math.max(latestIntervalMs, previousIntervalMs);
         return known > 0 ? TimeUnit.MILLISECONDS.toNanos(known) : DEFAULT_INTERVAL_NANOS;
     }
 
-    /** Returns how long after its latest push it is remembered, in nanoseconds: MAX(60 s, 3 x push interval). */
+    /**
+     * Returns how long the instance is retained after its latest push, in nanoseconds: MAX(60 s, 3 x push interval).
+     */
     public long retentionNanos() {
         return Math.max(MIN_RETENTION_NANOS, 3 * pushIntervalNanos());
     }
 
-    /** Returns the silence after which the instance has missed a push, in nanoseconds: 1.5 push intervals. */
+    /** Returns the time without a push after which the instance is overdue, in nanoseconds: 1.5 push intervals. */
     public long overdueNanos() {
         return pushIntervalNanos() * 3 / 2;
     }
@@ -278,7 +294,7 @@ public final class ClientInstance {
      */
     boolean seen(Client client, int pushIntervalMs, long now) {
         long last = lastPush;
-        // Request threads read the clock before this call, so they may come in another order: the latest time counts.
+        // Request threads read the clock before this call and may arrive out of order, so the latest time is kept.
         while (last >= 0 && !LAST_PUSH.compareAndSet(this, last, Math.max(last, now))) {
             last = lastPush;
         }
@@ -290,7 +306,7 @@ public final class ClientInstance {
         }
         boolean reported = pushIntervalMs > 0;
         previousIntervalMs = reported ? pushIntervalMs : latestIntervalMs;
-        // 0 at the first push.
+        // The gap is 0 at the first push.
         latestIntervalMs = reported
                 ? pushIntervalMs
                 : (int) Math.min(TimeUnit.NANOSECONDS.toMillis(now - last), Integer.MAX_VALUE);
@@ -298,16 +314,16 @@ public final class ClientInstance {
     }
 
     /**
-     * Ends the instance if it did not push since its state was read.
+     * Ends the instance unless it has pushed since the caller read its state.
      *
-     * @param lastPush the time of its latest push as it was read
-     * @return whether this call ended it
+     * @param lastPush the time of the latest push that the caller read
+     * @return whether this call ended the instance
      */
     boolean endUnlessSeenSince(long lastPush) {
         return LAST_PUSH.compareAndSet(this, lastPush, ~lastPush);
     }
 
-    /** Records that its terminating push has come. Call it before {@link #end}. */
+    /** Records that the terminating push has arrived. Call this before {@link #end}. */
     void terminate() {
         terminated = true;
     }

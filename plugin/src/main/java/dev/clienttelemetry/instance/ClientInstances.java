@@ -18,11 +18,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the client instances that push, within the state budget. Thread-safe.
+ * Tracks the client instances that push, within the state budget. Thread-safe.
  *
- * <p>A push of a known instance costs a look-up and a compare-and-set on memory of that instance alone. If the budget
- * refuses a new instance, its push is converted as if it were its only one. Established instances therefore keep their
- * state, however many others push.
+ * <p>A push from a known instance costs one lookup and one compare-and-set on that instance. If the budget has no room
+ * for a new instance, each of its pushes is converted statelessly, as if it were the only one. Established instances
+ * therefore keep their state no matter how many other instances push.
  */
 public final class ClientInstances {
     private final StateBudget budget;
@@ -48,15 +48,16 @@ public final class ClientInstances {
     }
 
     /**
-     * Records an admitted push. Called on request threads; takes the budget's lock only for a new instance or a changed client.
+     * Records an admitted push. Called on request threads; takes the budget's lock only for a new instance or a changed
+     * client.
      *
      * @param idMost upper half of the client instance id
      * @param idLeast lower half of the client instance id
      * @param client the client as the host knows it
      * @param pushIntervalMs the push interval in milliseconds if the host reports it, else 0
      * @param last whether this is the instance's terminating push
-     * @return the instance that pushed; {@linkplain ClientInstance#ended() ended} after a terminating push, and if it
-     *     is not remembered
+     * @return the instance that pushed. It has {@linkplain ClientInstance#ended() ended} if the push was terminating,
+     *     or if the instance is not tracked
      */
     public ClientInstance pushed(long idMost, long idLeast, Client client, int pushIntervalMs, boolean last) {
         InstanceId id = new InstanceId(idMost, idLeast);
@@ -81,7 +82,9 @@ public final class ClientInstances {
         }
     }
 
-    /** Records a push of a known instance that was not admitted: refreshes the instance, or ends it. Creates no state. */
+    /**
+     * Records that a known instance's push was not admitted. This refreshes or ends the instance, but creates no state.
+     */
     public void notAdmitted(ClientInstance instance, int pushIntervalMs, boolean last) {
         if (instance.seen(instance.client(), pushIntervalMs, now()) && last) {
             instance.dropLastPush();
@@ -95,7 +98,7 @@ public final class ClientInstances {
         end(instance, InstanceEnd.TERMINATED);
     }
 
-    /** Returns the new instance, or the one that another thread added meanwhile. */
+    /** Adds an instance and returns it, or returns the one that another thread has added in the meantime. */
     private @Nullable ClientInstance add(InstanceId id, Client client, long now) {
         ClientInstance created = new ClientInstance(id.most(), id.least(), client, now);
         if (!created.lease(budget, () -> evict(created))) {
@@ -155,17 +158,17 @@ public final class ClientInstances {
     }
 
     /**
-     * Ends silent instances and drops their state; then lets the budget restore its reserve and log its losses. For one
-     * thread, about once a second.
+     * Ends the instances that have stopped pushing and drops their state. It then lets the budget restore its reserve
+     * and log its evictions. Call this from a single thread, about once a second.
      *
-     * @param ended called once for each instance that expired or whose terminating push was dropped, after its other
-     *     pushes are converted. Until then its state stays counted. Evicted instances are not reported, because they
-     *     still push
+     * @param ended called once for each instance that has expired or whose terminating push was dropped, after its
+     *     other pushes have been converted. Its state stays charged until then. Evicted instances are not reported,
+     *     because they are still pushing
      */
     public void expire(Consumer<ClientInstance> ended) {
         long now = now();
         for (ClientInstance instance : live.values()) {
-            // Read once: a push may change it at any time.
+            // Read this only once, because a push may change it at any time.
             long lastPush = instance.lastPushNanos();
             if (isExpired(instance, now - lastPush) && instance.endUnlessSeenSince(lastPush)) {
                 live.remove(idOf(instance), instance);
@@ -211,7 +214,8 @@ public final class ClientInstances {
     }
 
     /**
-     * Comparable, because clients choose their ids: colliding ones then cost the search of a tree instead of a list.
+     * A client instance id. Clients choose their ids, so it is comparable to let the map fall back to a tree search
+     * when hash codes collide.
      */
     private record InstanceId(long most, long least) implements Comparable<InstanceId> {
         @Override

@@ -11,9 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the time for exported points, from the wall clock of the broker or the gateway. Backends reject a timestamp
- * that a series already has, so after a small step back this clock runs at half speed until the wall clock has caught up.
- * It follows a step back of more than five minutes, because the earlier times were most likely wrong. Thread-safe.
+ * Provides the time for exported points, from the wall clock of the broker or the gateway. Backends reject a second
+ * point with the same timestamp, so when the wall clock steps back a little, this clock runs at half speed until the
+ * wall clock has caught up. If the wall clock steps back by more than five minutes, this clock follows it, because the
+ * earlier times were most likely wrong. Thread-safe.
  */
 public final class HostClock {
     private static final Logger LOG = LoggerFactory.getLogger(HostClock.class);

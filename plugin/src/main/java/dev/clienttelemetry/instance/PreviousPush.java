@@ -5,8 +5,8 @@
 package dev.clienttelemetry.instance;
 
 /**
- * Remembers what the conversion of a push needs to know about the earlier pushes of its client instance. Only the
- * instance's worker uses it, or the thread that ends the instance once all its pushes are converted.
+ * Remembers what the conversion of a push needs to know about the earlier pushes of its client instance. It is used
+ * only by the instance's worker, and by the thread that ends the instance after all its pushes have been converted.
  */
 public final class PreviousPush {
     private long hash;

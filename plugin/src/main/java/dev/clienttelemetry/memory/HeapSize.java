@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Estimates retained heap in bytes. The estimates are upper bounds on a JVM with compressed references. Thread-safe. */
 public final class HeapSize {
-    /** The string, the header of its array, and padding. */
+    /** The heap size of a String object, its array header and padding. */
     private static final int STRING_BYTES = 48;
 
     private static final int CLIENT_BYTES = 56;
@@ -19,15 +19,15 @@ public final class HeapSize {
     /** The header of an array, and padding. */
     private static final int ARRAY_BYTES = 24;
 
-    /** The size of G1's regions, which depends on the heap; 0 with any other collector. */
+    /** The size of a G1 region, which depends on the heap size, or 0 with any other collector. */
     private static final long REGION_BYTES = regionBytes();
 
     private HeapSize() {}
 
     /**
      * Returns the heap to charge for the elements of an array whose length a client can influence. G1, Kafka's default
-     * collector, never lets an array cross the end of a region unless the array has all its regions to itself. A large
-     * array is therefore charged its share of a region, or whole regions, which can be twice its size.
+     * collector, never lets an array cross the end of a region unless the array occupies those regions exclusively. A
+     * large array is therefore charged its share of a region, or whole regions, which can be twice its size.
      *
      * @param bytes the size of all elements, at least 0
      * @return at least {@code bytes}, and exactly that for an array below a sixteenth of a region
@@ -44,7 +44,10 @@ public final class HeapSize {
         return REGION_BYTES / arraysPerRegion;
     }
 
-    /** Returns the size of a string. One character that is not Latin-1 makes all of them take two bytes. */
+    /**
+     * Returns the heap size of a string. It assumes two bytes per character, because a single character outside Latin-1
+     * makes the JVM store the whole string that way.
+     */
     public static long of(@Nullable String text) {
         return text == null ? 0 : STRING_BYTES + ofArray(2L * text.length());
     }
@@ -69,7 +72,7 @@ public final class HeapSize {
                     ? Long.parseLong(jvm.getVMOption("G1HeapRegionSize").getValue())
                     : 0;
         } catch (RuntimeException | LinkageError unavailable) {
-            // The JVM is not HotSpot, or lacks the module jdk.management.
+            // The JVM is not HotSpot, or lacks the jdk.management module.
             return 0;
         }
     }

@@ -9,8 +9,9 @@ import dev.clienttelemetry.core.message.Quoted;
 import java.util.Objects;
 
 /**
- * Identifies who is charged for memory and time: a principal. Without authentication all clients have the same principal, so
- * each of their hosts is an owner. Comparable, so that colliding hash codes cost the search of a tree.
+ * Identifies who is charged for memory and processing time, which is normally a principal. Unauthenticated clients all
+ * have the same principal, so each of their addresses is a separate owner. It is comparable so that {@code HashMap} can
+ * fall back to a tree search when hash codes collide.
  *
  * @param principal type and name, for example {@code User:alice}
  * @param address the host of an unauthenticated client; empty if the client is authenticated or its host is unknown

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * Counts what each owner holds of a resource, and finds the owner that must give way if the resource is full. Each call
- * takes logarithmic time. An owner that holds nothing takes no memory. Not thread-safe.
+ * Tracks how much of a resource each owner holds, and finds the owner to evict from when the resource is exhausted.
+ * Each call takes logarithmic time. An owner that holds nothing takes no memory. Not thread-safe.
  */
 public final class Shares {
     private static final Comparator<Account> BY_AMOUNT =
@@ -24,7 +24,7 @@ public final class Shares {
     private final TreeSet<Account> anonymous = new TreeSet<>(BY_AMOUNT);
     private long anonymousAmount;
 
-    /** Adds to what an owner holds; a negative amount releases. */
+    /** Adds to the amount that an owner holds. A negative amount releases that much. */
     public void add(Owner owner, long amount) {
         TreeSet<Account> ranking = owner.isAnonymous() ? anonymous : authenticated;
         anonymousAmount += owner.isAnonymous() ? amount : 0;
@@ -46,8 +46,8 @@ public final class Shares {
     }
 
     /**
-     * Returns the principal that holds the most; if that is the anonymous one, its address that holds the most. Such an
-     * owner has at least its equal share of the total. There must be an owner that holds something.
+     * Returns the principal that holds the most or, if that is the anonymous principal, the address that holds the
+     * most. That owner holds at least its fair share of the total. At least one owner must hold something.
      */
     public Owner largest() {
         boolean anonymousHoldsMost = authenticated.isEmpty()
@@ -55,12 +55,12 @@ public final class Shares {
         return (anonymousHoldsMost ? anonymous : authenticated).last().owner();
     }
 
-    /** Returns what all owners with the principal of the given owner hold. */
+    /** Returns the total held by all owners that have the same principal as the given owner. */
     long heldByPrincipal(Owner owner) {
         return owner.isAnonymous() ? anonymousAmount : held(owner);
     }
 
-    /** Returns the owner that holds the most among those with the principal of the given owner. */
+    /** Returns the largest of the owners that have the same principal as the given owner. */
     Owner largestOfPrincipal(Owner owner) {
         return owner.isAnonymous() && !anonymous.isEmpty() ? anonymous.last().owner() : owner;
     }

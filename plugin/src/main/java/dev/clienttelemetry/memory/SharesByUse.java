@@ -5,20 +5,20 @@
 package dev.clienttelemetry.memory;
 
 /**
- * Counts the memory that each owner holds for each {@link Use}, and chooses what is evicted if the memory is full. Each
+ * Tracks the memory that each owner holds for each {@link Use}, and chooses what to evict when memory is full. Each
  * call takes logarithmic time. Not thread-safe.
  *
- * <p>The principal that holds the most is evicted first. Its application metrics are protected unless they use more
- * memory than all its client instances together. For the anonymous principal, that comparison uses the application metrics of
- * one address. An address that was merely the first to push for a shared application is therefore not evicted, but a
- * flood of series is.
+ * <p>Eviction starts with the principal that holds the most. Its application metrics are protected unless they use more
+ * memory than all its client instances together. For the anonymous principal, the application metrics of a single
+ * address are compared. As a result, an address that was merely the first to push for a shared application is not
+ * evicted, but an address that floods the broker with series is.
  */
 public final class SharesByUse {
     private final Shares total = new Shares();
     private final Shares instances = new Shares();
     private final Shares applications = new Shares();
 
-    /** The owner that is evicted next, and the use for which it holds too much. */
+    /** The owner to evict from next, and the kind of state to evict. */
     public record Victim(Owner owner, Use use) {}
 
     /** Adds bytes to what an owner holds; a negative amount releases them. */
@@ -27,7 +27,7 @@ public final class SharesByUse {
         of(use).add(owner, bytes);
     }
 
-    /** Returns what is evicted next. There must be an owner that holds something. */
+    /** Returns what to evict next. At least one owner must hold something. */
     public Victim victim() {
         Owner largest = total.largest();
         Owner ofApplications = applications.largestOfPrincipal(largest);
@@ -37,7 +37,7 @@ public final class SharesByUse {
     }
 
     /**
-     * Returns whether an owner may get more memory although that causes an eviction.
+     * Returns whether an owner is entitled to more memory even though granting it causes an eviction.
      *
      * @param capacity the bytes that all principals share
      */
@@ -69,8 +69,8 @@ public final class SharesByUse {
     }
 
     /**
-     * Fair shares are tiny if there are many small owners, so an amount far below the largest one is fair too. The factor
-     * of two keeps two large owners from evicting each other in turn.
+     * Returns whether an amount is fair. Fair shares are tiny if there are many small owners, so an amount far below
+     * the largest owner's is also accepted. The factor of two keeps two large owners from evicting each other in turn.
      */
     private static boolean isFair(long amount, long share, long largest) {
         return amount - share <= Math.max(0, (largest - share) / 2);

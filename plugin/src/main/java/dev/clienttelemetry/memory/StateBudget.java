@@ -20,18 +20,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the state that the plugin keeps because of clients, in bytes, and shares it fairly. Every piece of state holds
- * a {@link Lease}. Thread-safe; no code of a caller runs under its lock.
+ * Limits the bytes of state that the plugin keeps on behalf of clients, and shares them fairly among owners. Every
+ * piece of state holds a {@link Lease}. Thread-safe; callers' code never runs under the budget's lock.
  *
- * <p>Any owner may use the first 7/8 of the budget. The last eighth is a reserve for owners that are entitled to
- * memory that is in use. They get their state at once, and {@link #reclaim} then restores the reserve. {@link SharesByUse}
- * decides who is entitled and what is evicted.
+ * <p>Any owner may use the first 7/8 of the budget. The last eighth is a reserve for owners that are entitled to memory
+ * that others currently hold. Such an owner gets its lease immediately, and {@link #reclaim} later restores the reserve
+ * by eviction. {@link SharesByUse} decides who is entitled and what is evicted.
  */
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
-    /** A lease and its eviction callback. */
+    /** The heap size of a lease and its eviction callback. */
     private static final int LEASE_BYTES = 80;
-    /** An account, its owner without the strings, its entry in the map, and its entries in three {@link Shares}. */
+    /**
+     * The heap size of an account, its owner (without the strings), its map entry, and its entries in three
+     * {@link Shares}.
+     */
     private static final int ACCOUNT_BYTES = 416;
 
     private final long maxBytes;
@@ -77,7 +80,7 @@ public final class StateBudget {
      * Creates an unused budget.
      *
      * @param maxBytes {@code client.telemetry.state.max.bytes}
-     * @param metrics shows the usage and counts losses
+     * @param metrics publishes the usage, and counts rejections and evictions
      * @param nanoClock a monotonic clock in nanoseconds
      */
     public StateBudget(long maxBytes, TelemetryMetrics metrics, LongSupplier nanoClock) {
@@ -97,19 +100,20 @@ public final class StateBudget {
     }
 
     /**
-     * Reserves memory for a new application or series, or counts a refusal and returns null.
+     * Reserves memory for a new application or series. If there is no room, counts the rejection and returns null.
      *
      * @param owner the owner that is charged
      * @param bytes the heap that the state retains
-     * @param evict drops all references to the state. {@link #reclaim} calls it at most once, after it closed the lease
+     * @param evict drops all references to the state. {@link #reclaim} calls it at most once, after closing the lease
      */
     public @Nullable Lease leaseForApplication(Owner owner, long bytes, Runnable evict) {
         return lease(owner, Use.APPLICATIONS, bytes, evict, workerLimit);
     }
 
     /**
-     * Like {@link #leaseForApplication}, for a new client instance. A request thread cannot {@link #reclaim} first, so it
-     * may use the last quarter of the reserve, and is not rejected because a worker has just filled the rest.
+     * Reserves memory for a new client instance, like {@link #leaseForApplication}. A request thread cannot call
+     * {@link #reclaim} first, so it may also use the last quarter of the reserve. That way it is not rejected just
+     * because a worker has filled the rest.
      */
     public @Nullable Lease leaseForInstance(Owner owner, long bytes, Runnable evict) {
         return lease(owner, Use.INSTANCES, bytes, evict, maxBytes);
@@ -158,7 +162,10 @@ public final class StateBudget {
         }
     }
 
-    /** Logs who lost state since the last call, at most once a minute. Call it about once a second. */
+    /**
+     * Logs which owner's state has been rejected or evicted since the last call, at most once a minute. Call this about
+     * once a second.
+     */
     public void logLosses() {
         String message;
         synchronized (lock) {
@@ -181,7 +188,7 @@ public final class StateBudget {
         long after = bytes() + more;
         boolean fits = after <= sharedBytes
                 || (after <= entitledLimit && shares.isEntitled(account.owner, account.use, more, sharedBytes));
-        // The bound on one lease keeps a single client instance from taking all of its owner's memory.
+        // Limiting the size of a lease keeps a single client instance from taking all of its owner's memory.
         if (more > 0 && (!fits || leaseBytes > reserveBytes)) {
             countLoss(account, StateDropReason.REFUSED);
             return false;
@@ -223,16 +230,19 @@ public final class StateBudget {
             this.evict = evict;
         }
 
-        /** Returns the owner. All its leases for one use share the object, so a reference to it retains no further memory. */
+        /**
+         * Returns the owner. All of an owner's leases for one use share this object, so a reference to it retains no
+         * extra memory.
+         */
         public Owner owner() {
             return owner;
         }
 
         /**
-         * Changes the size, to at most 1/8 of the budget.
+         * Resizes the lease, to at most 1/8 of the budget.
          *
          * @param more bytes to add; negative to release bytes
-         * @return false if the growth is refused or the lease is closed
+         * @return false if the growth is rejected or the lease is closed
          */
         public boolean grow(long more) {
             synchronized (lock) {
@@ -245,8 +255,9 @@ public final class StateBudget {
         }
 
         /**
-         * Returns whether the state should expire early: 3/4 of the budget are in use, so that refusals are near, and the
-         * owner uses more than half of its share. A flood therefore changes nothing for small owners.
+         * Returns whether the state should expire early. That is the case if 3/4 of the budget is in use, so that
+         * rejections are imminent, and the owner uses more than half of its fair share. A flood therefore does not
+         * affect small owners.
          */
         public boolean isUnderPressure() {
             synchronized (lock) {

@@ -1,5 +1,5 @@
 /**
- * The budget for the state that the plugin keeps because of clients, and the owners between which state, buffer and
- * time are shared. May use {@code metrics}.
+ * Contains the budget for the state that the plugin keeps on behalf of clients, and the owners among which state,
+ * buffer space and processing time are shared. May use {@code metrics}.
  */
 package dev.clienttelemetry.memory;

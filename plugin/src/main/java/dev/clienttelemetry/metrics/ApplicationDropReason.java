@@ -6,9 +6,9 @@ package dev.clienttelemetry.metrics;
 
 /** Why a data point of a push was left out of its application's metrics. */
 public enum ApplicationDropReason {
-    /** The name and the kept attributes are longer than 1,024 characters together. */
+    /** The metric name and the kept attributes together are longer than 1,024 characters. */
     TOO_LONG,
-    /** A gauge that is NaN, infinite or without a value: no measurement. */
+    /** A gauge that has no measurement, because its value is NaN, infinite or missing. */
     NAN_GAUGE,
     /** A NaN, infinite or missing delta. */
     NON_FINITE,
@@ -16,7 +16,7 @@ public enum ApplicationDropReason {
     NEGATIVE_DELTA,
     /** A value beyond the range of a 64-bit integer. */
     OUT_OF_RANGE,
-    /** A sum that is not of delta temporality. */
+    /** A sum that does not have delta temporality. */
     NOT_DELTA,
     /** A first delta that covers more than a day. */
     BASELINE,
@@ -24,6 +24,6 @@ public enum ApplicationDropReason {
     OTHER_KIND,
     /** A new series beyond {@code client.telemetry.applications.series.max}. */
     SERIES_LIMIT,
-    /** A new series or application that the state budget refused. */
+    /** A new series or application that does not fit in the state budget. */
     STATE_FULL
 }

@@ -13,13 +13,13 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.KafkaMetric;
 
 /**
- * Provides those of KIP-714's metrics that only the broker can count, from its own {@code client-metrics} group (Kafka
- * 3.8 and later). Without that group they are absent. Thread-safe; its methods take constant time, because the broker
- * calls them on network threads.
+ * Provides the KIP-714 metrics that only the broker can count, by reading the broker's {@code client-metrics} metric
+ * group (Kafka 3.8 and later). Without that group, these metrics are absent. Thread-safe; the methods take constant
+ * time, because the broker calls them on network threads.
  *
- * <p>The broker counts throttled requests for each client instance in a metric of its own, which it removes when the
- * client disconnects (4.0 and later) or expires. KIP-714 wants a total since start, so the last value of a removed
- * metric stays in the sum.
+ * <p>The broker counts throttled requests in a separate metric for each client instance, and removes that metric when
+ * the client disconnects (4.0 and later) or expires. KIP-714 specifies a total since startup, so the last value of a
+ * removed metric stays in the sum.
  */
 public final class BrokerClientMetrics {
     private static final String GROUP = "client-metrics";
@@ -36,9 +36,9 @@ public final class BrokerClientMetrics {
     private volatile boolean hasGroup;
 
     /**
-     * Must be called before the pipeline starts to export {@code metrics}.
+     * Registers the instruments. It must be called before the pipeline starts to export {@code metrics}.
      *
-     * @param zstdWorks if false, refused pushes are not logged, because the log has their cause already
+     * @param zstdWorks if false, rejected pushes are not logged, because their cause has already been logged
      */
     public BrokerClientMetrics(TelemetryMetrics metrics, Redaction redaction, boolean zstdWorks) {
         this.metrics = metrics;
@@ -66,7 +66,7 @@ public final class BrokerClientMetrics {
                 metrics.provide(Instrument.UNKNOWN_SUBSCRIPTIONS, () -> value(metric));
             case THROTTLES -> throttles.put(name, metric);
             default -> {
-                // The group's rates, and metrics that the plugin counts itself.
+                // Ignore the group's rates, and the metrics that the plugin counts itself.
             }
         }
     }
@@ -88,14 +88,14 @@ public final class BrokerClientMetrics {
                 }
             }
             default -> {
-                // The group's rates, and metrics that the plugin counts itself.
+                // Ignore the group's rates, and the metrics that the plugin counts itself.
             }
         }
     }
 
     /**
-     * Returns the sum. A metric that is removed at the same time may be missed, but is never counted twice, because the
-     * removed ones are read first. The sum never falls.
+     * Returns the total number of throttled requests, which never decreases. A metric that is being removed
+     * concurrently may be missed, but it is never counted twice, because the removed total is read first.
      */
     private long throttled() {
         long total = removedThrottles.sum();

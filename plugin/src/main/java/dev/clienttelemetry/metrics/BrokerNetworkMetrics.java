@@ -25,8 +25,8 @@ import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports the broker's evidence of clients that do not push: connections by software, request counts and refused pushes. They go
- * to OpenTelemetry only, because Kafka has them in JMX. Thread-safe.
+ * Exports what the broker knows about clients even if they do not push: connections by client software, request counts
+ * and rejected pushes. These metrics go only to OpenTelemetry, because Kafka already has them in JMX. Thread-safe.
  */
 final class BrokerNetworkMetrics {
     static final int MAX_SOFTWARE_VERSIONS = 200;
@@ -57,11 +57,11 @@ final class BrokerNetworkMetrics {
     private final boolean logRefusals;
     private final RateLimitedLog log =
             new RateLimitedLog(LoggerFactory.getLogger(BrokerNetworkMetrics.class), System::nanoTime);
-    /** Kafka's own objects. It keeps at most 100 for each network thread. */
+    /** Kafka's connection metrics. The broker keeps at most 100 of them per network thread. */
     private final Map<MetricName, KafkaMetric> connections = new ConcurrentHashMap<>();
 
     private final AtomicLong loggedRefusals = new AtomicLong();
-    /** A host without a socket server is no broker, and may lack Yammer's classes. */
+    /** A host without a socket server is not a broker, and may lack the Yammer classes. */
     private volatile boolean hasSocketServer;
 
     BrokerNetworkMetrics(TelemetryMetrics metrics, Redaction redaction, boolean logRefusals) {
@@ -95,7 +95,7 @@ final class BrokerNetworkMetrics {
                 .buildWithCallback(this::observeRequests);
         meter.counterBuilder("client_telemetry.broker.push.errors")
                 .setUnit("{request}")
-                .setDescription("PushTelemetry requests that the broker answered with an error")
+                .setDescription("PushTelemetry requests that the broker rejected with an error")
                 .buildWithCallback(this::observePushErrors);
     }
 
@@ -142,22 +142,25 @@ final class BrokerNetworkMetrics {
             return;
         }
         PUSH_ERRORS.forEach(error -> measurement.record(responses(PUSH, error), Attributes.of(ERROR, error)));
-        // The plugin's own refusals are INVALID_RECORD too, but need another remedy.
+        // Pushes that the plugin rejects also count as INVALID_RECORD, but they need a different remedy.
         long refused = responses(PUSH, "INVALID_RECORD")
                 + responses(PUSH, "TELEMETRY_TOO_LARGE")
                 - metrics.refusals().total();
         if (logRefusals && refused > loggedRefusals.getAndAccumulate(refused, Math::max)) {
             log.warn(
                     "refused",
-                    "Kafka refused pushes as too large or malformed (" + refused
-                            + " since its start), so the metrics of their clients are missing."
-                            + " If Kafka logged 'Error exporting client metrics' without TelemetryTooLargeException, a"
-                            + " push was malformed. Otherwise the usual cause is a Java consumer of several hundred partitions:"
-                            + " raise telemetry.max.bytes to 8 KiB per partition, then restart the brokers and that client");
+                    "Kafka rejected pushes as too large or malformed (" + refused
+                            + " since startup), so the metrics of their clients are missing. If Kafka logged 'Error"
+                            + " exporting client metrics' without TelemetryTooLargeException, a push was malformed."
+                            + " Otherwise the usual cause is a Java consumer with several hundred partitions: raise"
+                            + " telemetry.max.bytes to 8 KiB per partition, then restart the brokers and that client");
         }
     }
 
-    /** Returns 0 if the meter is missing, because Kafka creates it at the first such response. */
+    /**
+     * Returns the number of responses with an error code. A missing meter counts as 0, because Kafka creates it on the
+     * first such response.
+     */
     private static long responses(String request, String error) {
         LinkedHashMap<String, String> tags = new LinkedHashMap<>();
         tags.put("request", request);

@@ -17,8 +17,8 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.KafkaMetric;
 
 /**
- * Exports the delays by quotas. Pushes cannot replace this: a throttled producer's backlog blocks its pushes, and librdkafka
- * pushes no delay of fetches. Thread-safe.
+ * Exports the broker's quota throttle times. Client pushes cannot replace them, because a throttled producer's backlog
+ * delays its pushes, and librdkafka does not push a throttle time for fetches. Thread-safe.
  */
 final class BrokerQuotaMetrics {
     static final int MAX_SERIES = 100;
@@ -26,7 +26,7 @@ final class BrokerQuotaMetrics {
 
     private static final Set<String> GROUPS = Set.of("Produce", "Fetch");
 
-    /** Kafka's own objects. With a default quota it has one for each client id of the last hour. */
+    /** Kafka's throttle time metrics. With a default quota, there is one for each client id seen in the last hour. */
     private final Map<MetricName, KafkaMetric> throttleTimes = new ConcurrentHashMap<>();
 
     private final Redaction redaction;
@@ -52,7 +52,7 @@ final class BrokerQuotaMetrics {
         meter.gaugeBuilder("client_telemetry.broker.throttle.time")
                 .ofLongs()
                 .setUnit("ms")
-                .setDescription("The average delay of requests by a quota that is exceeded")
+                .setDescription("The average time for which requests were throttled because they exceeded a quota")
                 .buildWithCallback(this::observe);
     }
 
@@ -64,7 +64,7 @@ final class BrokerQuotaMetrics {
                 delays.put(name, delayMs);
             }
         });
-        // Truncation can make two quotas equal, and the SDK warns of a duplicate.
+        // Truncation can give two quotas the same attributes, and the SDK would warn about the duplicate.
         Map<Attributes, Long> longest = new HashMap<>();
         delays.entrySet().stream()
                 .sorted(Map.Entry.<MetricName, Long>comparingByValue().reversed())

@@ -12,8 +12,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Counts failures by {@code error.type} of OpenTelemetry's semantic conventions: an HTTP status ({@code 503}), the name
- * of a gRPC status ({@code UNAVAILABLE}), {@code timeout}, or the name of an exception's class. Backends choose error
- * types, so their number is bounded: each of the first 32 is counted separately, further ones together as
+ * of a gRPC status ({@code UNAVAILABLE}), {@code timeout}, or the name of an exception's class. Backends control the
+ * error types, so their number is limited: the first 32 are counted separately, and any others are counted together as
  * {@code _OTHER}. Thread-safe.
  *
  * @param <T> the counter of one error type
@@ -46,7 +46,7 @@ public final class ByErrorType<T> {
         return known == null ? firstOf(errorType) : known;
     }
 
-    /** Returns the total over all error types since start. */
+    /** Returns the total over all error types since startup. */
     public long total() {
         return counters.values().stream().mapToLong(total).sum();
     }

@@ -14,10 +14,7 @@ import io.opentelemetry.sdk.metrics.export.CollectionRegistration;
 import io.opentelemetry.sdk.metrics.export.MetricReader;
 import java.util.Collection;
 
-/**
- * Collects values on request. Returns none before it is registered and after it is shut down.
- * Thread-safe.
- */
+/** Collects metrics on demand. It returns nothing before it is registered or after it is shut down. Thread-safe. */
 public final class CollectingReader implements MetricReader {
     private volatile CollectionRegistration registration = CollectionRegistration.noop();
 
@@ -32,7 +29,7 @@ public final class CollectingReader implements MetricReader {
         };
     }
 
-    /** Returns the values of this moment. */
+    /** Returns the current values. */
     public Collection<MetricData> collect() {
         return registration.collectAllMetrics();
     }
@@ -49,7 +46,7 @@ public final class CollectingReader implements MetricReader {
 
     @Override
     public MemoryMode getMemoryMode() {
-        // A scrape reads what was collected while the next one may begin.
+        // One scrape may still be reading the collected data when the next scrape begins.
         return MemoryMode.IMMUTABLE_DATA;
     }
 

@@ -6,7 +6,7 @@ package dev.clienttelemetry.metrics;
 
 import java.util.concurrent.atomic.LongAdder;
 
-/** A total since start that only grows. Thread-safe; adding never blocks, and does not allocate in the steady state. */
+/** A monotonic counter. Thread-safe; adding never blocks, and does not allocate in the steady state. */
 public final class Counter {
     private final LongAdder total = new LongAdder();
 
@@ -24,7 +24,7 @@ public final class Counter {
         total.add(amount);
     }
 
-    /** Returns the total since start. */
+    /** Returns the total since startup. */
     public long total() {
         return total.sum();
     }

@@ -11,12 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** The counters of all instruments that are {@linkplain Instrument#source counted} in the same place. Thread-safe. */
+/** Holds the counters of all instruments that have the same {@linkplain Instrument#source source}. Thread-safe. */
 final class Counters {
     private final Map<Instrument, Counter> plain = new EnumMap<>(Instrument.class);
     private final Map<Instrument, ReasonCounter<?>> byReason = new EnumMap<>(Instrument.class);
 
-    /** Creates a counter at zero for each instrument that is counted there. */
+    /** Creates a counter for each instrument with this source. */
     Counters(InstrumentSource source) {
         for (Instrument instrument : Instrument.values()) {
             if (instrument.source() != source || instrument.kind() != InstrumentKind.COUNTER) {
@@ -58,7 +58,7 @@ final class Counters {
         return (ReasonCounter<R>) Objects.requireNonNull(byReason.get(instrument));
     }
 
-    /** Returns the series of all counters, those of one instrument together. */
+    /** Returns the series of all counters, grouped by instrument. */
     List<Series> series() {
         List<Series> series = new ArrayList<>();
         plain.forEach((instrument, counter) -> series.add(Series.of(instrument, counter::total)));

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Records durations since start: total, count and a histogram with fixed buckets. Thread-safe; recording never
- * blocks, and does not allocate in the steady state.
+ * Records the total and the count of durations since startup, and a histogram with fixed buckets. Thread-safe;
+ * recording never blocks, and does not allocate in the steady state.
  */
 public final class Distribution {
     private final long[] boundsNanos;

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Gives our distributions to OpenTelemetry's SDK as histograms. The SDK has no histogram that is read when it is
- * collected, and its own would take a lock for each call of {@code exportMetrics}. Thread-safe.
+ * Exposes the plugin's distributions to the OpenTelemetry SDK as histograms. The SDK has no asynchronous histogram, and
+ * its synchronous one would take a lock on every call of {@code exportMetrics}. Thread-safe.
  */
 final class DistributionProducer implements MetricProducer {
     private final InstrumentationScopeInfo scope;

@@ -5,8 +5,8 @@
 package dev.clienttelemetry.metrics;
 
 /**
- * Determines {@code error.type} of a failure: the name of its class, or of its nearest superclass, in the JDK. Names of
- * libraries are not used, because they change with a version and the build relocates them.
+ * Determines the {@code error.type} of a failure, which is the name of its class or nearest superclass that belongs to
+ * the JDK. Library class names are avoided, because they change between versions and the build relocates them.
  */
 public final class ErrorTypes {
     private static final String JDK = "java";

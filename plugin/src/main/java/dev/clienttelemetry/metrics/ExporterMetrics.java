@@ -30,7 +30,8 @@ public final class ExporterMetrics {
      * Creates counters at zero.
      *
      * @param name the exporter's name, which its series have as an attribute
-     * @param onNewSeries called for each series: those that exist from the start, of a new error type, or provided
+     * @param onNewSeries called for every series, whether it exists from the start, belongs to a new error type, or is
+     *     provided later
      */
     ExporterMetrics(String name, Consumer<Series> onNewSeries) {
         this.name = name;
@@ -64,12 +65,18 @@ public final class ExporterMetrics {
         onNewSeries.accept(series.ofExporter(name));
     }
 
-    /** Has the buckets that the semantic conventions advise for requests, and two for a local collector. */
+    /**
+     * Creates a distribution with the buckets that the semantic conventions recommend for requests, plus two smaller
+     * ones for a local collector.
+     */
     private static Distribution newRequestTime() {
         return Distribution.ofMillis(1, 2, 5, 10, 25, 50, 75, 100, 250, 500, 750, 1_000, 2_500, 5_000, 7_500, 10_000);
     }
 
-    /** From a first attempt that succeeds at once to the last one before {@code client.telemetry.batch.max.age.ms}. */
+    /**
+     * Creates a distribution whose buckets range from an immediate success to
+     * {@code client.telemetry.batch.max.age.ms}.
+     */
     private static Distribution newDeliveryTime() {
         return Distribution.ofMillis(
                 1, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 30_000, 60_000, 300_000, 900_000,
@@ -77,7 +84,7 @@ public final class ExporterMetrics {
     }
 
     /**
-     * Shows a gauge of this exporter, whose value is read when it is needed. To be called once for each instrument.
+     * Publishes a gauge for this exporter, whose value is read on demand. Call this once for each instrument.
      *
      * @param instrument one with the source {@link InstrumentSource#PROVIDED_BY_EXPORTER}
      * @param reading as for {@link TelemetryMetrics#provide}
@@ -108,7 +115,7 @@ public final class ExporterMetrics {
         return requestTime;
     }
 
-    /** Returns the durations of requests that failed; a retry is a request of its own. */
+    /** Returns the durations of requests that failed. Each retry counts as a separate request. */
     public ByErrorType<Distribution> requestErrors() {
         return requestErrors;
     }
@@ -118,15 +125,13 @@ public final class ExporterMetrics {
         return deliveryTime;
     }
 
-    /**
-     * Returns the durations of deliveries that the backend did not accept as a whole, by the last failure's error type.
-     */
+    /** Returns the durations of deliveries that the backend did not fully accept, by the last failure's error type. */
     public ByErrorType<Distribution> deliveryErrors() {
         return deliveryErrors;
     }
 
     /**
-     * Returns the counter of data points that were in a request and were then dropped, by the last failure's error
+     * Returns the counter of data points that were dropped after being sent at least once, by the last failure's error
      * type.
      */
     public ByErrorType<Counter> pointsFailed() {
@@ -134,8 +139,8 @@ public final class ExporterMetrics {
     }
 
     /**
-     * Shows an error type with every instrument that may count it. To be called when an attempt fails, without holding
-     * a lock: it takes the locks of the expositions.
+     * Registers an error type with every instrument that may count it. Call this when an attempt fails, and without
+     * holding a lock, because it takes the locks of the expositions.
      *
      * @param errorType {@code error.type} of OpenTelemetry's semantic conventions
      */

@@ -4,16 +4,18 @@
  */
 package dev.clienttelemetry.metrics;
 
-/** Why a client instance is no longer remembered. */
+/** Why a client instance is no longer tracked. */
 public enum InstanceEnd {
-    /** It sent its terminating push. */
+    /** The instance sent its terminating push. */
     TERMINATED,
-    /** It did not push for three push intervals and at least a minute; or it missed a push while memory was scarce. */
+    /**
+     * The instance did not push for three push intervals (at least a minute), or missed a push while memory was scarce.
+     */
     EXPIRED,
-    /** Its principal was above its equal share of the state budget and gave way to another. */
+    /** The instance was evicted because its principal exceeded its fair share of the state budget. */
     EVICTED,
-    /** The state budget refused it. Counted for each of its pushes. */
+    /** The state budget had no room for the instance. This is counted for each of its pushes. */
     STATE_FULL,
-    /** A live instance of another principal has the same id. Counted for each of its pushes. */
+    /** A live instance of another principal has the same id. This is counted for each push. */
     ID_IN_USE
 }

@@ -8,10 +8,11 @@ import dev.clienttelemetry.core.otlp.RefusalReason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All metrics of the plugin, with their names: in JMX those of KIP-714 and others in its style, in OpenTelemetry names
- * by the semantic conventions. {@code src/site/markdown/metrics.md} lists them.
+ * Defines all of the plugin's own metrics. Their JMX names come from KIP-714 or follow its style, and their
+ * OpenTelemetry names follow the semantic conventions. {@code src/site/markdown/metrics.md} lists them.
  *
- * <p>A metric that only some hosts know is absent until the host {@linkplain TelemetryMetrics#provide provides} it.
+ * <p>A metric that only some hosts can compute is absent until the host {@linkplain TelemetryMetrics#provide provides}
+ * it.
  */
 public enum Instrument {
     INSTANCES(
@@ -41,22 +42,22 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.PROVIDED,
             "{request}",
-            "Telemetry requests with a client instance id that is not known"),
+            "Telemetry requests with an unknown client instance id"),
     UNKNOWN_SUBSCRIPTIONS(
             "ClientMetricsUnknownSubscriptionRequestCount",
             "client_telemetry.unknown_subscription.requests",
             InstrumentKind.COUNTER,
             InstrumentSource.PROVIDED,
             "{request}",
-            "Pushes with a subscription id that is not the instance's current one"),
+            "Pushes with an outdated or unknown subscription id"),
     THROTTLED(
             "ClientMetricsThrottleCount",
             "client_telemetry.throttled.requests",
             InstrumentKind.COUNTER,
             InstrumentSource.PROVIDED,
             "{request}",
-            "Telemetry requests refused because they came before the push interval had passed; brokers also count"
-                    + " GetTelemetrySubscriptions, the gateway only pushes"),
+            "Telemetry requests rejected because they arrived before the push interval had elapsed. Brokers also count"
+                    + " GetTelemetrySubscriptions requests, while the gateway counts only pushes"),
     PLUGIN_EXPORTS(
             "ClientMetricsPluginExportCount",
             "client_telemetry.plugin.exports",
@@ -77,7 +78,7 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{error}",
-            "Exceptions raised from exportMetrics: malformed OTLP",
+            "Exceptions thrown by exportMetrics because a push was not valid OTLP",
             Instrument.ERROR_TYPE,
             RefusalReason.class),
     INSTANCES_ENDED(
@@ -86,7 +87,7 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{client}",
-            "Client instances that are no longer remembered",
+            "Client instances that are no longer tracked",
             Instrument.REASON,
             InstanceEnd.class),
 
@@ -103,14 +104,14 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "By",
-            "Bytes of accepted pushes, decompressed, without those that are dropped unread"),
+            "Decompressed bytes of accepted pushes, excluding pushes that were dropped before being read"),
     PUSHES_DELIVERED(
             "ClientMetricsPushDeliveredCount",
             "client_telemetry.push.delivered",
             InstrumentKind.COUNTER,
             InstrumentSource.EXPORTER,
             "{push}",
-            "Accepted pushes that the backend accepted too, possibly without some of their data points"),
+            "Accepted pushes that were delivered to the backend, even if it rejected some of their data points"),
     PUSHES_DROPPED(
             "ClientMetricsPushDroppedCount",
             "client_telemetry.push.dropped",
@@ -140,28 +141,28 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.EXPORTER,
             "{snapshot}",
-            "Snapshots of application metrics or own metrics that the backend accepted"),
+            "Snapshots of application metrics or the plugin's own metrics that the backend accepted"),
     SNAPSHOTS_DROPPED(
             "ClientMetricsSnapshotDroppedCount",
             "client_telemetry.snapshot.dropped",
             InstrumentKind.COUNTER,
             InstrumentSource.EXPORTER,
             "{snapshot}",
-            "Snapshots of application metrics or own metrics that did not reach the backend"),
+            "Snapshots of application metrics or the plugin's own metrics that did not reach the backend"),
     PUSHES_PENDING(
             "ClientMetricsPushPendingCount",
             "client_telemetry.push.pending",
             InstrumentKind.UP_DOWN_COUNTER,
             InstrumentSource.PROVIDED_BY_EXPORTER,
             "{push}",
-            "Accepted pushes that are not yet delivered, dropped or empty"),
+            "Accepted pushes that are waiting to be converted or delivered"),
     POINTS_DROPPED(
             "ClientMetricsPointDroppedCount",
             "client_telemetry.data_point.dropped",
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{data_point}",
-            "Data points of accepted pushes that were left out",
+            "Data points that were dropped from accepted pushes",
             Instrument.REASON,
             PointDropReason.class),
     SEQUENCES_RESTARTED(
@@ -170,7 +171,7 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{sequence}",
-            "Series that began a new cumulative sequence",
+            "Cumulative series that restarted with a new start time",
             Instrument.REASON,
             SequenceRestart.class),
     FORGED_ATTRIBUTES(
@@ -179,14 +180,14 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{attribute}",
-            "Attributes of clients that were dropped because they have the key of a label"),
+            "Client-supplied attributes that were dropped because their key is reserved for a label"),
     POINTS_PASSED_THROUGH(
             "ClientMetricsPointPassedThroughCount",
             "client_telemetry.data_point.passed_through",
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{data_point}",
-            "Points of histograms and summaries, passed on unchanged"),
+            "Histogram and summary data points that were passed through unchanged"),
     SERIES(
             "ClientMetricsSeriesCount",
             "client_telemetry.series",
@@ -223,21 +224,21 @@ public enum Instrument {
             InstrumentKind.UP_DOWN_COUNTER,
             InstrumentSource.PROVIDED,
             "By",
-            "Memory that the state of client instances and applications uses"),
+            "Memory used by the state of client instances and applications"),
     STATE_LIMIT(
             "ClientMetricsStateLimitBytes",
             "client_telemetry.state.limit",
             InstrumentKind.UP_DOWN_COUNTER,
             InstrumentSource.PROVIDED,
             "By",
-            "The maximum memory for state"),
+            "The memory limit for the state of client instances and applications"),
     STATE_DROPPED(
             "ClientMetricsStateDroppedCount",
             "client_telemetry.state.dropped",
             InstrumentKind.COUNTER,
             InstrumentSource.PLUGIN,
             "{state}",
-            "Refusals and evictions of state, because its memory was full",
+            "State that was rejected or evicted because the memory limit was reached",
             Instrument.REASON,
             StateDropReason.class),
     BUFFER_BYTES(
@@ -246,28 +247,28 @@ public enum Instrument {
             InstrumentKind.UP_DOWN_COUNTER,
             InstrumentSource.PROVIDED,
             "By",
-            "Memory that pushes use in all stages"),
+            "Memory used by pending pushes in all stages"),
     BUFFER_LIMIT(
             "ClientMetricsBufferLimitBytes",
             "client_telemetry.buffer.limit",
             InstrumentKind.UP_DOWN_COUNTER,
             InstrumentSource.PROVIDED,
             "By",
-            "The maximum memory for pushes"),
+            "The memory limit for pending pushes"),
     OLDEST_PUSH_AGE(
             "ClientMetricsOldestPushAgeMs",
             "client_telemetry.oldest_push.age",
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED_BY_EXPORTER,
             "s",
-            "Age of the oldest push that is not yet delivered, 0 if there is none"),
+            "Age of the oldest undelivered push, or 0 if there is none"),
     BACKEND_REACHABLE(
             "ClientMetricsBackendReachable",
             "client_telemetry.backend.reachable",
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED_BY_EXPORTER,
             "1",
-            "1 if the backend accepts requests or refuses only their content, else 0"),
+            "1 if the backend accepts requests or rejects them only for their content, otherwise 0"),
 
     REQUESTS(
             "ClientMetricsRequestCount",
@@ -275,14 +276,14 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.EXPORTER,
             "{request}",
-            "OTLP requests sent, retries included"),
+            "OTLP requests sent, including retries"),
     REQUEST_BYTES(
             "ClientMetricsRequestBytes",
             "client_telemetry.request.size",
             InstrumentKind.COUNTER,
             InstrumentSource.EXPORTER,
             "By",
-            "Bytes of the bodies of OTLP requests before compression, retries included"),
+            "Bytes of OTLP request bodies before compression, including retries"),
     REQUEST_ERRORS(
             "ClientMetricsRequestErrorCount",
             null,
@@ -297,7 +298,7 @@ public enum Instrument {
             InstrumentKind.DISTRIBUTION,
             InstrumentSource.EXPORTER,
             "s",
-            "Duration of OTLP requests, from sending to the answer or its failure",
+            "Duration of OTLP requests, from sending until the response or a failure",
             Instrument.ERROR_TYPE),
     DELIVERY_TIME(
             "ClientMetricsDeliveryTimeMs",
@@ -335,7 +336,7 @@ public enum Instrument {
             InstrumentKind.UP_DOWN_COUNTER,
             InstrumentSource.PROVIDED_BY_EXPORTER,
             "{data_point}",
-            "Data points whose export has begun and not ended, including those that wait for a retry"),
+            "Data points whose export is in progress, including those waiting for a retry"),
 
     SUBSCRIPTIONS_SUPPLIED(
             "ClientMetricsSubscriptionSuppliedCount",
@@ -343,7 +344,7 @@ public enum Instrument {
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED,
             "{subscription}",
-            "Subscriptions that the source had when it was last read"),
+            "Subscriptions in the source when it was last read"),
     SUBSCRIPTIONS_APPLIED(
             "ClientMetricsSubscriptionAppliedCount",
             "client_telemetry.subscription.applied",
@@ -364,22 +365,23 @@ public enum Instrument {
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED,
             "s",
-            "When the cluster was last equal to the source, since 1970"),
+            "When the cluster's subscriptions last matched the source, as a Unix timestamp"),
     SUBSCRIPTIONS_LAST_ERROR(
             "ClientMetricsSubscriptionLastErrorTimeMs",
             "client_telemetry.subscription.last_error.time",
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED,
             "s",
-            "When reading the source, or comparing or changing the cluster, last failed, since 1970");
+            "When reading the source, or comparing or updating the cluster's subscriptions, last failed, as a Unix"
+                    + " timestamp");
 
-    /** A reading that has no value at this moment; it is not shown. */
+    /** The reading of an instrument that currently has no value. Such a reading is not published. */
     public static final long NOT_KNOWN = Long.MIN_VALUE;
 
     /** The {@code error.type} of data points that a backend rejects in a request that it accepts. */
     public static final String REJECTED = "rejected";
 
-    /** The {@code error.type} of a request that was cancelled before it was answered. */
+    /** The {@code error.type} of a request that was cancelled before its response arrived. */
     public static final String CANCELLED = "cancelled";
 
     private static final String EXPORTED =
@@ -447,7 +449,7 @@ public enum Instrument {
         return jmxName;
     }
 
-    /** Returns the name in OpenTelemetry; null if another instrument has the same value there. */
+    /** Returns the OpenTelemetry name, or null if another instrument already exports the same value there. */
     public @Nullable String otelName() {
         return otelName;
     }
@@ -460,12 +462,12 @@ public enum Instrument {
         return source;
     }
 
-    /** Returns whether each exporter has series of its own, with {@link #EXPORTER_ATTRIBUTE}. */
+    /** Returns whether each exporter has its own series, distinguished by {@link #EXPORTER_ATTRIBUTE}. */
     public boolean isOfExporter() {
         return source == InstrumentSource.EXPORTER || source == InstrumentSource.PROVIDED_BY_EXPORTER;
     }
 
-    /** Returns the enum whose constants are the values of the tag, null if they are not a closed set. */
+    /** Returns the enum whose constants are the values of the tag, or null if they are not a closed set. */
     @Nullable
     Class<? extends Enum<?>> reasons() {
         return reasons;

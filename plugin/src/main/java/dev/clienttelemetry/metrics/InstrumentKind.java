@@ -6,12 +6,12 @@ package dev.clienttelemetry.metrics;
 
 /** How an instrument's values behave over time. */
 public enum InstrumentKind {
-    /** A total since start. */
+    /** A total since startup. */
     COUNTER,
-    /** An amount that goes up and down and may be added up over brokers. */
+    /** An amount that goes up and down, and can be summed across brokers. */
     UP_DOWN_COUNTER,
-    /** A state that is not added up. */
+    /** A value that cannot be summed across brokers. */
     GAUGE,
-    /** Durations: count, total, histogram. */
+    /** Durations, recorded as a count, a total and a histogram. */
     DISTRIBUTION
 }

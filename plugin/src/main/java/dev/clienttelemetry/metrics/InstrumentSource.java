@@ -6,9 +6,12 @@ package dev.clienttelemetry.metrics;
 
 /** Where an instrument's values come from. */
 public enum InstrumentSource {
-    /** A stage or the host {@linkplain TelemetryMetrics#provide provides} them; absent until then. */
+    /**
+     * A stage or the host {@linkplain TelemetryMetrics#provide provides} the values. The instrument is absent until
+     * then.
+     */
     PROVIDED,
-    /** The same for each exporter: {@link ExporterMetrics#provide}. */
+    /** Provided separately for each exporter, through {@link ExporterMetrics#provide}. */
     PROVIDED_BY_EXPORTER,
     /** Counted once in the plugin, by {@link TelemetryMetrics}. */
     PLUGIN,

@@ -22,11 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shows the metrics as {@code kafka.server:type=ClientMetrics,name=...} in the broker's own registry, which JMX and
+ * Publishes the metrics as {@code kafka.server:type=ClientMetrics,name=...} in the broker's own registry, which JMX and
  * other reporters read. As in Kafka, the sum of an instrument that is split by reason has no tag. Durations are in
  * milliseconds.
  *
- * <p>The only class that needs kafka-server-common and Yammer: to be used in brokers only.
+ * <p>This class needs kafka-server-common and Yammer, so it may be used only in brokers.
  */
 public final class JmxExposition implements Exposition, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JmxExposition.class);
@@ -40,9 +40,9 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     private final Map<Series, List<MetricName>> shown = new HashMap<>();
 
     /**
-     * Shows the metrics in the broker's registry until it is closed.
+     * Publishes the metrics in the broker's registry until this object is closed.
      *
-     * @param metrics what to show
+     * @param metrics the metrics to publish
      */
     public JmxExposition(TelemetryMetrics metrics) {
         this(metrics, KafkaYammerMetrics.defaultRegistry());
@@ -141,7 +141,8 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     }
 
     private static double millis(long nanos) {
-        // Times since 1970 have more digits in nanoseconds than a double keeps; they are whole milliseconds.
+        // A Unix timestamp in nanoseconds has more digits than a double holds, but it is a whole number of
+        // milliseconds.
         return nanos % 1_000_000 == 0 ? nanos / 1_000_000 : nanos / 1e6;
     }
 

@@ -23,15 +23,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the metrics as OpenTelemetry metrics, to a reader of OpenTelemetry's SDK.
+ * Publishes the plugin's own metrics to a metric reader of the OpenTelemetry SDK.
  *
- * <p>Values are read when they are collected, so counting costs the same with and without this, and an instrument
- * without a value is absent. The SDK's environment variables and system properties, which are meant for an agent in the
- * same process, have no effect.
+ * <p>Values are read when they are collected, so this class adds no cost to counting, and an instrument without a value
+ * is absent. The SDK's environment variables and system properties, which are meant for an agent in the same process,
+ * have no effect.
  */
 public final class OpenTelemetryExposition implements Exposition {
     private static final String SCOPE = "dev.clienttelemetry";
-    // The semantic conventions ask for the name of a type. This package may not use that type.
+    // The semantic conventions ask for a type name. It is a literal because this package must not depend on that type.
     private static final String COMPONENT_TYPE = "dev.clienttelemetry.export.Exporter";
 
     private final TelemetryMetrics metrics;
@@ -47,9 +47,9 @@ public final class OpenTelemetryExposition implements Exposition {
     private final Map<String, AutoCloseable> instruments = new HashMap<>();
 
     /**
-     * Shows the metrics to a reader until it is closed.
+     * Publishes the metrics to a reader until this object is closed.
      *
-     * @param metrics what to show
+     * @param metrics the metrics to publish
      * @param reader collects them
      * @param exporters the exporters of pushes, in the order of the configuration
      * @param identity the broker and the cluster
@@ -152,7 +152,8 @@ public final class OpenTelemetryExposition implements Exposition {
         for (Series series : readings) {
             long nanos = series.value().getAsLong();
             if (nanos != Instrument.NOT_KNOWN) {
-                // Times since 1970 have more digits in nanoseconds than a double keeps; they are whole milliseconds.
+                // A Unix timestamp in nanoseconds has more digits than a double holds, but it is a whole number of
+                // milliseconds.
                 double seconds = nanos % 1_000_000 == 0 ? nanos / 1_000_000 / 1e3 : nanos / 1e9;
                 measurement.record(seconds, attributesOf(series));
             }

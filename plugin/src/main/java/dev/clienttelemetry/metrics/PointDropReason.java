@@ -4,15 +4,15 @@
  */
 package dev.clienttelemetry.metrics;
 
-/** Why a data point of an accepted push was left out. */
+/** Why a data point was dropped from an accepted push. */
 public enum PointDropReason {
-    /** A point without a time. */
+    /** A point without a timestamp. */
     NO_TIME,
     /** A metric without a name. */
     NO_NAME,
-    /** The metric's name has no prefix of {@code client.telemetry.metrics.include}. */
+    /** The metric's name does not start with any prefix in {@code client.telemetry.metrics.include}. */
     NOT_INCLUDED,
-    /** The metric's name could be mistaken for one of the plugin, the console or an application metric. */
+    /** The metric's name could be mistaken for a metric of the plugin or the console, or for an application metric. */
     RESERVED_NAME,
     /** The point, its scope or its resource has the same key twice. */
     DUPLICATE_KEY,
@@ -26,13 +26,13 @@ public enum PointDropReason {
     BASELINE,
     /** A metric without data. */
     NO_DATA,
-    /** A gauge that is NaN: no measurement. */
+    /** A gauge that is NaN, which means that there is no measurement. */
     NAN_GAUGE,
     /** A NaN, infinite or missing value of a sum, or a delta that would make its total infinite. */
     NON_FINITE,
     /** A sum or a histogram with unspecified temporality. */
     UNSPECIFIED_TEMPORALITY,
-    /** A point of a repeated push, or a second value for a series in one push. */
+    /** A point of a duplicate push, or a second value for a series in the same push. */
     REPEAT,
     /** The client instance pushes so often, over 300 times a second, that no distinct timestamp is left for the push. */
     TOO_FREQUENT,
@@ -40,6 +40,6 @@ public enum PointDropReason {
     TOPIC_TWIN,
     /** A new series that does not fit in {@code client.telemetry.state.max.bytes}. */
     STATE_FULL,
-    /** A resource beyond the most resources, or the most bytes of labels, that a push may result in. */
+    /** The point's resource exceeds the limit on the number of resources, or on the bytes of labels, per push. */
     RESOURCE_BOUND
 }

@@ -8,18 +8,18 @@ package dev.clienttelemetry.metrics;
 public enum PushDropReason {
     /** The buffer was full; the oldest converted pushes of the largest owner are dropped first. */
     BUFFER_FULL,
-    /** Conversion did not keep up and unconverted pushes filled half of the buffer; its increments are lost. */
+    /** Conversion fell behind, and unconverted pushes filled half of the buffer. The push's increments are lost. */
     CONVERSION_BACKLOG,
-    /** Larger, decompressed, than {@code telemetry.max.bytes}. */
+    /** The decompressed push is larger than {@code telemetry.max.bytes}. */
     TOO_LARGE,
-    /** The backend answered that it will never take this push. */
+    /** The backend permanently rejected the push. */
     REFUSED_BY_BACKEND,
-    /** Too large for a record of the telemetry topic. */
+    /** The push is too large for a record in the telemetry topic. */
     RECORD_TOO_LARGE,
-    /** Undelivered for {@code client.telemetry.batch.max.age.ms}. */
+    /** The push was not delivered within {@code client.telemetry.batch.max.age.ms}. */
     TOO_OLD,
-    /** An error of the plugin itself, which its log shows. */
+    /** The plugin hit an unexpected error, which is in the log. */
     INTERNAL_ERROR,
-    /** Still waiting when the plugin was closed and its time was up. */
+    /** The push was still pending when the plugin's shutdown timeout expired. */
     SHUTDOWN
 }

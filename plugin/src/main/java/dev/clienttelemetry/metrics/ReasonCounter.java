@@ -7,7 +7,7 @@ package dev.clienttelemetry.metrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * A total since start, split by a closed set of reasons. Thread-safe; adding never blocks.
+ * A monotonic counter that is split by a fixed set of reasons. Thread-safe; adding never blocks.
  *
  * @param <R> the reasons; the lower-case name of a constant is the value of the metric's label
  */
@@ -36,19 +36,19 @@ public final class ReasonCounter<R extends Enum<R>> {
     /**
      * Adds an amount for a reason.
      *
-     * @param reason why
+     * @param reason the reason to count
      * @param amount what to add, at least 0
      */
     public void add(R reason, long amount) {
         totals[reason.ordinal()].add(amount);
     }
 
-    /** Returns the total of one reason since start. */
+    /** Returns the total for one reason since startup. */
     public long total(R reason) {
         return totals[reason.ordinal()].sum();
     }
 
-    /** Returns the total over all reasons since start. */
+    /** Returns the total over all reasons since startup. */
     public long total() {
         long sum = 0;
         for (LongAdder total : totals) {

@@ -8,14 +8,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One value, or one distribution, of an instrument that can be read now.
+ * A single value or distribution of an instrument, which can be read at any time.
  *
  * @param exporter the exporter that it belongs to, shown as an attribute
  * @param instrument what is measured
  * @param tag the value of the instrument's {@linkplain Instrument#tag() tag}
  * @param sum whether this is the sum of the instrument's other series, which is shown beside them in JMX, as Kafka does
- * @param value gives the value, in nanoseconds if the unit is {@code s}, or {@link Instrument#NOT_KNOWN}; a distribution's is its
- *     count. Called on any thread
+ * @param value returns the value, in nanoseconds if the unit is {@code s}, or {@link Instrument#NOT_KNOWN}. For a
+ *     distribution it returns the count. It may be called on any thread
  * @param distribution present if the instrument is a distribution
  */
 public record Series(

@@ -15,7 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The broker and the cluster that the plugin's own metrics come from: the attributes of OpenTelemetry's resource.
+ * Identifies the broker and the cluster that the plugin's own metrics come from, and provides the attributes of their
+ * OpenTelemetry resource.
  *
  * @param clusterId the host's cluster id
  * @param nodeId the host's node id
@@ -37,7 +38,7 @@ public record ServiceIdentity(
         resourceAttributes = Map.copyOf(resourceAttributes);
     }
 
-    /** Creates the identity of a host that starts. */
+    /** Creates the identity of a host at startup, with a new random id. */
     public ServiceIdentity(
             @Nullable String clusterId,
             @Nullable String nodeId,
@@ -46,7 +47,7 @@ public record ServiceIdentity(
         this(clusterId, nodeId, version, resourceAttributes, UUID.randomUUID());
     }
 
-    /** Returns this identity with a hash in place of each id whose label is switched off. */
+    /** Returns this identity with a hash in place of each id whose label is disabled. */
     public ServiceIdentity redacted(Redaction redaction) {
         return new ServiceIdentity(
                 clusterId == null ? null : redaction.value(Label.CLUSTER_ID, clusterId),
@@ -82,7 +83,7 @@ public record ServiceIdentity(
 
     private static String decoded(String value) {
         try {
-            // Unlike in a form, a plus is a plus.
+            // Unlike in an HTML form, a plus sign does not stand for a space.
             return URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException notEncoded) {
             return value;

@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.metrics;
 
-/** Why state of a client was lost to {@code client.telemetry.state.max.bytes}. */
+/** Why a client's state was dropped to stay within {@code client.telemetry.state.max.bytes}. */
 public enum StateDropReason {
     /** New state did not fit. */
     REFUSED,
-    /** State of a principal above its equal share gave way to another principal. */
+    /** The state was evicted because its principal exceeded its fair share. */
     EVICTED
 }

@@ -16,10 +16,11 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * All instruments of one plugin instance. Each stage gets this object through its constructor and counts. Only the
- * expositions read it. Thread-safe.
+ * Holds all instruments of one plugin instance. Each stage receives this object through its constructor and updates the
+ * counters, and only the expositions read them. Thread-safe.
  *
- * <p>An instrument that a stage or the host computes is {@linkplain #provide provided} by it, and absent until then.
+ * <p>If a stage or the host computes an instrument's value itself, the instrument is absent until it is
+ * {@linkplain #provide provided}.
  */
 public final class TelemetryMetrics {
     private final Counters counters = new Counters(InstrumentSource.PLUGIN);
@@ -50,7 +51,7 @@ public final class TelemetryMetrics {
     @GuardedBy("this")
     private final List<Exposition> expositions = new ArrayList<>();
 
-    /** Creates the instruments, counters at zero. */
+    /** Creates the instruments with all counters at zero. */
     public TelemetryMetrics() {
         series.add(Series.of(Instrument.PLUGIN_EXPORTS, exportTime::count));
         series.add(Series.of(Instrument.PLUGIN_EXPORT_TIME, null, exportTime));
@@ -67,7 +68,7 @@ public final class TelemetryMetrics {
     }
 
     /**
-     * Returns the counters of an exporter; creates them at the first call. To be called for all exporters before the
+     * Returns the counters of an exporter, creating them on the first call. Call this for every exporter before the
      * first push. Their series have an attribute with the exporter's name.
      *
      * @param name as in {@code client.telemetry.exporters}
@@ -84,7 +85,7 @@ public final class TelemetryMetrics {
     }
 
     /**
-     * Counts a push that is dropped before it reaches the exporters, for each of them.
+     * Counts a push that is dropped before it reaches the exporters as dropped by every exporter.
      *
      * @param reason why it is dropped
      */
@@ -95,50 +96,53 @@ public final class TelemetryMetrics {
     }
 
     /**
-     * Calls of {@code exportMetrics} and their durations, also of those that failed; KIP-714's
+     * Returns the number and the durations of {@code exportMetrics} calls, including failed ones. These are KIP-714's
      * ClientMetricsPluginExportCount and ClientMetricsPluginExportTimeMs.
      */
     public Distribution exportTime() {
         return exportTime;
     }
 
-    /** Exceptions raised from {@code exportMetrics}; KIP-714's ClientMetricsPluginErrorCount. */
+    /**
+     * Returns the counter of exceptions thrown by {@code exportMetrics}, which is KIP-714's
+     * ClientMetricsPluginErrorCount.
+     */
     public ReasonCounter<RefusalReason> refusals() {
         return refusals;
     }
 
-    /** Client instances that have ended. */
+    /** Returns the counter of client instances that have ended. */
     public ReasonCounter<InstanceEnd> instancesEnded() {
         return instancesEnded;
     }
 
-    /** Returns the refusals and evictions of the state budget. */
+    /** Returns the counter of the state budget's rejections and evictions. */
     public ReasonCounter<StateDropReason> stateDropped() {
         return stateDropped;
     }
 
-    /** Data points of accepted pushes that were left out. */
+    /** Returns the counter of data points that were dropped from accepted pushes. */
     public ReasonCounter<PointDropReason> pointsDropped() {
         return pointsDropped;
     }
 
-    /** Data points of accepted pushes that were left out of application metrics. */
+    /** Returns the counter of data points that were left out of application metrics. */
     public ReasonCounter<ApplicationDropReason> applicationPointsDropped() {
         return applicationPointsDropped;
     }
 
-    /** Series that began a new sequence. */
+    /** Returns the counter of series that began a new sequence. */
     public ReasonCounter<SequenceRestart> sequenceRestarts() {
         return sequenceRestarts;
     }
 
     /**
-     * Shows an instrument whose value is read when it is needed: a gauge of the pipeline, or a value of the host.
-     * Replaces an earlier reading.
+     * Publishes an instrument whose value is read on demand, such as a gauge of the pipeline or a value from the host.
+     * It replaces any earlier reading of that instrument.
      *
-     * @param instrument what is read; not one that is counted here
-     * @param reading gives the value, in nanoseconds if the instrument's unit is {@code s}, or
-     *     {@link Instrument#NOT_KNOWN}; called on any thread, cheap
+     * @param instrument an instrument that this class does not count itself
+     * @param reading returns the value, in nanoseconds if the instrument's unit is {@code s}, or
+     *     {@link Instrument#NOT_KNOWN}. It may be called on any thread, and must be cheap
      */
     public synchronized void provide(Instrument instrument, LongSupplier reading) {
         if (instrument.isOfExporter()) {
@@ -153,7 +157,9 @@ public final class TelemetryMetrics {
         add(added);
     }
 
-    /** Stops showing an instrument that was {@linkplain #provide provided}; no effect if it was not. */
+    /**
+     * Stops publishing a {@linkplain #provide provided} instrument. Does nothing if the instrument was not provided.
+     */
     public synchronized void withdraw(Instrument instrument) {
         Series removed = provided.remove(instrument);
         if (removed != null) {
@@ -173,7 +179,7 @@ public final class TelemetryMetrics {
         hostInstruments.forEach(registration -> registration.accept(meter));
     }
 
-    /** Shows all series in an exposition, and from now on also those that appear later. */
+    /** Publishes all current and future series in an exposition. */
     public synchronized void show(Exposition exposition) {
         expositions.add(exposition);
         for (Series existing : series) {
@@ -181,7 +187,7 @@ public final class TelemetryMetrics {
         }
     }
 
-    /** Stops showing series in an exposition. */
+    /** Stops publishing series in an exposition. */
     public synchronized void hide(Exposition exposition) {
         expositions.remove(exposition);
     }

@@ -1,5 +1,5 @@
 /**
- * The instruments that every stage fills, and what shows them in JMX and OpenTelemetry. May use
- * {@code message}.
+ * Contains the plugin's own instruments, which every stage updates, and the classes that publish them in JMX and
+ * OpenTelemetry. May use {@code message}.
  */
 package dev.clienttelemetry.metrics;

@@ -34,15 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects the configured exporters to their queues. Each exporter has two: one for the data of clients, and one for the
- * plugin's own metrics, which thereby bypass a backlog.
+ * Connects the configured exporters to their queues. Each exporter has one queue for client data and another for the
+ * plugin's own metrics, so that those are not held up by a backlog.
  */
 final class Exporters {
     private static final Logger LOG = LoggerFactory.getLogger(Exporters.class);
     private static final long OWN_METRICS_BYTES = 1024 * 1024;
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(300);
 
-    /** For an exporter that takes one item at a time and batches by itself. */
+    /** The limit of requests in flight for an exporter that takes one item at a time and does its own batching. */
     private static final int UNBATCHED_IN_FLIGHT_MAX = 64;
 
     private record Route(
@@ -70,7 +70,7 @@ final class Exporters {
         for (Exporter exporter : exporters) {
             connect(exporter, settings, metrics.exporter(exporter.descriptor().name()));
         }
-        // Unconverted pushes are dropped for all exporters alike.
+        // Unconverted pushes are dropped for all exporters alike, so any exporter's counter will do.
         ExporterMetrics first = metrics.exporter(
                 routes.isEmpty()
                         ? ClientTelemetryConfig.PROMETHEUS
@@ -83,7 +83,7 @@ final class Exporters {
                         + largestUser(intake.lastLoser()));
     }
 
-    /** Creates the exporters that send, in the order of the configuration. Connects to nothing. */
+    /** Creates the exporters that push data, in the configured order, without connecting them. */
     static List<Exporter> create(ClientTelemetryConfig config, OtelProperties otel) {
         List<Exporter> created = new ArrayList<>();
         try {
@@ -116,7 +116,7 @@ final class Exporters {
         routes.add(new Route(
                 name, exporter, queue, loop, new DeliveryLoop(settings.withoutLinger(1), ownQueue, exporter)));
 
-        // Read in the direction of the pushes, so that none is missed.
+        // Read the stages in the order in which pushes move through them, so that no push is missed.
         metrics.provide(Instrument.PUSHES_PENDING, () -> (long) intake.pushes() + queue.pushes());
         metrics.provide(
                 Instrument.OLDEST_PUSH_AGE,
@@ -136,7 +136,7 @@ final class Exporters {
         logDrops(
                 "Snapshots of application metrics or own metrics",
                 metrics.counter(Instrument.SNAPSHOTS_DROPPED)::total,
-                () -> "the backend of exporter " + name + " refuses them, is too slow, or is unreachable");
+                () -> "the backend of exporter " + name + " rejects them, is too slow, or is unreachable");
     }
 
     private static String largestUser(@Nullable Owner owner) {
@@ -159,12 +159,15 @@ final class Exporters {
         }
     }
 
-    /** To be called by one thread, about once a second. */
+    /** Logs when drops start or stop. Call this from a single thread, about once a second. */
     void logDrops() {
         dropLogs.forEach(DropLog::tick);
     }
 
-    /** Drops the pending and all later items of each exporter whose backend is down, so that closing does not wait for it. */
+    /**
+     * Drops the pending and all future items of each exporter whose backend is down, so that shutdown does not wait for
+     * it.
+     */
     void abandonIfDown() {
         for (Route route : routes) {
             if (route.exporter().reachability().isDown()) {

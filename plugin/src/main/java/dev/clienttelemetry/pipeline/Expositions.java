@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes the plugin's own metrics: in JMX if the host is a broker, to the exporters, and to scrapes. Thread-safe. */
+/**
+ * Publishes the plugin's own metrics to the exporters, to the scrape endpoint and, if the host is a broker, to JMX.
+ * Thread-safe.
+ */
 final class Expositions {
     private static final String BROKERS_REGISTRY = "org.apache.kafka.server.metrics.KafkaYammerMetrics";
     private static final Logger LOG = LoggerFactory.getLogger(Expositions.class);
@@ -95,7 +98,10 @@ final class Expositions {
         onClose.forEach(Runnable::run);
     }
 
-    /** {@link JmxExposition} must not be loaded on other hosts, because they lack its libraries. */
+    /**
+     * Returns whether the host is a broker. Other hosts lack the libraries that {@link JmxExposition} needs, so they
+     * must not load it.
+     */
     private static boolean isBroker() {
         try {
             Class.forName(BROKERS_REGISTRY, false, Expositions.class.getClassLoader());

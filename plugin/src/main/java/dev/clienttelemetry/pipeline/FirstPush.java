@@ -15,9 +15,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Logs once that the first push with a data point has arrived. Warns once if no push, or only empty ones, arrived
- * within ten minutes, and names the likely causes, because on a new installation nothing else shows whether clients
- * push at all. Workers may call {@link #received} concurrently; one thread calls {@link #check}.
+ * Logs the arrival of the first push that contains a data point. If no push, or only empty pushes, arrive within ten
+ * minutes, it warns once and lists the likely causes, because nothing else shows whether clients push at all on a new
+ * installation. Workers may call {@link #received} concurrently; one thread calls {@link #check}.
  */
 final class FirstPush {
     private static final long WARN_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -32,7 +32,7 @@ final class FirstPush {
     private long notEmptyNanos;
 
     /**
-     * Starts the ten minutes.
+     * Starts the ten-minute timer.
      *
      * @param metrics counts the pushes that do not reach {@link #received}, such as empty ones
      */
@@ -57,7 +57,7 @@ final class FirstPush {
                 push.size());
     }
 
-    /** To be called about once a second. */
+    /** Warns if no push has arrived in time. Call this about once a second. */
     void check() {
         if (arrived.get()) {
             return;
@@ -66,17 +66,18 @@ final class FirstPush {
         long empty = metrics.counter(Instrument.PUSHES_EMPTY).total();
         if (empty == 0) {
             notEmptyNanos = now;
-            // Pushes that were refused or dropped have log lines of their own.
+            // Pushes that were rejected or dropped are logged elsewhere.
             boolean none = metrics.counter(Instrument.PUSHES).total() == 0
                     && metrics.refusals().total() == 0;
             if (none && !warnedOfNone && now - startNanos >= WARN_AFTER_NANOS) {
                 warnedOfNone = true;
                 log.warn(
-                        "No client has pushed metrics to this broker within ten minutes. Likely causes: (1) No subscription"
-                                + " matches; list them with kafka-client-metrics.sh --bootstrap-server ... --describe. (2) The clients"
-                                + " cannot push: Java before 3.7, librdkafka before 2.5, or enable.metrics.push=false. (3) Java"
-                                + " clients started before the plugin and need a restart. (4) They are connected to other brokers,"
-                                + " or through a proxy that hides the telemetry requests");
+                        "No client has pushed metrics to this broker within ten minutes. Likely causes: (1) No"
+                                + " subscription matches; list them with kafka-client-metrics.sh --bootstrap-server"
+                                + " ... --describe. (2) The clients cannot push: Java before 3.7, librdkafka before"
+                                + " 2.5, or enable.metrics.push=false. (3) Java clients that connected before the"
+                                + " plugin was installed do not push until they are restarted. (4) The clients are"
+                                + " connected to other brokers, or through a proxy that hides the telemetry requests");
             }
         } else if (!warnedOfEmpty && now - notEmptyNanos >= WARN_AFTER_NANOS) {
             warnedOfEmpty = true;

@@ -46,16 +46,21 @@ import org.slf4j.LoggerFactory;
 public final class Pipeline implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
 
-    /** Two, so that a burst or code that is not compiled yet does not fill the intake while another core is idle. */
+    /**
+     * There are two workers so that a burst, or code that the JIT has not compiled yet, does not fill the intake while
+     * another core is idle.
+     */
     private static final int WORKERS = 2;
 
-    // The deadlines of the steps of close(), from its start. The last 500 ms are for closing the exporters.
+    // The deadlines for the steps of close(), measured from its start. The last 500 ms are for closing the exporters.
     private static final Duration CONVERTED_BY = Duration.ofMillis(2500);
     private static final Duration COLLECTED_BY = Duration.ofMillis(3000);
     private static final Duration DELIVERED_BY = Duration.ofMillis(4000);
     private static final Duration OWN_METRICS_DELIVERED_BY = Duration.ofMillis(4500);
 
-    /** How long an interval of application metrics may wait for the backend. It delays the other periodic tasks. */
+    /**
+     * How long an interval of application metrics may wait for the backend. The wait delays the other periodic tasks.
+     */
     private static final Duration MAX_BACKPRESSURE = Duration.ofSeconds(20);
 
     private final ClientTelemetryConfig config;
@@ -96,9 +101,9 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Creates a pipeline. Nothing runs and nothing is connected yet.
+     * Creates a pipeline. It does not start any threads or connections yet.
      *
-     * @param compressed whether the host passes payloads as the clients compressed them
+     * @param compressed whether the host passes payloads without decompressing them
      * @throws org.apache.kafka.common.config.ConfigException if a setting of an exporter or a Kafka client is invalid
      */
     public static Pipeline create(ClientTelemetryConfig config, boolean compressed) {
@@ -123,7 +128,10 @@ public final class Pipeline implements AutoCloseable {
         }
     }
 
-    /** Starts the threads, with the host's identity. Only the first call has an effect, and none after {@link #close}. */
+    /**
+     * Starts the threads once the host's identity is known. Only the first call has an effect, and a call after
+     * {@link #close} has none.
+     */
     public synchronized void start(@Nullable String nodeId, @Nullable String clusterId) {
         if (closed || !workers.isEmpty()) {
             return;
@@ -145,7 +153,7 @@ public final class Pipeline implements AutoCloseable {
         try {
             expositions.open(exported, config.prometheus(), started, timer);
         } catch (RuntimeException | LinkageError unexpected) {
-            // The host's start matters more than these metrics.
+            // A failure to publish these metrics must not prevent the host from starting.
             LOG.warn("The plugin's own metrics are not available", unexpected);
         }
         timer.every(otel.exportInterval(), expositions::export);
@@ -169,7 +177,8 @@ public final class Pipeline implements AutoCloseable {
 
     /**
      * Converts and sends the pending data, then stops every thread, within five seconds in total. Sends nothing to a
-     * backend that is known to be down. Undelivered pushes are counted as dropped. Works in every state; idempotent.
+     * backend that is known to be down. Undelivered pushes are counted as dropped. It can be called in any state, and
+     * is idempotent.
      */
     @Override
     public synchronized void close() {
@@ -178,7 +187,7 @@ public final class Pipeline implements AutoCloseable {
         }
         closed = true;
         long start = System.nanoTime();
-        // First, because the timer may be waiting for the backlog of such a backend.
+        // This comes first, because the timer may be waiting for the backlog of a backend that is down.
         closeStep(exporters::abandonIfDown);
         if (warmUp != null) {
             warmUp.stop();
@@ -217,7 +226,10 @@ public final class Pipeline implements AutoCloseable {
         return created;
     }
 
-    /** Returns false if a new series was exported as zero, so that its first value needs another interval. */
+    /**
+     * Ends an interval of application metrics. Returns false if a new series was exported as zero, so that its first
+     * value needs another interval.
+     */
     private boolean endInterval(ApplicationMetrics ending) {
         boolean complete = ending.advance();
         if (exporters.buffer.accepts(ExportItem.Kind.APPLICATION_METRICS)) {

@@ -24,9 +24,10 @@ final class PushPayload {
     /**
      * Creates the reader for one host.
      *
-     * @param maxBytes the most bytes that a decompressed payload may have: {@code telemetry.max.bytes}
-     * @param maybeCompressed whether the host hands payloads over as clients compressed them. If it does not,
-     *     compressed bytes are malformed: the client declared them as not compressed, or compressed them twice
+     * @param maxBytes the maximum size of a decompressed payload, which is {@code telemetry.max.bytes}
+     * @param maybeCompressed whether the host passes payloads without decompressing them. If the host does decompress,
+     *     compressed bytes count as malformed, because the client either declared them as uncompressed or compressed
+     *     them twice
      */
     PushPayload(int maxBytes, boolean maybeCompressed) {
         this.maxBytes = maxBytes;
@@ -36,9 +37,9 @@ final class PushPayload {
     /**
      * Copies the payload out, decompresses it if the host did not (Kafka 3.7), and checks it.
      *
-     * @param data the host's buffer: shared and perhaps a slice of a network buffer, so its position does not change
-     *     and the copy keeps no reference to it
-     * @return the payload, or null if it is compressed and larger than the bound
+     * @param data the host's buffer. It is shared and may be a slice of a network buffer, so its position is not
+     *     changed and no reference to it is kept
+     * @return the payload, or null if it is compressed and larger than the limit
      * @throws MalformedPushException if the bytes are malformed OTLP
      */
     byte @Nullable [] read(ByteBuffer data) throws MalformedPushException {
@@ -48,7 +49,7 @@ final class PushPayload {
         if (!maybeCompressed) {
             return checked(bytes);
         }
-        // No OTLP message begins with these bytes.
+        // No OTLP message begins with the magic bytes of a codec.
         Codec codec = Codec.recognise(bytes);
         if (codec == null) {
             return readOrDecompressRawSnappy(bytes);
@@ -63,7 +64,8 @@ final class PushPayload {
     }
 
     /**
-     * A raw block of snappy has no magic bytes: malformed bytes are the payload if they decompress to well-formed OTLP.
+     * Reads a payload that may be a raw snappy block. Such a block has no magic bytes, so bytes that are not valid OTLP
+     * are accepted if they decompress to valid OTLP.
      */
     private byte @Nullable [] readOrDecompressRawSnappy(byte[] bytes) throws MalformedPushException {
         try {

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds a push to its application's metrics, and converts it if an exporter accepts it. Each worker has its own. */
+/**
+ * Adds a push to its application's metrics, and converts it if an exporter accepts it. Each worker has its own
+ * processor.
+ */
 final class PushProcessor {
     private static final Logger LOG = LoggerFactory.getLogger(PushProcessor.class);
 
@@ -34,7 +37,7 @@ final class PushProcessor {
     private final ExportBuffer buffer;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
 
-    /** {@code selected} is {@code client.telemetry.instances.export}. */
+    /** Creates a processor. The predicate {@code selected} implements {@code client.telemetry.instances.export}. */
     PushProcessor(
             ClientInstances instances,
             ApplicationInput applications,
@@ -51,7 +54,7 @@ final class PushProcessor {
         this.buffer = buffer;
     }
 
-    /** Returns the push to queue, which has no bytes if no exporter accepts it; nothing if no data point is left. */
+    /** Returns the item to queue, or null if no data point is left. The item has no bytes if no exporter accepts it. */
     @Nullable
     OutgoingPush process(ReceivedPush push) {
         instances.budget().reclaim();
@@ -76,7 +79,7 @@ final class PushProcessor {
             ConvertedPush converted = converter.convert(instance, push.client(), content, push.receivedNanos());
             return converted.points() == 0 ? null : push.converted(kind, converted.bytes(), converted.points());
         } catch (RuntimeException | Error unexpected) {
-            // The totals may be partly updated. A new sequence is better than a wrong total.
+            // The totals may be partly updated, so start new sequences rather than export a wrong total.
             converter.forget(instance);
             throw unexpected;
         }

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The request thread's part of a push: admits, copies and checks it, and adds it to the intake. Thread-safe, never blocks. */
+/**
+ * Handles a push on the request thread: it admits, copies and checks the push, and adds it to the intake. Thread-safe,
+ * and never blocks.
+ */
 final class PushReceiver {
     private static final Logger LOG = LoggerFactory.getLogger(PushReceiver.class);
 
@@ -49,9 +52,9 @@ final class PushReceiver {
             receive(id.getMostSignificantBits(), id.getLeastSignificantBits(), push);
         } catch (MalformedPushException malformed) {
             metrics.refusals().increment(malformed.reason());
-            // ApiException has no stack trace. The message has no text of the client.
+            // An ApiException has no stack trace, and the message contains no client-supplied text.
             throw new InvalidRecordException(
-                    "The push of client instance " + id + " is refused: " + malformed.getMessage());
+                    "The push of client instance " + id + " is rejected: " + malformed.getMessage());
         } catch (Throwable unexpected) {
             metrics.dropped(PushDropReason.INTERNAL_ERROR);
             limitedLog.error("A push could not be accepted and is dropped", unexpected);

@@ -23,13 +23,15 @@ final class Timer {
         return thread;
     });
 
-    /** The period counts from the end of a run, so that a slow task cannot starve the others. */
+    /**
+     * Schedules a task. The period is measured from the end of each run, so that a slow task cannot starve the others.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures.
     void every(Duration period, Runnable task) {
         executor.scheduleWithFixedDelay(() -> run(task), period.toNanos(), period.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Cancels the periodic tasks, runs a last one, and waits for it until the time is up. */
+    /** Cancels the periodic tasks, runs a final task, and waits for it until the timeout expires. */
     void close(Runnable last, Duration timeout) {
         executor.execute(() -> run(last));
         executor.shutdown();

@@ -28,23 +28,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads and compiles the code of a push before the first push arrives. A thread sends synthetic pushes through the
- * check and the conversion. It has its own state and metrics, so nothing is exported or counted.
+ * Gets the JVM to load and compile the code that handles pushes before the first real push arrives. A thread sends
+ * synthetic pushes through validation and conversion, with separate state and metrics, so nothing is exported or
+ * counted.
  *
- * <p>Without it the first call of {@code exportMetrics} in a fresh broker loads classes on a request thread, and the
- * first seconds of a high load are converted by interpreted code.
+ * <p>Without the warm-up, the first call of {@code exportMetrics} on a newly started broker would load classes on a
+ * request thread, and the first seconds of a high load would be converted by interpreted code.
  */
 final class WarmUp {
     /** Enough for the JVM to compile the code that runs for each metric and for each push. */
     static final int PUSHES = 2_000;
 
-    /** Pushes of each client before it terminates: in a fresh broker many pushes are those of new clients. */
+    /**
+     * The number of pushes before each synthetic client terminates. It is small because, on a newly started broker,
+     * many pushes come from new clients.
+     */
     private static final int PUSHES_PER_CLIENT = 8;
 
-    /** How long the warm-up waits for the broker, whose own start needs the CPU; clients connect after it. */
+    /**
+     * How long the warm-up waits before it begins. The broker needs the CPU for its own startup, and clients connect
+     * only after that.
+     */
     static final Duration DELAY = Duration.ofSeconds(5);
 
-    /** The pause between two pushes, so that the warm-up takes only a part of one core. */
+    /** The delay between two pushes, so that the warm-up uses only part of one core. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
@@ -68,7 +75,10 @@ final class WarmUp {
         thread.setPriority(Thread.MIN_PRIORITY);
     }
 
-    /** A narrow {@code client.telemetry.metrics.include} would drop the synthetic metrics, and warn about them. */
+    /**
+     * Returns settings that include all metrics, because a narrow {@code client.telemetry.metrics.include} would drop
+     * the synthetic metrics and warn about them.
+     */
     private static ConversionSettings includingAllMetrics(ConversionSettings settings) {
         Exclusion exclusion = settings.exclusion();
         return new ConversionSettings(
@@ -108,7 +118,7 @@ final class WarmUp {
                 LockSupport.parkNanos(this, PAUSE_NANOS);
             }
         } catch (Throwable unexpected) {
-            // The first pushes are then slower, and nothing else happens.
+            // The only consequence is that the first pushes are slower.
             LOG.debug("The warm-up ended early", unexpected);
         }
     }
@@ -132,7 +142,7 @@ final class WarmUp {
         }
     }
 
-    /** Waits until all pushes are made, for tests. */
+    /** Waits until all synthetic pushes have been sent. For tests only. */
     void join() throws InterruptedException {
         thread.join();
     }

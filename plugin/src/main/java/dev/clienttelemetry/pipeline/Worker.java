@@ -22,12 +22,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A thread that processes the pushes of its share of the client instances, in order. It is the only writer of their
- * cumulative state, which therefore needs no lock. No failure of one push affects the next.
+ * cumulative state, which therefore needs no lock. A failure while processing one push does not affect the next.
  */
 final class Worker {
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-    /** The worker polls, because waking it would cost a request thread more than copying a large push. */
+    /**
+     * How long an idle worker waits between polls. It polls because waking it would cost a request thread more than
+     * copying a large push.
+     */
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final int number;
@@ -40,9 +43,9 @@ final class Worker {
     private volatile boolean finishing;
 
     /**
-     * Creates a worker that does not run yet.
+     * Creates a worker without starting it.
      *
-     * @param number its queue in the intake, from 0
+     * @param number the zero-based number of its queue in the intake
      * @param process see {@link PushProcessor#process}
      * @param forget drops the state of an ended instance
      */
@@ -66,7 +69,7 @@ final class Worker {
     }
 
     /**
-     * Stops the workers when the intake is empty or the time is up.
+     * Stops the workers when the intake is empty or the timeout expires.
      *
      * @return whether all pushes were processed
      */
@@ -89,7 +92,7 @@ final class Worker {
     private void run() {
         while (!Thread.interrupted()) {
             try {
-                // Read before the intake, so that no earlier push is missed.
+                // Read the flag before polling the intake, so that no earlier push is missed.
                 boolean last = finishing;
                 ReceivedPush push = intake.take(number);
                 if (push != null) {

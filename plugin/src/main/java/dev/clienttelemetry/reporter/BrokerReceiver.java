@@ -15,13 +15,13 @@ import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the broker's pushes to the pipeline. Kafka keeps calling it after the reporter was closed; it then does nothing
- * and retains nothing. Thread-safe.
+ * Passes the broker's pushes to the pipeline. Kafka keeps calling it after the reporter has been closed, at which point
+ * it does nothing and retains nothing. Thread-safe.
  */
 final class BrokerReceiver {
     private volatile @Nullable Pipeline pipeline;
 
-    /** Loads the classes of a push, so that no request thread has to. */
+    /** Loads the classes needed for a push in advance, so that no request thread has to. */
     static void loadClasses() {
         try {
             MethodHandles.lookup().ensureInitialized(BrokerPush.class);
@@ -42,7 +42,10 @@ final class BrokerReceiver {
         }
     }
 
-    /** Reads Kafka's objects lazily, so that the pipeline counts a failure and the client never sees it. */
+    /**
+     * Reads Kafka's objects lazily, so that any failure is caught and counted by the pipeline instead of reaching the
+     * client.
+     */
     private record BrokerPush(
             @Nullable AuthorizableRequestContext context, ClientTelemetryPayload request, int pushIntervalMs)
             implements ClientPush {

@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maps Kafka's reporter lifecycle to one {@link Pipeline}. The two subclasses differ in the interface through
- * which Kafka passes pushes. Kafka calls {@code configure}, {@code contextChange}, {@code init} and {@code close} in
- * this order, and {@code close} also after {@code configure} failed. A node that is broker and controller has one
- * reporter, its broker's.
+ * Maps Kafka's reporter lifecycle to one {@link Pipeline}. The two subclasses differ in the interface through which
+ * Kafka passes pushes. Kafka calls {@code configure}, {@code contextChange}, {@code init} and {@code close} in this
+ * order, and it calls {@code close} even if {@code configure} failed. A combined broker and controller node has a
+ * single reporter, which belongs to the broker.
  */
 abstract class BrokerReporter implements MetricsReporter {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerReporter.class);
@@ -49,18 +49,18 @@ abstract class BrokerReporter implements MetricsReporter {
         this.compressionIsLeftToPlugins = compressionIsLeftToPlugins;
     }
 
-    /** Returns the receiver of the pushes, always the same object. */
+    /** Returns the receiver of the pushes, which is always the same object. */
     final BrokerReceiver receiver() {
         start();
         return receiver;
     }
 
     /**
-     * Checks the configuration and creates the pipeline. In a process to which no client pushes it only logs why, and
-     * the reporter does nothing.
+     * Checks the configuration and creates the pipeline. In a process that clients do not push to, such as a
+     * controller, it only logs why the reporter is inactive.
      *
-     * @throws ConfigException if a setting is invalid; the broker then does not start. Any
-     *     other failure only turns the reporter off
+     * @throws ConfigException if a setting is invalid, which prevents the broker from starting. Any other failure only
+     *     disables the reporter
      */
     @Override
     public final synchronized void configure(Map<String, ?> configs) {
@@ -92,7 +92,8 @@ abstract class BrokerReporter implements MetricsReporter {
         warnOfJars(BrokerReporter.class.getClassLoader());
         if (zstdFailure != null) {
             LOG.warn(
-                    "The pushes of most clients will fail, because {}. Then restart the broker, and the clients that were refused",
+                    "The pushes of most clients will fail, because {}. Then restart the broker, and the clients whose"
+                            + " pushes were rejected",
                     zstdFailure);
         }
         RunningKafka kafka = RunningKafka.detect();
@@ -152,7 +153,7 @@ abstract class BrokerReporter implements MetricsReporter {
 
     /**
      * Returns no keys, because cumulative totals and the buffer would have to survive a change. To change a setting,
-     * remove the reporter from {@code metric.reporters} and add it again, which also works at run time, or restart the
+     * remove the reporter from {@code metric.reporters} and add it again, which also works dynamically, or restart the
      * broker.
      */
     @Override
@@ -193,7 +194,9 @@ abstract class BrokerReporter implements MetricsReporter {
         }
     }
 
-    /** Runs a step of the start. Only an invalid setting may stop the broker. */
+    /**
+     * Runs a startup step, and disables the reporter if the step fails. Only an invalid setting may stop the broker.
+     */
     private void runOrTurnOff(Runnable step) {
         try {
             step.run();
@@ -201,15 +204,18 @@ abstract class BrokerReporter implements MetricsReporter {
             throw invalidSetting;
         } catch (RuntimeException | Error e) {
             LOG.error(
-                    "Client telemetry is off, because the plugin cannot start: {}. The broker runs without it. Correct the"
-                            + " cause, and restart the broker",
+                    "Client telemetry is disabled, because the plugin cannot start: {}. The broker runs without it."
+                            + " Correct the cause, and restart the broker",
                     Causes.text(e),
                     e);
             close();
         }
     }
 
-    /** If an upgrade leaves the old jar on the class path, the old version may run. */
+    /**
+     * Warns if the plugin is on the class path more than once. If an upgrade leaves the old jar behind, the old version
+     * may run.
+     */
     static void warnOfJars(ClassLoader loader) {
         List<String> jars = PluginJars.of(loader);
         if (jars.size() > 1) {

@@ -8,12 +8,12 @@ import org.apache.kafka.server.telemetry.ClientTelemetry;
 import org.apache.kafka.server.telemetry.ClientTelemetryReceiver;
 
 /**
- * The plugin for Kafka 3.7 to 4.1 (KIP-714), to be named in {@code metric.reporters}. On later versions {@link
- * ClientTelemetryReporter} is the better choice, because the broker passes the push interval to it.
+ * The reporter for Kafka 3.7 to 4.1 (KIP-714), to be listed in {@code metric.reporters}. On later versions
+ * {@link ClientTelemetryReporter} is the better choice, because the broker passes the push interval to it.
  */
-@SuppressWarnings({"deprecation", "removal"}) // Kafka 4.2 has another interface, which the other reporter is for.
+@SuppressWarnings({"deprecation", "removal"}) // Kafka 4.2 replaces this interface, and the other reporter implements the replacement.
 public final class ClientTelemetryReceiverReporter extends BrokerReporter implements ClientTelemetry {
-    /** Creates a reporter that waits to be configured. */
+    /** Creates an unconfigured reporter. */
     public ClientTelemetryReceiverReporter() {
         this(isKafka37());
     }
@@ -28,7 +28,7 @@ public final class ClientTelemetryReceiverReporter extends BrokerReporter implem
         return (context, payload) -> receiver.push(context, payload, 0);
     }
 
-    /** Detects 3.7, which leaves pushes compressed, by the absence of a class added in 3.8. */
+    /** Detects Kafka 3.7, which leaves pushes compressed, by the absence of a class that was added in 3.8. */
     private static boolean isKafka37() {
         try {
             Class.forName(

@@ -8,11 +8,11 @@ import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporterProvider;
 
 /**
- * The plugin for Kafka 4.2 and later (KIP-1217), to be named in {@code metric.reporters}. The broker passes the
- * push interval with each push.
+ * The reporter for Kafka 4.2 and later (KIP-1217), to be listed in {@code metric.reporters}. The broker passes the push
+ * interval with each push.
  */
 public final class ClientTelemetryReporter extends BrokerReporter implements ClientTelemetryExporterProvider {
-    /** Creates a reporter that waits to be configured. */
+    /** Creates an unconfigured reporter. */
     public ClientTelemetryReporter() {
         // Brokers that have this interface decompress pushes.
         super(false);

@@ -6,11 +6,11 @@ package dev.clienttelemetry.reporter;
 
 import java.util.Map;
 
-/** The kind of process that configures a reporter. Only in some of them do clients push metrics. */
+/** The kind of process that configures a reporter. Clients push metrics only to brokers and the gateway. */
 enum Host {
     /** A broker in KRaft mode, or the gateway. Client telemetry works. */
     BROKER,
-    /** A node that is a controller and no broker. No client pushes to it. */
+    /** A controller-only node. Clients do not push to it. */
     CONTROLLER,
     /** A broker in ZooKeeper mode (3.x), in which Kafka has no client telemetry. */
     ZOOKEEPER_BROKER,
@@ -23,7 +23,7 @@ enum Host {
      * Returns the host that a configuration belongs to.
      *
      * @param configs what Kafka passes to {@code configure}. Clients and Connect workers add {@code client.id} to it,
-     *     brokers do not
+     *     but brokers do not
      */
     static Host of(Map<String, ?> configs) {
         String roles = text(configs, "process.roles");
@@ -39,7 +39,10 @@ enum Host {
         return configs.containsKey("client.id") ? CLIENT : BROKER;
     }
 
-    /** A value is a String at a broker's start, and of its parsed type if the reporter is added dynamically. */
+    /**
+     * Returns a value as text. It is a String at broker startup, but has its parsed type if the reporter is added
+     * dynamically.
+     */
     private static String text(Map<String, ?> configs, String key) {
         Object value = configs.get(key);
         return value == null ? "" : value.toString().trim();

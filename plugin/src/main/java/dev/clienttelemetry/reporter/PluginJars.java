@@ -27,7 +27,7 @@ final class PluginJars {
                     .distinct()
                     .toList();
         } catch (IOException unreadable) {
-            // Only a warning depends on it.
+            // The result is only used for a warning.
             return List.of();
         }
     }

@@ -14,9 +14,9 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a {@link Client} from the broker's request context. The client's software and port are not in Kafka's public API.
- * They are looked up by name in {@code RequestContext}, once; if a member is missing (the port before 3.8), its label is
- * omitted.
+ * Reads a {@link Client} from the broker's request context. The client's software and port are not in Kafka's public
+ * API. They are therefore looked up once, by reflection, in {@code RequestContext}. If a member is missing, as the port
+ * is before Kafka 3.8, its label is omitted.
  */
 final class RequestClient {
     private static final @Nullable Field INFORMATION = contextField("clientInformation");

@@ -22,7 +22,7 @@ import org.xerial.snappy.SnappyInputStream;
  * @param snappyVersion for example 1.1.10.7
  */
 record RunningKafka(String version, String snappyVersion) {
-    // The class that returns it changed in 4.4; the resource is the same in all versions.
+    // The class that returns the version changed in 4.4, but this resource is the same in all versions.
     private static final String RESOURCE = "/kafka/kafka-version.properties";
     private static final Pattern SNAPPY_NUMBERS = Pattern.compile("\\d{1,4}(\\.\\d{1,4}){2,3}");
     private static final int[] FIRST_SAFE_SNAPPY = {1, 1, 10, 10};
@@ -52,7 +52,10 @@ record RunningKafka(String version, String snappyVersion) {
         }
     }
 
-    /** Returns whether the broker lacks the limit of apache/kafka pull request 22327. Kafka 3.7 does not decompress. */
+    /**
+     * Returns whether the broker lacks the decompression limit added in apache/kafka pull request 22327. Kafka 3.7 does
+     * not decompress.
+     */
     boolean decompressesWithoutLimit() {
         return (isAtLeast(3, 8, 0) && !isAtLeast(4, 2, 2)) || (isAtLeast(4, 3, 0) && !isAtLeast(4, 3, 1));
     }

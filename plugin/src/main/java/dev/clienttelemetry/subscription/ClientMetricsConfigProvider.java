@@ -45,7 +45,10 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
     /** The default of {@code poll.ms}. */
     private static final long DEFAULT_POLL_MS = 5_000;
 
-    /** The prefix of the parameters in the broker's configuration; the provider does not know its name. */
+    /**
+     * The prefix of the parameters in the broker's configuration. It has a placeholder, because the provider does not
+     * know its own name.
+     */
     static final String PARAM_PREFIX = "config.providers.<name>.param.";
 
     private static final String TTL_MS = "ttl.ms";
@@ -58,11 +61,11 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
     private @Nullable Long ttlMs;
     private long pollMs = DEFAULT_POLL_MS;
 
-    /** Creates a provider; {@link #configure} comes next. */
+    /** Creates an unconfigured provider. */
     public ClientMetricsConfigProvider() {}
 
     /**
-     * Takes the parameters.
+     * Reads the provider's parameters.
      *
      * @param configs the parameters, without their prefix
      * @throws ConfigException for an invalid value or an unknown parameter; files are not read
@@ -111,7 +114,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      *
      * @param path the file or directory; null and empty give empty data
      * @return the data; empty if the path is not allowed
-     * @throws ConfigException if the files cannot be read or are invalid, with every error
+     * @throws ConfigException if the files cannot be read or are invalid; the message lists every error
      */
     @Override
     public ConfigData get(String path) {
@@ -124,7 +127,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      * @param path the file or directory; null and empty give empty data
      * @param keys the keys wanted; those that are not supplied are omitted
      * @return the data; empty if the path is not allowed
-     * @throws ConfigException if the files cannot be read or are invalid, with every error
+     * @throws ConfigException if the files cannot be read or are invalid; the message lists every error
      */
     @Override
     public ConfigData get(String path, Set<String> keys) {
@@ -156,7 +159,8 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
 
     /** Reads the bytes of the files at a path. */
     Map<Path, ByteBuffer> files(String path) throws InvalidSourceException {
-        // Not the path that it leads to: the links of a mounted ConfigMap lead elsewhere after each change.
+        // Do not resolve symbolic links here, because the links of a mounted ConfigMap point elsewhere after each
+        // change.
         Path file = Path.of(path);
         if (!allowedPaths.contain(file)) {
             throw new InvalidSourceException(forbidden(path));
@@ -178,7 +182,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
         return pollMs;
     }
 
-    /** Does nothing: the provider keeps nothing open. */
+    /** Does nothing, because the provider holds no resources. */
     @Override
     public void close() {}
 }

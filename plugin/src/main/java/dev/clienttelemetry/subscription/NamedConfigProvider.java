@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.common.utils.Utils;
 
-/** Creates an instance of our own of a provider that the broker's {@code config.providers} names. */
+/** Creates the plugin's own instance of a provider that is listed in the broker's {@code config.providers}. */
 public final class NamedConfigProvider {
     /** Kafka's list of provider names. */
     public static final String CONFIG_PROVIDERS = "config.providers";
@@ -33,7 +33,7 @@ public final class NamedConfigProvider {
      * @param configs the broker's configs
      * @return the configured provider, which the caller closes
      * @throws ConfigException if the name is unknown, the class is not allowed or cannot be instantiated, or the
-     *     provider refuses its parameters
+     *     provider rejects its parameters
      */
     public static ConfigProvider create(String key, String name, Map<String, ?> configs) {
         List<String> names = ConfigText.list(configs.get(CONFIG_PROVIDERS));
@@ -54,13 +54,13 @@ public final class NamedConfigProvider {
     }
 
     /**
-     * Creates and configures a provider of a class.
+     * Creates and configures a provider of the given class.
      *
      * @param classKey the key of the class, for messages
      * @param className the class's name
      * @param parameters the provider's parameters
      * @return the configured provider, which the caller closes
-     * @throws ConfigException if the class is not allowed or cannot be instantiated, or the provider refuses its
+     * @throws ConfigException if the class is not allowed or cannot be instantiated, or the provider rejects its
      *     parameters
      */
     public static ConfigProvider ofClass(String classKey, String className, Map<String, ?> parameters) {

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the subscriptions that a ConfigProvider supplies at a path. Works with every provider that supplies
- * {@code names} and {@code <name>.metrics}, {@code .interval.ms}, {@code .match}. For one thread.
+ * {@code names} and {@code <name>.metrics}, {@code .interval.ms}, {@code .match}. Not thread-safe.
  *
- * <p>A file that is written in place is often valid YAML with another meaning before it is complete. Therefore
- * {@link #read} uses changed files of our own provider only if they are the same at two polls, or at four if one of
- * them does not end with a newline.
+ * <p>While a file is being rewritten in place, its partial content is often valid YAML with a different meaning.
+ * {@link #read} therefore uses changed files from the built-in provider only after two consecutive polls have returned
+ * the same content, or four if a file does not end with a newline.
  */
 public final class SubscriptionSource implements AutoCloseable {
     private static final int UNCHANGED_POLLS = 1;
@@ -40,11 +40,11 @@ public final class SubscriptionSource implements AutoCloseable {
     private @Nullable Map<Path, ByteBuffer> completeFiles;
 
     /**
-     * Creates a source; the provider is not called yet.
+     * Creates a source without calling the provider.
      *
      * @param provider the configured provider; closed with the source
      * @param path the path that is handed to it
-     * @param refreshMs after how many milliseconds to read again if the provider gives no TTL
+     * @param refreshMs the time between reads in milliseconds, if the provider returns no TTL
      */
     public SubscriptionSource(ConfigProvider provider, String path, long refreshMs) {
         this.provider = provider;
@@ -55,7 +55,7 @@ public final class SubscriptionSource implements AutoCloseable {
     /**
      * Reads the subscriptions.
      *
-     * @return the complete set; empty if the files of our own provider may still be incomplete
+     * @return the complete set; empty if the files of the built-in provider may still be incomplete
      * @throws InvalidSourceException if the provider fails, or supplies nothing, no {@code names} or invalid values
      */
     public Optional<SubscriptionSet> read() throws InvalidSourceException {
@@ -76,8 +76,8 @@ public final class SubscriptionSource implements AutoCloseable {
     }
 
     /**
-     * Reads what the provider supplies now, even if a file may be incomplete. Only for a start that has to fail if the
-     * source is invalid.
+     * Reads what the provider supplies now, even if a file may be incomplete. Use this only where startup must fail if
+     * the source is invalid.
      *
      * @return the complete set
      * @throws InvalidSourceException as {@link #read()}
@@ -107,7 +107,7 @@ public final class SubscriptionSource implements AutoCloseable {
         }
     }
 
-    /** Returns after how many milliseconds from the last {@link #read} to read again. */
+    /** Returns how many milliseconds to wait after the last {@link #read} before reading again. */
     public long nextReadMs() {
         return nextReadMs;
     }

@@ -46,9 +46,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the cluster's subscriptions equal to what a ConfigProvider supplies. Runs in every broker on one thread of its
- * own; the live broker with the lowest id applies changes, and the others warn if a difference persists. Nothing here
- * delays or fails the broker's start. If the cluster does not answer, the next comparison tries again.
+ * Keeps the cluster's subscriptions in sync with those that a ConfigProvider supplies. It runs on its own thread in
+ * every broker. The live broker with the lowest id applies changes, and the other brokers warn if a difference
+ * persists. It never delays broker startup or makes it fail. If the cluster does not respond, the next comparison tries
+ * again.
  *
  * <p>If the source becomes invalid, the last valid set stays active. {@link #start} and {@link #close} may be called
  * from any thread.
@@ -87,7 +88,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     private boolean sourceValid;
     private long nextComparisonNanos;
     private boolean acting;
-    /** The differences that the previous comparison left to another broker. */
+    /** The differences that the previous comparison found and left for another broker to apply. */
     private List<SubscriptionChange> awaited = List.of();
 
     private LongSupplier clients = () -> 0;
@@ -134,11 +135,11 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     }
 
     /**
-     * Creates a synchronizer; nothing runs, is read or is connected yet.
+     * Creates a synchronizer without starting it, reading the source or connecting.
      *
      * @param settings the source, and how to reach the cluster
-     * @throws ConfigException if the provider cannot be created, or the settings do not say how to reach the cluster or
-     *     have a value with which no client can be created
+     * @throws ConfigException if the provider cannot be created, or the settings for connecting to the cluster are
+     *     missing or invalid
      */
     public static SubscriptionSynchronizer create(SynchronizerSettings settings) {
         ClientSettings.check(PluginClient.ADMIN, settings.broker(), ADMIN_CLIENT_ID);
@@ -179,11 +180,12 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     }
 
     /**
-     * Starts the thread. Only the first call has an effect, and none after {@link #close}.
+     * Starts the thread. Only the first call has an effect, and a call after {@link #close} has none.
      *
-     * @param nodeId the broker's id; if it is null or no number, this broker never applies anything
-     * @param shown shows last success, last error, and the numbers of subscriptions supplied, applied and drifted
-     * @param pushingClients returns how many clients push to this broker, to judge intervals by
+     * @param nodeId the broker's id; if it is null or not a number, this broker never applies anything
+     * @param shown publishes the last success, the last error, and the numbers of subscriptions supplied, applied and
+     *     drifted
+     * @param pushingClients returns how many clients push to this broker, which is used to review the push intervals
      */
     public synchronized void start(@Nullable String nodeId, TelemetryMetrics shown, LongSupplier pushingClients) {
         if (isClosed() || thread != null) {
@@ -216,13 +218,13 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
                 try {
                     waitMs = round(nodeId);
                 } catch (RuntimeException | Error e) {
-                    // Most likely from a provider. The cluster's subscriptions stay as they are.
+                    // This most likely comes from a provider. The cluster's subscriptions stay as they are.
                     failed(clusterLog, "Applying subscriptions failed: " + e);
                     waitMs = refreshMs;
                 }
             }
         } catch (InterruptedException e) {
-            // By close().
+            // Only close() interrupts this thread.
         } finally {
             if (cluster != null) {
                 cluster.close();
@@ -253,7 +255,8 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     }
 
     /**
-     * Reads the source, and compares the cluster if that is due. Returns after how many milliseconds to call it again.
+     * Reads the source, and compares it with the cluster if a comparison is due. Returns the milliseconds until the
+     * next round.
      */
     long round(int nodeId) {
         sourceLog.tick();
@@ -266,7 +269,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         return Math.min(refreshMs, source.nextReadMs());
     }
 
-    /** Returns whether the source supplies another set than before. */
+    /** Reads the source, and returns whether its subscriptions have changed. */
     private boolean readSource() {
         Optional<SubscriptionSet> read;
         try {
@@ -318,7 +321,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         }
     }
 
-    /** Returns whether the cluster's subscriptions are as supplied. */
+    /** Returns whether the cluster's subscriptions now match the supplied ones. */
     private boolean synchronize(ClusterSubscriptions cluster, SubscriptionSet supplied, int nodeId)
             throws ClusterException {
         SortedSet<Integer> live = cluster.liveBrokers();
@@ -340,12 +343,15 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
             return changes.isEmpty();
         }
         boolean complete = changes.isEmpty() || apply(cluster, changes);
-        // Clients spread over the brokers evenly.
+        // Assume that the clients are spread evenly across the brokers.
         review(prune ? supplied : supplied.with(present), clients.getAsLong() * live.size());
         return complete;
     }
 
-    /** Gives the acting broker until the next comparison to apply changes. That broker may not have the plugin at all. */
+    /**
+     * Gives the responsible broker until the next comparison to apply the changes, and warns if it has not. That broker
+     * may not have the plugin at all.
+     */
     private void leaveTo(String actingId, List<SubscriptionChange> changes) {
         if (!changes.isEmpty() && changes.equals(awaited)) {
             String names = changes.stream().map(SubscriptionChange::name).collect(Collectors.joining(", "));
@@ -371,7 +377,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         if (!refused.isEmpty()) {
             failed(
                     clusterLog,
-                    "The cluster refused " + refused.size()
+                    "The cluster rejected " + refused.size()
                             + (refused.size() == 1 ? " subscription, " : " subscriptions, ")
                             + String.join("; ", Refusals.lines(refused)));
         }
@@ -395,8 +401,8 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     }
 
     /**
-     * Reviews the active subscriptions if they changed or more clients push than before. Logs a warning once until it
-     * disappears.
+     * Reviews the active subscriptions if they changed or more clients push than before. Each warning is logged only
+     * once for as long as it applies.
      */
     private void review(SubscriptionSet active, long pushing) {
         if (active.equals(reviewed) && pushing <= mostClients) {
@@ -426,7 +432,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
         return TimeUnit.MILLISECONDS.toNanos(epochMillis.getAsLong());
     }
 
-    /** Stops the thread, and with it the Admin client and the provider; waits for at most a second. Repeatable. */
+    /** Stops the thread, which closes the Admin client and the provider. Waits for at most a second. Idempotent. */
     @Override
     public void close() {
         Thread running;

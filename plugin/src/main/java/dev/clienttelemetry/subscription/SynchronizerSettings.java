@@ -9,16 +9,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a broker keeps the cluster's subscriptions equal to a source.
+ * The settings with which a broker keeps the cluster's subscriptions in sync with a source.
  *
  * @param provider a name in {@code config.providers}; null for a {@link ClientMetricsConfigProvider} with its defaults
  * @param path the path handed to that provider
  * @param prune whether subscriptions that are not supplied are deleted
- * @param refreshMs how often the source is read again if it gives no TTL, and how often the cluster is compared at
- *     least, in milliseconds
+ * @param refreshMs the longest time between comparisons with the cluster, and the time between reads of a source
+ *     without a TTL, in milliseconds
  * @param included the metrics that the broker exports, against which the subscriptions are reviewed
- * @param broker the broker's whole configuration: the providers, the inter-broker listener, {@code
- *     client.telemetry.admin.*}. Holds secrets
+ * @param broker the broker's whole configuration: the providers, the inter-broker listener,
+ *     {@code client.telemetry.admin.*}. It contains secrets
  */
 public record SynchronizerSettings(
         @Nullable String provider,

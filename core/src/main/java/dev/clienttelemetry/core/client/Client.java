@@ -8,9 +8,9 @@ import dev.clienttelemetry.core.name.Truncation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes a client by the facts that the host has about a request. A component is null if the host does not provide
- * it; the label is then omitted. Components are {@linkplain Truncation truncated} to 1,024 bytes, because a client
- * chooses a client id and a software name of up to 32 KiB and the plugin keeps them for each client instance.
+ * Describes a client by what the host knows from its request. A component is null if the host does not provide it, in
+ * which case its label is omitted. Components are {@linkplain Truncation truncated} to 1,024 bytes, because a client
+ * can send a client id and a software name of up to 32 KiB, and the plugin keeps them for each client instance.
  *
  * @param clientId the request header's client id
  * @param softwareName {@code client.software.name} of ApiVersions
@@ -49,9 +49,9 @@ public record Client(
     }
 
     /**
-     * Returns this client with a principal.
+     * Returns a copy of this client with the given principal.
      *
-     * @param principal type and name, {@code User:alice}, or null if it is not known
+     * @param principal type and name, such as {@code User:alice}, or null if it is not known
      */
     public Client withPrincipal(@Nullable String principal) {
         return new Client(

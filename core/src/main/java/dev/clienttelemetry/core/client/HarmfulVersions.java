@@ -13,18 +13,18 @@ import java.util.Locale;
 
 /** Looks up the known defects of client software in the table {@code harmful-versions.txt}. Thread-safe. */
 public final class HarmfulVersions {
-    /** The end of the name of a subscription whose owner knows that its Java clients can load zstd. */
+    /** The suffix of a subscription name that confirms that the subscription's Java clients can load zstd. */
     public static final String OPT_IN_SUFFIX = "-with-zstd";
 
     private static final List<Harm> ALL = load();
 
-    /** The event that causes a harm. */
+    /** The event that triggers a defect. */
     public enum Trigger {
-        /** The application's own work. */
+        /** The application's normal workload. */
         WORK,
         /** A subscription that matches the client. */
         SUBSCRIPTION,
-        /** A lost connection. It harms only the telemetry, so the version does not count as harmful. */
+        /** A lost connection. Such a defect affects only the telemetry, so the version does not count as harmful. */
         DISCONNECT;
 
         @Override
@@ -34,11 +34,11 @@ public final class HarmfulVersions {
     }
 
     /**
-     * The harm that a range of versions does.
+     * A known defect in a range of versions.
      *
      * @param kind the kind of client, such as {@code producer}; {@code *} for all
-     * @param text the harm, as a verb phrase
-     * @param reference the address of the public report
+     * @param text the defect's impact, as a verb phrase
+     * @param reference the URL of the public bug report
      */
     public record Harm(
             String software, String first, String last, String kind, Trigger trigger, String text, String reference) {
@@ -75,7 +75,7 @@ public final class HarmfulVersions {
         return ALL;
     }
 
-    /** Returns the harms that software is known to do to the application of a kind of client. */
+    /** Returns the known defects of this software that affect the application, for one kind of client. */
     public static List<Harm> of(Software software, String kind) {
         Software library = software.library();
         return ALL.stream()
@@ -86,7 +86,10 @@ public final class HarmfulVersions {
                 .toList();
     }
 
-    /** Returns the harms that an event can cause. An unknown version, as in some shaded jars, can be any version. */
+    /**
+     * Returns the defects of this software that an event can trigger. An unknown version, as reported by some shaded
+     * jars, is assumed to be affected.
+     */
     public static List<Harm> causedBy(Trigger trigger, Software software) {
         Software library = software.library();
         Release release = Release.of(library.version());

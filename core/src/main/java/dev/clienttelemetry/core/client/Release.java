@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 
 /** The release of Kafka or librdkafka that a build is based on. */
 public record Release(int major, int minor, int patch) {
-    /** Stands for a version without numbers, and precedes all releases. */
+    /** Represents a version without numbers. It sorts before all releases. */
     public static final Release UNKNOWN = new Release(0, 0, 0);
 
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})(.*-c(?:cs|e)\\b)?");
 
     /**
-     * Reads a version, and ignores suffixes such as {@code -SNAPSHOT}. Confluent's {@code 7.9.2-ccs} and {@code 7.9.2-ce} are
-     * Kafka 3.9.0, because their last number does not tell which of Kafka's fixes they have.
+     * Parses a version, ignoring suffixes such as {@code -SNAPSHOT}. Confluent's {@code 7.9.2-ccs} and {@code 7.9.2-ce}
+     * count as Kafka 3.9.0, because their last number does not indicate which of Kafka's fixes they contain.
      */
     public static Release of(String version) {
         Matcher numbers = NUMBERS.matcher(version);
@@ -42,7 +42,7 @@ public record Release(int major, int minor, int patch) {
         return major + "." + minor + "." + patch;
     }
 
-    /** Returns whether this release has a lower number than another one. */
+    /** Returns whether this release is older than the given one. */
     public boolean isBefore(Release other) {
         return Arrays.compare(new int[] {major, minor, patch}, new int[] {other.major, other.minor, other.patch}) < 0;
     }

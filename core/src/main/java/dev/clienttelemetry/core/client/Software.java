@@ -19,7 +19,10 @@ public record Software(String name, String version) {
     /** These bindings have the same version as their librdkafka. */
     private static final Set<String> BINDINGS = Set.of("confluent-kafka-go", "confluent-kafka-dotnet");
 
-    /** Returns the librdkafka in a binding, whose version is for example {@code 2.14.0-rdkafka-2.14.1}; otherwise this. */
+    /**
+     * Returns the librdkafka that a binding wraps, or this object for any other software. A binding reports a version
+     * such as {@code 2.14.0-rdkafka-2.14.1}.
+     */
     public Software library() {
         Matcher binding = BINDING_VERSION.matcher(version);
         if (binding.find()) {

@@ -27,9 +27,9 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains in one line why a client of Kafka failed and what to do about it. The line contains no secret. If the client
- * only reports a timeout, {@link #text} connects to the addresses to find the reason, so it may block for as long as
- * the probe allows. Thread-safe.
+ * Explains in one line why a Kafka client failed and what to do about it. The line contains no secret. If the client
+ * reports only a timeout, {@link #text} connects to the addresses to find the reason, so it may block for up to the
+ * probe's timeout. Thread-safe.
  */
 public final class ConnectionFailure {
     private static final String BOOTSTRAP = "bootstrap.servers";
@@ -47,11 +47,11 @@ public final class ConnectionFailure {
     private final ListenerProbe probe;
 
     /**
-     * Creates the explanation of failures of one client.
+     * Creates an instance that explains the failures of one client.
      *
      * @param bootstrapServers the addresses that the client was given
      * @param securityProtocol the client's security protocol, if it is set
-     * @param settingName returns how the operator writes a setting of the client, for example
+     * @param settingName maps a client setting to the key that the operator configures, for example
      *     {@code client.telemetry.admin.sasl.jaas.config} for {@code sasl.jaas.config}
      * @param permission the permissions that the principal needs, for example {@code WRITE on the topic}
      * @param probe connects to the addresses
@@ -74,7 +74,7 @@ public final class ConnectionFailure {
         return bootstrapServers;
     }
 
-    /** Returns why the client could not be created or did not get an answer, and what to do about it. */
+    /** Returns why the client could not be created or did not get a response, and what to do about it. */
     public String text(Throwable failure) {
         if (isFailedTokenRequest(failure)) {
             return "Cannot obtain an OAuth token: " + Causes.text(failure) + ". Check the endpoint in "
@@ -126,7 +126,7 @@ public final class ConnectionFailure {
     }
 
     /**
-     * Returns the error of an address.
+     * Returns the error message for an invalid address.
      *
      * @param address an address without a valid port
      */
@@ -135,7 +135,7 @@ public final class ConnectionFailure {
                 + ": it needs a port from 1 to 65535. Write host:port, for example broker1:9092.";
     }
 
-    /** Returns that an address speaks TLS and the client does not. */
+    /** Returns the error message for an address that uses TLS when the client does not. */
     public String speaksTls(String address) {
         return cannotReach() + address + " speaks TLS, and the security protocol is " + securityProtocol + ". Set "
                 + settingName.apply("security.protocol") + " to SSL or SASL_SSL.";

@@ -25,12 +25,15 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the first addresses of {@code bootstrap.servers} and finds out what listens there. Kafka's clients report
- * only a timeout if a connection is refused or if the listener has another security protocol. Thread-safe.
+ * Connects to the first addresses of {@code bootstrap.servers} to find out what is listening there. Kafka's clients
+ * report only a timeout if a connection is refused or if the listener has a different security protocol. Thread-safe.
  */
 public final class ListenerProbe {
     private static final int MAX_ADDRESSES = 3;
-    /** A TLS record begins with its type, here an alert or the handshake's next message, and the version, always 3. */
+    /**
+     * A TLS record begins with its type, here an alert or a handshake message, followed by the major version, which is
+     * always 3.
+     */
     private static final byte TLS_ALERT = 0x15;
 
     private static final byte TLS_HANDSHAKE = 0x16;
@@ -38,15 +41,15 @@ public final class ListenerProbe {
 
     private final Duration timeout;
 
-    /** What listens at an address. */
+    /** What is listening at an address. */
     enum Listener {
-        /** It answers a TLS handshake. */
+        /** The listener responds to a TLS handshake. */
         TLS,
-        /** It accepts the connection, then closes it or answers otherwise: it does not speak TLS. */
+        /** The listener accepts the connection, but closes it or responds with something other than TLS. */
         NO_TLS,
-        /** It accepts the connection and sends nothing. */
+        /** The listener accepts the connection and sends nothing. */
         SILENT,
-        /** It accepts no connection. */
+        /** Nothing accepts the connection. */
         NONE,
         /** The host's name cannot be resolved. */
         UNKNOWN_HOST
@@ -64,7 +67,7 @@ public final class ListenerProbe {
     /**
      * Creates a probe.
      *
-     * @param timeout for each address: to connect, and to answer
+     * @param timeout how long to wait at each address for the connection, and then for a response
      */
     public ListenerProbe(Duration timeout) {
         this.timeout = timeout;
@@ -86,8 +89,8 @@ public final class ListenerProbe {
     }
 
     /**
-     * Returns whether the first address answers a request in plaintext by TLS. To be called before a client is created
-     * that speaks plaintext: Kafka's client takes the answer for the length of a response and allocates hundreds of
+     * Returns whether the first address responds to a plaintext request with TLS. Call this before creating a plaintext
+     * client, because Kafka's client would mistake the TLS response for a message length and allocate hundreds of
      * megabytes.
      *
      * @param bootstrapServers addresses separated by commas
@@ -98,7 +101,8 @@ public final class ListenerProbe {
     }
 
     /**
-     * Connects to the addresses and closes the connection without sending anything, so that no broker logs it.
+     * Checks whether any address accepts connections. It closes each connection without sending anything, so that no
+     * broker logs it.
      *
      * @param bootstrapServers addresses separated by commas
      * @return why none of them accepts a connection; null if one does, and also if no host can be resolved, which
@@ -118,7 +122,9 @@ public final class ListenerProbe {
         return refused.isEmpty() ? null : String.join("; ", refused);
     }
 
-    /** Finds out by a TLS handshake what listens at the first addresses. Omits those without a port. */
+    /**
+     * Uses a TLS handshake to find out what is listening at the first addresses. Addresses without a port are skipped.
+     */
     List<Found> look(String bootstrapServers) {
         List<Found> found = new ArrayList<>();
         for (String address : addresses(bootstrapServers)) {
@@ -155,7 +161,7 @@ public final class ListenerProbe {
         throw last == null ? new UnknownHostException(host) : last;
     }
 
-    /** The JDK begins with a capital letter: Connection refused, Connect timed out, No route to host. */
+    /** Lower-cases the first letter of the JDK's message, such as "Connection refused" or "No route to host". */
     private static String problem(Exception e) {
         String message = e.getMessage();
         return message == null || message.isEmpty()
@@ -173,7 +179,7 @@ public final class ListenerProbe {
         } catch (SocketTimeoutException e) {
             return Listener.SILENT;
         } catch (IOException e) {
-            // A broker without TLS takes the bytes for a request that is far too large, and closes the connection.
+            // A broker without TLS interprets the bytes as a request that is far too large, and closes the connection.
             return Listener.NO_TLS;
         }
     }
@@ -196,8 +202,8 @@ public final class ListenerProbe {
     }
 
     /**
-     * Every client begins with this request, here in its first version: length, key, version, correlation id, client
-     * id.
+     * Returns version 0 of the request that every client sends first: length, API key, version, correlation id and
+     * client id.
      */
     private static byte[] apiVersionsRequest() {
         byte[] clientId = "client-metrics".getBytes(StandardCharsets.US_ASCII);

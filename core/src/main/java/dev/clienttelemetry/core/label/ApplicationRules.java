@@ -20,21 +20,21 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names the application of a client from its client id, group id and principal. The operator's rules come first, then
- * the built-in ones, and the first match wins. For one name, the operator's rules together are bounded like one
- * {@link MatchSelector}. Immutable and thread-safe.
+ * Derives a client's application name from its client id, group id and principal. The operator's rules come first, then
+ * the built-in ones, and the first match wins. For each client, all of the operator's rules together get the same step
+ * budget as a single {@link MatchSelector}. Immutable and thread-safe.
  */
 public final class ApplicationRules {
     /** The plugin's key for the operator's rules. */
     public static final String CONFIG_KEY = "client.telemetry.application.rules";
 
-    /** The built-in rules alone. */
+    /** Only the built-in rules. */
     public static final ApplicationRules BUILT_IN = new ApplicationRules(List.of());
 
-    /** The name of clients that nothing identifies. */
+    /** The application name of clients that no rule identifies. */
     public static final String UNNAMED = "unnamed";
 
-    /** Names are cut to this many characters. */
+    /** Names are truncated to this many characters. */
     public static final int MAX_NAME_LENGTH = 255;
 
     private static final int MAX_INPUT_LENGTH = 1024;
@@ -52,7 +52,7 @@ public final class ApplicationRules {
      * @param sources the keys of the labels and attributes from which the name is copied, such as {@code group_id}
      */
     public record Match(String name, String rule, Set<String> sources) {
-        /** Cuts a name that is too long. */
+        /** Truncates a name that is too long. */
         public Match {
             name = cut(name, MAX_NAME_LENGTH);
         }
@@ -95,7 +95,7 @@ public final class ApplicationRules {
                 .toList());
     }
 
-    /** Names the application of a client. An unknown value is treated as empty. */
+    /** Derives the application name of a client. An unknown value is treated as empty. */
     public Match match(@Nullable String clientId, @Nullable String groupId, @Nullable String principal) {
         List<String> inputs = List.of(
                 cut(clientId, MAX_INPUT_LENGTH), cut(groupId, MAX_INPUT_LENGTH), cut(principal, MAX_INPUT_LENGTH));

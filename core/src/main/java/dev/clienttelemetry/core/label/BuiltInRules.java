@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognizes the default client ids of common libraries and frameworks. The table in {@code data.md} lists the rules. */
 final class BuiltInRules {
-    /** For all rules together. Enough for an ordinary id of 300 characters. */
+    /** The step budget for all rules together, which is enough for an ordinary id of 300 characters. */
     private static final int MAX_STEPS = 20_000;
 
     private static final String UUID = "(?:\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{XDigit}{32})";
 
-    /** Kubernetes generates five characters without vowels. Some common abbreviations look the same. */
+    /**
+     * The random suffix that Kubernetes generates, five characters without vowels. Common abbreviations that look the
+     * same are excluded.
+     */
     private static final String GENERATED = "(?!http|..sql|rdbms)[bcdfghjklmnpqrstvwxz24-9]{5}";
 
     /** The pod suffix of a Deployment, or that of a CronJob, a Job or a DaemonSet. */
@@ -48,7 +51,7 @@ final class BuiltInRules {
     private static final Set<String> GROUP_IN_ID = Set.of("client_id", "group_id");
     private static final Set<String> TRANSACTION_IN_ID = Set.of("client_id", "transactional_id");
 
-    /** The first capturing group of a rule's pattern is the name. */
+    /** The rules in order. The first capturing group of a rule's pattern is the application name. */
     private static final List<Rule> RULES = List.of(
             new Rule(
                     "connector",
@@ -64,17 +67,20 @@ final class BuiltInRules {
             new Rule("java-producer", "producer-(.+)", true, TRANSACTION_IN_ID),
             new Rule("client-id", WITHOUT_SUFFIX, false, CLIENT_ID));
 
-    /** If {@code startsWithGroup} is set, the rule matches a member of a group only if the name starts with that group. */
+    /**
+     * A naming rule. If {@code startsWithGroup} is set, it matches a member of a consumer group only if the name starts
+     * with the group id.
+     */
     private record Rule(String name, Pattern clientId, boolean startsWithGroup, Set<String> sources) {
         Rule(String name, String regex, boolean startsWithGroup, Set<String> sources) {
             this(name, Pattern.compile(regex, Pattern.DOTALL), startsWithGroup, sources);
         }
     }
 
-    /** If it is used up, no further rule matches, so the name is the client id. */
+    /** Once this budget is used up, no further rule matches, and the client id becomes the name. */
     private final MatchBudget budget = new MatchBudget(MAX_STEPS);
 
-    /** Names one client. */
+    /** Derives the application name of one client. */
     Match match(String clientId, String groupId, String principal) {
         Match byId = byClientId(clientId, groupId);
         if (byId != null && !byId.name().isBlank()) {

@@ -16,7 +16,7 @@ public enum Label {
     CLIENT_INSTANCE_ID,
     /** The client id of the request header. */
     CLIENT_ID,
-    /** The name that {@link ApplicationRules} give to the instance at its first push. */
+    /** The name that {@link ApplicationRules} assign to the instance on its first push. */
     CLIENT_APPLICATION,
     /** The software name that the client sends with ApiVersions. */
     CLIENT_SOFTWARE_NAME,
@@ -28,7 +28,7 @@ public enum Label {
     PRINCIPAL,
     /** The node id of the broker that received the push. */
     BROKER_ID,
-    /** The client's port, decimal. */
+    /** The client's port as a decimal number. */
     CLIENT_SOURCE_PORT,
     /** The listener that the client is connected to. */
     LISTENER_NAME,
@@ -41,7 +41,7 @@ public enum Label {
 
     private final String key = name().toLowerCase(Locale.ROOT);
 
-    /** Returns the label that has a key. */
+    /** Returns the label with the given key, or null if there is none. */
     public static @Nullable Label of(String key) {
         for (Label label : ALL) {
             if (label.key.equals(key)) {

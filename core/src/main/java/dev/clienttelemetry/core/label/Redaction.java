@@ -11,12 +11,13 @@ import java.util.HexFormat;
 import java.util.Set;
 
 /**
- * Hides values from OTLP and scrapes. A hidden label is omitted; if series need it to stay apart, they get its hash.
+ * Hides values from OTLP and scrapes. A hidden label is omitted, or replaced by its hash where series would otherwise
+ * be indistinguishable.
  *
- * @param keys the labels that are switched off, and the attributes that are excluded
+ * @param keys the labels that are disabled, and the attributes that are excluded
  */
 public record Redaction(Set<String> keys) {
-    /** Follows the key of an attribute that has the hash of a hidden value. */
+    /** The suffix appended to the key of an attribute whose value is hashed. */
     public static final String HASH_SUFFIX = "_hash";
 
     private static final int HASH_BYTES = 8;
@@ -26,7 +27,7 @@ public record Redaction(Set<String> keys) {
         keys = Set.copyOf(keys);
     }
 
-    /** Returns whether a label is switched off. */
+    /** Returns whether a label is disabled. */
     public boolean hides(Label label) {
         return keys.contains(label.key());
     }
@@ -36,17 +37,17 @@ public record Redaction(Set<String> keys) {
         return name.sources().stream().anyMatch(keys::contains);
     }
 
-    /** Returns the key for an attribute that has a label's {@link #value}. */
+    /** Returns the attribute key to use with a label's {@link #value}, which has a suffix if the value is hashed. */
     public String key(Label label, String key) {
         return hides(label) ? key + HASH_SUFFIX : key;
     }
 
-    /** Returns the value of a label, or its hash if the label is switched off. */
+    /** Returns the value of a label, or its hash if the label is disabled. */
     public String value(Label label, String value) {
         return hides(label) ? hash(value) : value;
     }
 
-    /** Returns a hash that is equal in all processes. It is no secret. An empty value stays empty. */
+    /** Returns a hash that is the same in all processes. It is not keyed with a secret. An empty value stays empty. */
     public static String hash(String value) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(value.getBytes(StandardCharsets.UTF_8));

@@ -12,9 +12,9 @@ import org.apache.kafka.common.KafkaException;
 /** Formats an exception with its causes as one line without secrets. */
 public final class Causes {
     private static final int MAX_DEPTH = 10;
-    /** Kafka says this of every failure to create a client. */
+    /** Matches the generic message that Kafka uses for every failure to create a client. */
     private static final Pattern NO_REASON = Pattern.compile("Failed (to )?create new .*");
-    /** A message of the JDK often repeats its cause, with the name of the cause's class. */
+    /** Matches an exception's class name, which the JDK often includes when a message repeats its cause. */
     private static final Pattern CLASS_NAME =
             Pattern.compile("\\b(?:[a-z]\\w*\\.)+[A-Z][\\w$]*(?:Exception|Error)(?:: |$)");
 
@@ -57,12 +57,12 @@ public final class Causes {
                 .matcher(withoutStackTrace(at.getMessage()))
                 .replaceAll("")
                 .strip();
-        // Before the message is cut, because a secret may be recognizable only by its end.
+        // Hide secrets before truncating the message, because a secret may be recognizable only by its end.
         message = Secrets.hidden(message);
         String text = message.endsWith(".") && !message.endsWith("...")
                 ? message.substring(0, message.length() - 1)
                 : message;
-        // Some exceptions of the JDK have only a name as message: NoSuchFileException: /etc/keys.
+        // Some JDK exceptions have only a name as their message, as in "NoSuchFileException: /etc/keys".
         boolean sentence = text.isEmpty() || at instanceof KafkaException || text.indexOf(' ') > 0;
         return sentence ? text : at.getClass().getSimpleName() + ": " + text;
     }

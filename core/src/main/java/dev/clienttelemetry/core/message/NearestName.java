@@ -9,17 +9,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the known name that was probably meant: one that begins with the given name (of at least three characters), or
- * one that differs from it by a few characters inserted, omitted, replaced or swapped with their neighbour. Ignores
- * letter case. Of several equally near names it returns the shortest.
+ * Finds the known name that the user probably meant. A known name qualifies if it begins with the given name (which
+ * must have at least three characters), or differs from it by a few insertions, deletions, substitutions or swaps of
+ * adjacent characters. Letter case is ignored. If several names are equally near, the shortest is returned.
  */
 public final class NearestName {
-    /** Nobody types longer names, and comparing them takes long. */
+    /** Longer names are unlikely to be typos, and are expensive to compare. */
     private static final int MAX_LENGTH = 128;
 
     private NearestName() {}
 
-    /** Returns the nearest of the known names, null if none is near: more than a third of the characters differ. */
+    /** Returns the nearest known name, or null if every known name differs in more than a third of the characters. */
     public static @Nullable String of(String name, Collection<String> known) {
         String nearest = null;
         int least = Math.max(2, name.length() / 3) + 1;
@@ -29,7 +29,7 @@ public final class NearestName {
         for (String candidate : known) {
             boolean beginning = name.length() >= 3 && candidate.startsWith(name);
             if (!beginning && Math.abs(candidate.length() - name.length()) > least) {
-                // So different in length that it is not worth the memory.
+                // The lengths differ too much for the comparison to be worth its memory.
                 continue;
             }
             int distance = beginning ? 1 : distance(name, candidate);
@@ -42,8 +42,8 @@ public final class NearestName {
     }
 
     /**
-     * Returns the known name that a misspelt one probably means, at most two characters away; null if the name is known
-     * itself or none is near.
+     * Returns the known name within an edit distance of two from a misspelled name, or null if the name is itself known
+     * or none is that close.
      */
     public static @Nullable String correctionOf(String name, Collection<String> known) {
         if (known.contains(name)) {
@@ -53,7 +53,9 @@ public final class NearestName {
         return nearest != null && distance(name, nearest) <= 2 ? nearest : null;
     }
 
-    /** Returns the names to expect instead of an unknown one: the nearest known name, or up to ten known names. */
+    /**
+     * Describes what was expected instead of an unknown name: the nearest known name, or else up to ten known names.
+     */
     public static String expected(String name, Collection<String> known) {
         String nearest = of(name, known);
         if (nearest != null) {

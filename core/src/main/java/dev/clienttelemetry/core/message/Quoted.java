@@ -7,8 +7,8 @@ package dev.clienttelemetry.core.message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes text from outside safe for a message or a log line: bounded, with characters escaped that are invisible, end
- * the line or change the direction of the text.
+ * Makes untrusted text safe for a message or a log line. It limits the length, and escapes characters that are
+ * invisible, end the line or change the text direction.
  */
 public final class Quoted {
     private static final int MAX_LENGTH = 120;
@@ -16,30 +16,26 @@ public final class Quoted {
 
     private Quoted() {}
 
-    /**
-     * Returns a text for one line of a message, cut after {@value #MAX_LENGTH} characters or a few more.
-     */
+    /** Returns the escaped text, truncated to about {@value #MAX_LENGTH} characters. */
     public static String text(@Nullable String value) {
         return text(value, MAX_LENGTH);
     }
 
-    /** Returns a text as {@link #text}, and {@code unknown} for null. */
+    /** Returns the same as {@link #text}, but {@code unknown} for null. */
     public static String orUnknown(@Nullable String value) {
         return value == null ? "unknown" : text(value);
     }
 
-    /**
-     * Returns a whole text in one line. For texts whose length is already bounded.
-     */
+    /** Returns the escaped text without truncating it. Use this only for text whose length is already bounded. */
     public static String whole(@Nullable String value) {
         return text(value, Integer.MAX_VALUE);
     }
 
     /**
-     * Returns the text of another program in one line, cut after {@value #MAX_LINE_LENGTH} characters or a few more:
-     * its line breaks and tabs are spaces.
+     * Returns another program's message as one line, truncated to about {@value #MAX_LINE_LENGTH} characters. Line
+     * breaks and tabs become spaces.
      *
-     * @param message the text; null gives an empty one
+     * @param message the text; null is treated as empty
      */
     public static String line(@Nullable String message) {
         if (message == null) {
@@ -82,7 +78,7 @@ public final class Quoted {
 
     private static boolean isPrintable(int codePoint) {
         return switch (Character.getType(codePoint)) {
-            // FORMAT has the marks that turn the direction of text, and those of no width.
+            // FORMAT includes the marks that change the text direction, and zero-width characters.
             case Character.CONTROL,
                     Character.FORMAT,
                     Character.LINE_SEPARATOR,

@@ -14,14 +14,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Logs each condition at once and then at most once a minute, with the number of suppressed lines. Exceptions of the
- * logging system are swallowed, because there is nowhere to report them. Thread-safe; never blocks and never throws.
+ * Logs each condition when it first occurs and then at most once a minute, with the number of suppressed lines.
+ * Exceptions from the logging system are swallowed, because there is nowhere to report them. Thread-safe; never blocks
+ * and never throws.
  *
- * <p>For a condition that can occur with every push or request. {@link StateLog} is for one that lasts.
+ * <p>Use it for conditions that can occur with every push or request, and use {@link StateLog} for conditions that
+ * persist.
  */
 public final class RateLimitedLog {
     private static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** Bounds the memory if conditions are named by a library. */
+    /** Limits memory use when the conditions come from a library. */
     private static final int MAX_CONDITIONS = 64;
 
     private final Logger log;
@@ -78,7 +80,7 @@ public final class RateLimitedLog {
     /**
      * Logs an unexpected failure with its stack trace unless the same message was logged within the last minute.
      *
-     * @param message what failed and what follows from it; also the condition
+     * @param message what failed and what the consequence is; it also serves as the condition
      * @param cause the failure
      */
     public void error(String message, Throwable cause) {

@@ -7,20 +7,20 @@ package dev.clienttelemetry.core.message;
 import java.util.regex.Pattern;
 
 /**
- * Hides secrets in messages of Kafka and of the JDK. They quote values of settings, and an operator may have written a
- * private key or a login configuration into the wrong setting.
+ * Hides secrets in messages from Kafka and the JDK. Those messages quote the values of settings, and an operator may
+ * have put a private key or a JAAS configuration into the wrong setting.
  */
 public final class Secrets {
     private static final Pattern PEM = Pattern.compile("-----BEGIN.*?(-----END[^-]*-----|$)", Pattern.DOTALL);
     private static final Pattern ASSIGNED = Pattern.compile(
             "(?i)((?:password|secret|token)\\w*\\s*=\\s*)(\"(?:\\\\.|[^\"\\\\])*\"?|'[^']*'?|[^\\s;,]+)");
-    /** Kafka quotes parts of a login configuration that it cannot parse, which may be parts of a password. */
+    /** Kafka quotes the parts of a JAAS configuration that it cannot parse, and they may be parts of a password. */
     private static final Pattern QUOTED = Pattern.compile("'.*'", Pattern.DOTALL);
 
     private Secrets() {}
 
     /**
-     * Returns a message without PEM keys and certificates, assigned passwords and quoted parts of a login
+     * Returns a message without PEM keys and certificates, password assignments, and quoted parts of a JAAS
      * configuration.
      */
     public static String hidden(String message) {

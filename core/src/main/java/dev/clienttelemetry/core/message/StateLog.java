@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Logs a condition that lasts: when it begins, when its cause changes and when it ends. If it changes more than four
+ * Logs a persistent condition when it begins, when its cause changes and when it ends. If it changes more than four
  * times within a minute, further changes are counted and {@link #tick} logs the current state later, so the last line
- * always describes the state. Exceptions of the logging system are swallowed. Thread-safe.
+ * always describes the current state. Exceptions from the logging system are swallowed. Thread-safe.
  */
 public final class StateLog {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -55,7 +55,7 @@ public final class StateLog {
     }
 
     /**
-     * Notes a failure. Logs a warning if it is the first one or its message is another one than before.
+     * Records a failure, and logs a warning if it is the first failure or its message has changed.
      *
      * @param message what failed and what to do
      */
@@ -64,7 +64,7 @@ public final class StateLog {
     }
 
     /**
-     * Notes a failure. Logs a warning if it is the first one or has another cause than before.
+     * Records a failure, and logs a warning if it is the first failure or its cause has changed.
      *
      * @param cause the part of the message that does not vary while the state is the same
      * @param message what failed and what to do
@@ -83,7 +83,7 @@ public final class StateLog {
     }
 
     /**
-     * Notes a success. Logs it if there was a failure before, with how long the failure lasted.
+     * Records a success. If it ends a failure, it is logged together with the failure's duration.
      *
      * @param message what works again
      */
@@ -98,7 +98,7 @@ public final class StateLog {
     }
 
     /**
-     * Logs the current state if its last change was suppressed and may be logged now. To be called about once a second.
+     * Logs the current state if its last change was suppressed and may be logged now. Call this about once a second.
      */
     public synchronized void tick() {
         if (changesNotLogged > 0) {

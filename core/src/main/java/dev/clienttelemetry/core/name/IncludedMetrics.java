@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** The metrics of clients that may be exported, selected by the prefixes of their names. Immutable. */
+/** Selects the client metrics that may be exported by the prefixes of their names. Immutable. */
 public final class IncludedMetrics {
     /** The key of the setting. */
     public static final String KEY = "client.telemetry.metrics.include";
@@ -16,10 +16,10 @@ public final class IncludedMetrics {
     /** The prefix of all standard metrics, and of those that an application registers with a Java client. */
     public static final String KAFKA_PREFIX = "org.apache.kafka.";
 
-    /** Stands for all names that are not reserved. */
+    /** Selects all names that are not reserved. */
     public static final String WILDCARD = "*";
 
-    /** Names the reserved prefixes in a message. */
+    /** The reserved prefixes, formatted for a message. */
     public static final String RESERVED_PREFIXES = "client_metrics., client_telemetry. and kafka.";
 
     /** The default of the setting. */
@@ -39,7 +39,7 @@ public final class IncludedMetrics {
                 .toArray(byte[][]::new);
     }
 
-    /** Returns whether the name in a range of UTF-8, which must not be empty, is reserved. */
+    /** Returns whether the name in a range of UTF-8 bytes, which must not be empty, is reserved. */
     public static boolean isReserved(byte[] bytes, int start, int end) {
         return ReservedNames.contain(bytes, start, end);
     }
@@ -51,7 +51,10 @@ public final class IncludedMetrics {
         return ReservedNames.contain(name, 0, name.length);
     }
 
-    /** Returns whether the name in a range of UTF-8, which must not be empty, is included. A reserved name never is. */
+    /**
+     * Returns whether the name in a range of UTF-8 bytes, which must not be empty, is included. A reserved name never
+     * is.
+     */
     public boolean includes(byte[] bytes, int start, int end) {
         for (byte[] prefix : encoded) {
             if (end - start >= prefix.length

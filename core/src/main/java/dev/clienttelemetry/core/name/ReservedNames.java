@@ -12,10 +12,9 @@ import java.nio.charset.StandardCharsets;
  * Recognizes the metric names that a client may not use, because the shipped alerts and dashboards trust them: those
  * that begin with {@code client_metrics.}, {@code client_telemetry.} or {@code kafka.}.
  *
- * <p>Backends translate names, so a name is compared word by word, in any {@link Spelling}.
- * Prometheus moves the words {@code total} and {@code ratio} to the end of a name, so these words are skipped. It also
- * appends the unit, which the client chooses, so a name that stops short of a prefix, such as {@code client}, is
- * reserved too.
+ * <p>Backends translate names, so a name is compared word by word, in any {@link Spelling}. Prometheus moves the words
+ * {@code total} and {@code ratio} to the end of a name, so these words are skipped. It also appends the unit, which the
+ * client chooses, so a name that is only the beginning of a reserved prefix, such as {@code client}, is reserved too.
  */
 final class ReservedNames {
     private static final byte[] CLIENT = ascii("client");
@@ -27,9 +26,9 @@ final class ReservedNames {
 
     private ReservedNames() {}
 
-    /** Returns whether the name in a range of UTF-8 is reserved. The range must not be empty. */
+    /** Returns whether the name in a range of UTF-8 bytes is reserved. The range must not be empty. */
     static boolean contain(byte[] bytes, int start, int end) {
-        // The names of Kafka's clients begin with "org", which needs no further work.
+        // The metric names of Kafka's clients begin with "org", so they need no further checks.
         if (bytes[start] == 'o') {
             return false;
         }

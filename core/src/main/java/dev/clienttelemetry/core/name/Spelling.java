@@ -18,7 +18,7 @@ public final class Spelling {
 
     private Spelling() {}
 
-    /** Returns whether a range is a spelling of a key, which is given in lower case and with underscores. */
+    /** Returns whether a range of bytes is a spelling of the key, which must be in lower case with underscores. */
     public static boolean matches(byte[] key, byte[] bytes, int start, int end) {
         int at = start;
         for (byte expected : key) {
@@ -70,7 +70,7 @@ public final class Spelling {
         return at;
     }
 
-    /** Returns whether a byte is an underscore or belongs to a character that becomes one. */
+    /** Returns whether a byte is an underscore or part of a character that backends translate to an underscore. */
     public static boolean isSeparator(byte b) {
         return !(b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b >= '0' && b <= '9');
     }

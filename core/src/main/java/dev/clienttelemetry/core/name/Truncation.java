@@ -16,7 +16,7 @@ import java.util.HexFormat;
  * distinct, and all brokers truncate a string in the same way. Thread-safe.
  */
 public final class Truncation {
-    /** The length in bytes up to which a string is left unchanged. A truncated string is not longer either. */
+    /** The maximum length in bytes. Strings up to this length are unchanged, and longer strings are truncated to it. */
     public static final int MAX_BYTES = 1024;
 
     private static final int HASH_BYTES = 8;

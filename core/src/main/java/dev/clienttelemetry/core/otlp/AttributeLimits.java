@@ -9,18 +9,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drops the points whose own attributes, or those of their scope or resource, would harm a backend. A key that occurs
- * twice makes Prometheus reject the whole request, and large attributes exhaust its memory, because it copies them
- * into every series. Removing only the offending attributes would merge series that the client keeps apart. Not
+ * twice makes Prometheus reject the whole request, and large attributes exhaust its memory, because it copies them into
+ * every series. Removing only the offending attributes would merge series that the client reports separately. Not
  * thread-safe.
  */
 public final class AttributeLimits {
     private static final int MAX_ATTRIBUTES = 32;
     private static final int MAX_KEY_BYTES = 128;
 
-    /** Fits the five resource attributes of KIP-714, each with the longest value. */
+    /** Large enough for the five resource attributes of KIP-714, each with a value of the maximum length. */
     private static final int MAX_TOTAL_BYTES = 6 * 1024;
 
-    /** Fits the longest string. Only an array or a key-value list, which is not truncated, can exceed it. */
+    /**
+     * Large enough for the longest string. Only an array or a key-value list, which is not truncated, can exceed it.
+     */
     private static final int MAX_VALUE_FIELD_BYTES =
             1 + Wire.varintSize(PushReader.MAX_STRING_FIELD) + PushReader.MAX_STRING_FIELD;
 

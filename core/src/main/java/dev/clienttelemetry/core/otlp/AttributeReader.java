@@ -88,10 +88,13 @@ public final class AttributeReader {
         return text;
     }
 
-    /** Returns the value as text: numbers as Java writes them, "" for no value, an array or a list. */
+    /**
+     * Returns the value as text. Numbers are formatted as in Java, and a missing value, an array or a list gives an
+     * empty string.
+     */
     public String valueText() {
         return switch (valueType) {
-            // Bytes that are not UTF-8 grow when they are decoded.
+            // Truncate again, because invalid UTF-8 grows when it is decoded.
             case TEXT -> Truncation.of(text.toString());
             case BOOLEAN -> Boolean.toString(value != 0);
             case LONG -> Long.toString(value);

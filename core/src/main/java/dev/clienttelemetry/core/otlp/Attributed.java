@@ -7,8 +7,8 @@ package dev.clienttelemetry.core.otlp;
 import java.util.function.Predicate;
 
 /**
- * A message with attributes, as positions in the bytes of a {@link Push}: a head, the attributes, and a tail. Removing
- * attributes leaves a gap before the tail.
+ * A message with attributes, represented by positions in the bytes of a {@link Push}. It consists of a head, the
+ * attributes, and a tail. Removing attributes leaves a gap before the tail.
  */
 abstract class Attributed {
     final Push push;
@@ -44,7 +44,7 @@ abstract class Attributed {
         return removed;
     }
 
-    /** Records that the message no longer has its size in the payload. */
+    /** Records that the message's size now differs from its size in the payload. */
     void resized() {}
 
     /** Returns the encoded size, without tag and length. */

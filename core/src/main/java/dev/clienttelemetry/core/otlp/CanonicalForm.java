@@ -9,17 +9,17 @@ import java.util.Arrays;
 
 /**
  * Rewrites a push into the one encoding that {@link PushReader} reads: fields in the order of their numbers, the
- * shortest varints, and no default values. Equal messages are then equal bytes. Released clients write this encoding
+ * shortest varints, and no default values. Equal messages then have equal bytes. Released clients write this encoding
  * already, so their pushes are not rewritten.
  *
  * <p>Fields that are not {@linkplain Schema#isRead read} are removed, and long strings are
- * {@linkplain Truncation truncated}. No field becomes longer: a negative int32 takes five bytes instead of ten,
- * because parsers read only the low 32 bits.
+ * {@linkplain Truncation truncated}. No field becomes longer: a negative int32 takes five bytes instead of ten, because
+ * parsers read only the low 32 bits.
  */
 final class CanonicalForm {
     private final byte[] out;
     private int size;
-    /** Stack of the fields of the messages that are being rewritten: number, then position. */
+    /** A stack of the fields of the messages being rewritten. Each entry packs the field number and the position. */
     private long[] fields = new long[64];
 
     private int fieldCount;
@@ -57,7 +57,7 @@ final class CanonicalForm {
             }
             at = Wire.afterValue(bytes, afterTag, (int) tag & 7);
         }
-        // By number; those of the same number stay in their order, since their positions ascend.
+        // Sort by field number. Fields with the same number keep their order, because their positions ascend.
         Arrays.sort(fields, first, fieldCount);
         for (int i = first; i < fieldCount; i++) {
             field(type, bytes, (int) fields[i]);
@@ -102,7 +102,7 @@ final class CanonicalForm {
         }
     }
 
-    /** Writes a message after its length, which is known only afterwards. */
+    /** Writes a nested message and then fills in its length prefix, which is known only afterwards. */
     private void nested(int type, byte[] bytes, int start, int end) {
         int lengthAt = size;
         int reserved = Wire.varintSize(end - start);

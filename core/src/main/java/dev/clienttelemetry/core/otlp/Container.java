@@ -11,7 +11,10 @@ class Container extends Attributed {
 
     int suffixEnd;
 
-    /** The position after its last scope or metric. Its first one follows those of the previous container. */
+    /**
+     * The index after this container's last scope or metric. Its first child follows the children of the previous
+     * container.
+     */
     int childrenEnd;
 
     /** The size that {@link PushWriter} has computed; 0 if no point is left. */

@@ -6,7 +6,7 @@ package dev.clienttelemetry.core.otlp;
 
 import java.io.ByteArrayOutputStream;
 
-/** Appends single fields to a message. For code outside the hot path, which {@link PushWriter} serves. */
+/** Appends single fields to a message. It is meant for code outside the hot path, which uses {@link PushWriter}. */
 final class FieldWriter {
     private FieldWriter() {}
 

@@ -22,7 +22,7 @@ public final class HashIndex {
         return (int) entries[slot(hash) + 1] - 1;
     }
 
-    /** Sets the position for a hash, which must not be negative. Returns the previous one, or -1. */
+    /** Sets the position for a hash, and returns the previous position or -1. The position must not be negative. */
     public int put(long hash, int position) {
         int slot = slot(hash);
         int previous = (int) entries[slot + 1] - 1;

@@ -7,13 +7,13 @@ package dev.clienttelemetry.core.otlp;
 import java.security.SecureRandom;
 
 /**
- * SipHash-1-3 with 128 bits of result, under a key of this process. Identities of resources, metrics and series are
- * such hashes instead of content: 16 bytes each, whatever the length of a client's names. The key is secret, so no
- * client can choose names that collide. The variant with one round per word and three at the end is the one that hash
- * tables of Rust, Ruby and Python use against the same attack.
+ * Computes SipHash-1-3 with a 128-bit result, using a random key for this process. Resources, metrics and series are
+ * identified by such hashes instead of by their content, so an identity takes 16 bytes however long a client's names
+ * are. The key is secret, so a client cannot choose names that collide. The hash tables of Rust, Ruby and Python use
+ * the same variant, with one round per word and three at the end, against the same attack.
  *
- * <p>A message is a sequence of words and of byte ranges; a range is padded with zeros to whole words, with its length
- * in the last word's top byte. For one thread: the result is left in {@link #high} and {@link #low}.
+ * <p>A message is a sequence of words and byte ranges. A range is padded with zeros to whole words, and its length goes
+ * into the top byte of the last word. Not thread-safe, because the result is left in {@link #high} and {@link #low}.
  */
 final class KeyedHash {
     private static final long KEY_0 = new SecureRandom().nextLong();
@@ -24,7 +24,7 @@ final class KeyedHash {
 
     long low;
 
-    /** Hashes a word and a range under the process' key. */
+    /** Hashes a word and a range with the key of this process. */
     void hash(long word, byte[] bytes, int start, int end) {
         hash(KEY_0, KEY_1, word, 0, bytes, start, end, 0, 0);
     }
@@ -100,7 +100,7 @@ final class KeyedHash {
     static long quick(long word, byte[] bytes, int start, int end) {
         long hash = fold(word ^ KEY_0, (end - start) ^ KEY_1);
         if (end - start >= 32 && end - start <= 80) {
-            // The length of most metric names. Overlapping blocks need no loop.
+            // Most metric names have a length in this range, which overlapping blocks cover without a loop.
             hash = block(block(hash, bytes, start), bytes, start + 16);
             hash = block(hash, bytes, ((start + end) >>> 1) - 8);
             return block(block(hash, bytes, end - 32), bytes, end - 16);

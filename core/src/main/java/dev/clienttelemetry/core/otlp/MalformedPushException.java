@@ -5,8 +5,8 @@
 package dev.clienttelemetry.core.otlp;
 
 /**
- * Reports malformed OTLP. Carries no stack trace: a hostile client decides how often it is thrown. Its message is
- * bounded and contains no text of the client.
+ * Reports malformed OTLP. It has no stack trace, because a hostile client controls how often it is thrown. Its message
+ * has a bounded length and contains no client-supplied text.
  */
 public final class MalformedPushException extends Exception {
     private final transient RefusalReason reason;

@@ -8,15 +8,15 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /**
- * Removes metrics from an unchecked payload by their names, so that a reader of few metrics need not check the others. Not
- * thread-safe.
+ * Removes metrics by name from an unchecked payload, so that a caller that needs only a few metrics does not have to
+ * check the others. Not thread-safe.
  */
 public final class MetricFilter {
     /** The fields that lead from {@code MetricsData} to a metric. */
     private static final byte[] PATH = {Tag.RESOURCE_METRICS, Tag.SCOPE_METRICS, Tag.METRICS};
 
     private static final int MAX_LENGTH_BITS = 28;
-    /** Fits most pushes. Nothing of a larger one is retained. */
+    /** Large enough for most pushes. The buffer for a larger push is not retained. */
     private static final int SCRATCH_BYTES = 65_536;
 
     private final Predicate<Utf8> keeps;
@@ -31,7 +31,10 @@ public final class MetricFilter {
         this.keeps = keeps;
     }
 
-    /** Returns a payload that still needs {@link PushCheck}. A malformed or unusual one may keep all its metrics. */
+    /**
+     * Returns the filtered payload, which still needs a {@link PushCheck}. A malformed or unusual payload may be
+     * returned unfiltered.
+     */
     public byte[] apply(byte[] payload) {
         source.bytes = payload;
         out = out.length < payload.length ? new byte[payload.length] : out;
@@ -50,7 +53,7 @@ public final class MetricFilter {
             }
             int content = Wire.content(b, at + 1);
             if (b[at] == PATH[depth] && depth < PATH.length - 1) {
-                // The new length takes at most the room of the old one.
+                // The new length prefix is no longer than the old one.
                 int field = size;
                 int children = field + content - at;
                 size = children;
@@ -79,7 +82,7 @@ public final class MetricFilter {
         size += length;
     }
 
-    /** Returns the end of a length-delimited field with a tag of one byte, and -1 for anything else. */
+    /** Returns the end of a length-delimited field with a one-byte tag, or -1 for anything else. */
     private static int fieldEnd(byte[] b, int field, int end) {
         if (b[field] < 0 || (b[field] & 7) != Schema.WIRE_LENGTH) {
             return -1;

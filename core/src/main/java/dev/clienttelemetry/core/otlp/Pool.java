@@ -29,7 +29,7 @@ final class Pool<T> extends AbstractList<T> {
         return at(size);
     }
 
-    /** Returns an element like {@link #get}, without the check against the size. */
+    /** Returns an element like {@link #get}, but without checking the index against the size. */
     @SuppressWarnings("unchecked")
     T at(int position) {
         return (T) elements[position];

@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
 public final class Push implements AutoCloseable {
     /** Why the reader or {@link AttributeLimits} omitted a point. */
     public enum Omission {
-        /** The point has no time. */
+        /** The point has no timestamp. */
         NO_TIME,
-        /** Its metric has no name. */
+        /** The point's metric has no name. */
         NO_NAME,
         /** A metric has no data of a known kind. It counts as one point. */
         NO_DATA,
-        /** Its sum or histogram is neither delta nor cumulative. */
+        /** The point's sum or histogram is neither delta nor cumulative. */
         UNSPECIFIED_TEMPORALITY,
-        /** It repeats another point with underscores instead of the dots in the topic's name (KIP-1109). */
+        /** The point duplicates another point, with underscores instead of the dots in the topic's name (KIP-1109). */
         TOPIC_TWIN,
         /** The point, its scope or its resource has the same key twice. */
         DUPLICATE_KEY,
@@ -110,7 +110,7 @@ public final class Push implements AutoCloseable {
         return omitted[reason.ordinal()];
     }
 
-    /** Returns the first resource attribute {@code group_id}, which has at most 1,024 bytes. */
+    /** Returns the value of the first {@code group_id} resource attribute, or null. It has at most 1,024 bytes. */
     public @Nullable String groupId() {
         for (PushedResource resource : resources) {
             AttributeReader attributes = resource.attributes();
@@ -185,7 +185,7 @@ public final class Push implements AutoCloseable {
     }
 
     static long earlier(long time, long other) {
-        // Subtracting 1 makes 0, the absent time, later than all others.
+        // Subtracting 1 makes 0, which means "no time", compare as later than all other times.
         return Long.compareUnsigned(time - 1, other - 1) < 0 ? time : other;
     }
 
@@ -212,7 +212,7 @@ public final class Push implements AutoCloseable {
         }
     }
 
-    /** Returns the bytes for a change. The first call copies the payload. */
+    /** Returns bytes that may be modified. The first call copies the payload. */
     byte[] ownBytes() {
         if (!ownsBytes) {
             bytes = bytes.clone();

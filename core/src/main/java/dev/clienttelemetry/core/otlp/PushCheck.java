@@ -7,19 +7,26 @@ package dev.clienttelemetry.core.otlp;
 import java.util.Arrays;
 
 /**
- * Checks the structure of a payload in one pass, on the request thread.
+ * Validates the structure of a payload in a single pass, on the request thread. Code that runs after this check can
+ * trust every length, wire type and string.
  *
- * <p>It accepts everything that the official serializers write for any {@code MetricsData}, unknown fields included,
- * with fields in any order and repeated scalars packed or not. It refuses everything that the official
- * {@code MetricsData.parseFrom} refuses, and also forms that no serializer writes and backends read differently: a
- * singular field twice, two members of a oneof, a known field with another wire type, groups, more than 32 messages on
- * a path, and tags, lengths and varints whose value does not fit (some parsers cut them off, others refuse them). The
- * contents of unknown length-delimited fields are not checked.
+ * <p>It accepts everything that the official serializers write for any {@code MetricsData}, including unknown fields,
+ * fields in any order, and packed or unpacked repeated scalars. The contents of unknown length-delimited fields are not
+ * checked.
  *
- * <p>Later code may trust every length, every wire type and every string.
+ * <p>It rejects everything that the official {@code MetricsData.parseFrom} rejects. It also rejects the following
+ * encodings, which no serializer writes and which backends interpret differently:
+ *
+ * <ul>
+ *   <li>a singular field that occurs twice, or two members of a oneof;
+ *   <li>a known field with the wrong wire type;
+ *   <li>groups;
+ *   <li>more than 32 levels of nested messages;
+ *   <li>tags, lengths and varints that overflow, which some parsers truncate and others reject.
+ * </ul>
  */
 public final class PushCheck {
-    /** The most messages on a path, {@code MetricsData} being the first. */
+    /** The maximum nesting depth of messages, counting {@code MetricsData} as the first level. */
     private static final int MAX_DEPTH = 32;
 
     private final byte[] bytes;
@@ -45,14 +52,14 @@ public final class PushCheck {
      *
      * @param payload the buffer that starts with the payload
      * @param length the payload's length in bytes
-     * @throws MalformedPushException if they are not
+     * @throws MalformedPushException if the bytes are malformed
      */
     public static void check(byte[] payload, int length) throws MalformedPushException {
         new PushCheck(payload).metricsData(length);
     }
 
-    // Each frequent message has its own method for fields in the usual order, because that is faster than the tables.
-    // The remaining fields of a message go to the general method.
+    // Each common message has its own method that expects the fields in the usual order, which is faster than using the
+    // schema tables. Any remaining fields are passed to the general method.
 
     private void metricsData(int end) throws MalformedPushException {
         byte[] b = bytes;
@@ -130,7 +137,7 @@ public final class PushCheck {
             at = fieldEnd(at + 1, end);
             seen |= 1 << 3;
         }
-        // Tags and lengths below 128 are ASCII too: one check instead of three.
+        // Tags and lengths below 128 are valid ASCII too, so one check covers all three strings.
         if (!Wire.isAscii(b, start, at)) {
             message(Schema.METRIC, start, at, 4, 0);
         }
@@ -139,7 +146,7 @@ public final class PushCheck {
                 && b[at + 1] == end - at - 2
                 && b[at + 2] == Tag.DATA_POINTS
                 && b[at + 3] == end - at - 4) {
-            // A gauge that ends with its only point: most metrics of Kafka's clients.
+            // This is a gauge that ends with its only point, like most metrics of Kafka's clients.
             numberDataPoint(at + 4, end);
             return;
         }
@@ -163,7 +170,7 @@ public final class PushCheck {
             at = fieldEnd(at + 1, end);
             numberDataPoint(point, at);
         }
-        // Delta and monotonic: the end of each sum of Kafka's clients.
+        // Every sum from Kafka's clients ends with these two fields, which mark it as delta and monotonic.
         if (type == Schema.SUM
                 && end - at == 4
                 && b[at] == Tag.TEMPORALITY
@@ -181,7 +188,7 @@ public final class PushCheck {
         byte[] b = bytes;
         int at = start;
         int seen = 0;
-        // Java clients leave the start time of gauges out.
+        // Java clients omit the start time of gauges.
         if (end - at >= 9 && b[at] == Tag.START_TIME) {
             at += 9;
             seen = 1 << 2;
@@ -254,8 +261,8 @@ public final class PushCheck {
     /**
      * Checks the fields of any message.
      *
-     * @param depth how many messages are on the path, this one included
-     * @param seenBefore the numbers, as bits, of the message's fields before these
+     * @param depth the nesting depth of this message
+     * @param seenBefore a bit set of the field numbers already seen in this message
      */
     private void message(int type, int start, int end, int depth, int seenBefore) throws MalformedPushException {
         byte[] b = bytes;
@@ -311,7 +318,7 @@ public final class PushCheck {
         }
     }
 
-    /** Checks a field that is unknown, or an element of a repeated scalar that is not packed; or finds it malformed. */
+    /** Checks a field that is unknown or is an element of an unpacked repeated scalar, and rejects anything else. */
     private int unknownOrUnpacked(int type, int tag, int tagAt, int at, int end) throws MalformedPushException {
         int number = tag >>> 3;
         int wire = tag & 7;
@@ -408,7 +415,7 @@ public final class PushCheck {
         return refusal(RefusalReason.TRUNCATED, at, "a field that is longer than the rest of its message");
     }
 
-    /** Creates the exception. Its text contains only field numbers and positions, no text of the client. */
+    /** Creates the exception. Its text contains only field numbers and positions, and no client-supplied text. */
     private static MalformedPushException refusal(RefusalReason reason, int at, String found) {
         return new MalformedPushException(reason, "Malformed OTLP at byte " + at + ": " + found);
     }

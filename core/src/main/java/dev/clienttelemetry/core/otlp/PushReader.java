@@ -30,13 +30,15 @@ public final class PushReader {
     private final TopicTwins twins = new TopicTwins(push);
     private final byte[][] excluded;
 
-    /** The latest metric of each name and kind. Merging with an earlier one would reorder the points of a series. */
+    /**
+     * The most recent metric of each name and kind. Merging into an earlier one would reorder the points of a series.
+     */
     private final HashIndex latestMetrics = new HashIndex();
 
     private boolean canonical;
     private boolean hasDottedTopic;
 
-    // Positions of the current containers. A new container is the spare of its pool until it has a point.
+    // The positions of the current containers. A new container stays its pool's spare element until it has a point.
     private int resource;
     private int scope;
 
@@ -62,7 +64,7 @@ public final class PushReader {
     /**
      * Checks and reads a payload from any source.
      *
-     * @throws MalformedPushException if {@link PushCheck} refuses it
+     * @throws MalformedPushException if {@link PushCheck} rejects the payload
      */
     public Push read(byte[] payload) throws MalformedPushException {
         PushCheck.check(payload, payload.length);
@@ -158,7 +160,10 @@ public final class PushReader {
         }
     }
 
-    /** Reads the most frequent metric without loops: a gauge that ends with its only point. Returns false for others. */
+    /**
+     * Reads the most common kind of metric, a gauge that ends with its only point, without loops. Returns false for any
+     * other metric.
+     */
     private boolean singleGauge(byte[] b, PushedMetric metric, int at, int end) {
         if (end - at < 4
                 || b[at] != Tag.GAUGE
@@ -247,7 +252,7 @@ public final class PushReader {
         }
     }
 
-    /** Adds a metric and its containers, unless it can be merged. Returns the metric that takes its points. */
+    /** Adds a metric and its containers, unless it can be merged. Returns the metric to which its points are added. */
     private PushedMetric addOrMerge(PushedMetric metric) {
         metric.resource = resource;
         metric.scope = scope;
@@ -422,7 +427,7 @@ public final class PushReader {
         return Wire.afterValue(b, Wire.afterVarint(b, field), b[field] & 7);
     }
 
-    /** Skips a length-delimited field with a tag of one byte. */
+    /** Skips a length-delimited field with a one-byte tag. */
     private int fieldEnd(byte[] b, int field) {
         int low = b[field + 1];
         if (low >= 0) {

@@ -150,7 +150,10 @@ public final class PushWriter {
         }
     }
 
-    /** Copies adjacent intact metrics at once, and patches their points. Returns the next metric. */
+    /**
+     * Copies a run of adjacent intact metrics in one operation and patches their points. Returns the index of the next
+     * metric.
+     */
     private int copyIntactMetrics(int first, int limit) {
         int start = push.metrics.at(first).fieldStart;
         int end = start;
@@ -219,7 +222,7 @@ public final class PushWriter {
         copy(point.start, point.attributesEnd);
         int tailShift = at - point.tailStart;
         copy(point.tailStart, point.end);
-        // Only in an exponential histogram do the times follow the attributes.
+        // The times follow the attributes only in an exponential histogram.
         patch(point, point.timeAt < point.attributesStart ? headShift : tailShift);
     }
 

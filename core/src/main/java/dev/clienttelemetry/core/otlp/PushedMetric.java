@@ -19,7 +19,7 @@ public final class PushedMetric {
     byte temporality;
     boolean monotonic;
 
-    /** Whether its bytes can be copied as a whole: no point was added, dropped or resized. */
+    /** Whether the metric's bytes can be copied as a whole, because no point was added, dropped or resized. */
     boolean intact;
 
     // Positions in the bytes. The suffix is the part of the data after the points.
@@ -45,7 +45,7 @@ public final class PushedMetric {
     int finestForm;
     int pointsOfName;
 
-    /** The size of the points that {@link PushWriter} has computed. */
+    /** The encoded size of the points, as computed by {@link PushWriter}. */
     int pointsSize;
 
     PushedMetric(Push push) {
@@ -68,7 +68,7 @@ public final class PushedMetric {
         return included.includes(push.bytes, name.start, name.end);
     }
 
-    /** Returns whether the name is reserved, so that no setting includes it. */
+    /** Returns whether the name is reserved, so that no setting can include it. */
     public boolean hasReservedName() {
         return IncludedMetrics.isReserved(push.bytes, name.start, name.end);
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A data point of a {@link Push}. Times are unsigned nanoseconds since the epoch. */
 public final class PushedPoint extends Attributed {
-    /** The bits of {@link #form}. A greater form is finer. */
+    /** The bits of {@link #form}, which say how a point is broken down. A greater value is a finer breakdown. */
     static final byte BY_TOPIC = 1;
 
     static final byte BY_PARTITION = 2;
@@ -30,7 +30,7 @@ public final class PushedPoint extends Attributed {
     /** An integer, or the bits of a double. */
     long value;
 
-    /** The time of a point of value 0 that is written before this one; 0 for none. */
+    /** The timestamp of a zero point to write before this point, or 0 for none. */
     long zeroTime;
 
     // The identity of its series, which SeriesIdentity computes only once.
@@ -98,8 +98,9 @@ public final class PushedPoint extends Attributed {
     }
 
     /**
-     * Returns whether the push has the same metric in a finer form. The Java consumer pushes some names both with and
-     * without {@code topic} or {@code partition}, for the same records. A total must skip the coarse points.
+     * Returns whether the push also contains a finer breakdown of this metric. The Java consumer pushes some metrics
+     * both with and without {@code topic} or {@code partition}, for the same records. A total must skip the coarse
+     * points, or it would count those records twice.
      */
     public boolean isCoarse() {
         return form < push.metrics.at(push.metrics.at(metric).firstOfName).finestForm;
@@ -120,12 +121,15 @@ public final class PushedPoint extends Attributed {
         return !hasInvalidKey;
     }
 
-    /** Returns whether this delta is a total from before the client was observed, and therefore not a rate. */
+    /**
+     * Returns whether this delta is a total from before the client was first observed, which must not count as new
+     * activity.
+     */
     public boolean isBaseline() {
         return baseline;
     }
 
-    /** See {@link #isBaseline}. */
+    /** Marks this delta as a {@linkplain #isBaseline baseline}. */
     public void markBaseline() {
         baseline = true;
     }
@@ -166,7 +170,7 @@ public final class PushedPoint extends Attributed {
         resized();
     }
 
-    /** Changes the times of a point of any kind. A start time of 0 is unknown. */
+    /** Changes the times of a point of any kind. A start time of 0 means unknown. */
     public void setTimes(long newStartTime, long newTime) {
         startTime = newStartTime;
         time = newTime;
@@ -176,7 +180,7 @@ public final class PushedPoint extends Attributed {
     }
 
     /**
-     * Changes a point of a sum that {@linkplain #hasValue has a value}.
+     * Changes the value of a sum's point, which must be one that {@linkplain #hasValue has a value}.
      *
      * @param bits the new value: an integer, or the bits of a double
      */

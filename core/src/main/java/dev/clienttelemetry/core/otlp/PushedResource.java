@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.core.otlp;
 
-/** A resource of a {@link Push}. Consecutive equal resources are one object. */
+/** A resource of a {@link Push}. Consecutive equal resources are merged into one object. */
 public final class PushedResource extends Container {
     PushedResource(Push push) {
         super(push);

@@ -11,27 +11,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The keys of attributes that a client may not set, because they would replace a label or an attribute that a backend
- * sets itself. Backends map an attribute's key to a label's name: characters that a name cannot have become {@code _},
- * several in a row may become one, and those at the ends may go. Some let a data point's attribute win over the
- * resource's. So every spelling that maps to a reserved key is reserved too:
+ * Recognizes the attribute keys that a client may not set, because they would replace a label or an attribute that a
+ * backend sets itself. Backends translate an attribute key to a label name by replacing invalid characters with
+ * {@code _}. They may also collapse several underscores into one and strip them from the ends, and some let a data
+ * point's attribute override the resource's. The following keys are therefore reserved too:
+ *
  * <ul>
- *   <li>in upper case, with other separators, or with compatible Unicode characters, such as letters of full width;
+ *   <li>a reserved key in upper case, with other separators, or with compatible Unicode characters, such as full-width
+ *       letters;
  *   <li>the empty key;
- *   <li>keys that begin with two underscores, such as {@code __name__}, which Prometheus keeps for itself.
+ *   <li>keys that begin with two underscores, such as {@code __name__}, which Prometheus reserves.
  * </ul>
  */
 final class ReservedKeys {
     /**
-     * All labels, configured or not, the broker's identity in the plugin's own metrics, Prometheus' identity of a
-     * target, and VictoriaMetrics' tenants.
+     * The reserved keys: all labels, whether enabled or not, the broker's identity in the plugin's own metrics, the
+     * labels that identify a Prometheus target, and the tenant labels of VictoriaMetrics.
      */
     private static final byte[][] KEYS = keys();
 
-    /** Reserved after two separators. */
+    /** This word is reserved if it follows two separators, as in {@code __name__}. */
     private static final byte[] NAME = "name".getBytes(StandardCharsets.US_ASCII);
 
-    /** The letters that the keys begin with, as bits; bit 0 is a. */
+    /** A bit set of the first letters of the reserved keys, where bit 0 is the letter a. */
     private static final int FIRST_LETTERS = firstLetters();
 
     private ReservedKeys() {}
@@ -49,7 +51,7 @@ final class ReservedKeys {
     }
 
     /**
-     * Returns whether a key is reserved if each run of characters other than letters and digits of ASCII is one
+     * Returns whether a key is reserved, treating each run of characters other than ASCII letters and digits as one
      * {@code _}.
      */
     private static boolean containSpelling(byte[] bytes, int start, int end) {
@@ -61,7 +63,7 @@ final class ReservedKeys {
         if (from == end) {
             return false;
         }
-        // Each reserved key starts with a letter. Most keys of clients end here.
+        // Every reserved key starts with one of a few letters, which rules out most client keys here.
         int first = Spelling.lowerCase(bytes[from]);
         if (first < 'a' || (FIRST_LETTERS >>> (first - 'a') & 1) == 0) {
             return false;

@@ -7,12 +7,12 @@ package dev.clienttelemetry.core.otlp;
 import java.util.Arrays;
 
 /**
- * The part of OTLP's schema that a push can hold, as tables for the hot path: the meaning of each field number in each
- * message. Follows opentelemetry-proto 1.11 (metrics/v1, common/v1, resource/v1); a test compares every entry with the
- * official descriptors, so that a newer version of the schema cannot go unnoticed.
+ * Describes the part of the OTLP schema that a push can contain, as lookup tables that give the meaning of each field
+ * number in each message. It follows opentelemetry-proto 1.11 (metrics/v1, common/v1, resource/v1); a test compares
+ * every entry with the official descriptors, so that a newer version of the schema cannot go unnoticed.
  *
- * <p>A message type is an int that is a multiple of 16; adding a field number gives the index of that field's
- * entries. No OTLP message of a push has a field number above 15, so that every known tag is one byte.
+ * <p>A message type is an int that is a multiple of 16; adding a field number gives the index of that field's entries.
+ * No OTLP message of a push has a field number above 15, so every known tag is one byte.
  */
 final class Schema {
     static final int METRICS_DATA = 0;
@@ -41,11 +41,11 @@ final class Schema {
 
     private static final int TYPES = 23;
 
-    /** Kinds of fields. {@link #UNKNOWN} is 0, so that a table's untouched entries mean it. */
+    /** The kinds of fields. {@link #UNKNOWN} is 0, so that it is the default for unset table entries. */
     static final byte UNKNOWN = 0;
 
     static final byte FIXED64 = 1;
-    /** Varints are the kinds from here to {@link #BOOL}: they differ in which bits of the value count. */
+    /** The kinds from here to {@link #BOOL} are varints, and differ in which bits of the value are significant. */
     static final byte INT64 = 2;
     /** Also uint32, sint32 and enums. */
     static final byte INT32 = 3;
@@ -70,16 +70,19 @@ final class Schema {
 
     /** The kind of each field. */
     private static final byte[] KIND = new byte[TYPES << 4];
-    /** The wire type that a field's kind is written with; -1 for unknown fields. Packed for repeated scalars. */
+    /**
+     * The wire type of each field, or -1 for an unknown field. Repeated scalars have the wire type of their packed
+     * form.
+     */
     private static final byte[] WIRE = new byte[TYPES << 4];
     /** The type of the message in a field of kind {@link #MESSAGE}. */
     private static final short[] CHILD = new short[TYPES << 4];
     /**
-     * The field numbers, as bits, that must not precede the field: itself if it is singular, and all
-     * members of its oneof.
+     * For each field, a bit set of the field numbers that must not precede it: its own if it is singular, and those of
+     * all members of its oneof.
      */
     private static final short[] EXCLUDES = new short[TYPES << 4];
-    /** The field numbers, as bits, whose default value is written as absence. */
+    /** For each message type, a bit set of the fields that are omitted when they have their default value. */
     private static final short[] IMPLICIT = new short[TYPES];
     /** The known fields that {@link CanonicalForm} removes. */
     private static final boolean[] IGNORED = new boolean[TYPES << 4];
@@ -212,8 +215,8 @@ final class Schema {
 
         repeatedMessage(KEY_VALUE_LIST, 1, KEY_VALUE);
 
-        // No client sends these, and backends have their own rules for them, such as the length of a trace id:
-        // metadata, exemplars, entity references, counts of dropped attributes, and indexes of profiles' strings.
+        // Metadata, exemplars, entity references, counts of dropped attributes and profile string indexes are ignored.
+        // No client sends them, and backends have their own rules for them, such as the length of a trace id.
         ignored(METRIC, 12);
         ignored(NUMBER_DATA_POINT, 5);
         ignored(HISTOGRAM_DATA_POINT, 8);

@@ -24,7 +24,10 @@ public final class SeriesIdentity {
     private long high;
     private long low;
 
-    /** Prepares for a push. Each point keeps its identity, so labels and attributes must not change once it is identified. */
+    /**
+     * Creates the instance for one push. Each point caches its identity, so its labels and attributes must not change
+     * once it has been identified.
+     */
     public SeriesIdentity(Push push, LabelBlock labels) {
         this.push = push;
         this.labels = labels;
@@ -80,7 +83,9 @@ public final class SeriesIdentity {
                 next.unitEnd);
     }
 
-    /** Hashes a range of a message under the identity of its parent. An empty range keeps that identity. */
+    /**
+     * Hashes a range of a message, using its parent's identity as the key. An empty range yields the parent's identity.
+     */
     private void chain(KeyedHash hash, long parentHigh, long parentLow, Attributed message, int start, int end) {
         if (start == message.attributesEnd && end == message.tailStart) {
             hash.high = parentHigh;

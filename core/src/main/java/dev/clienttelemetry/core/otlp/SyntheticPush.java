@@ -19,9 +19,10 @@ public final class SyntheticPush {
     private SyntheticPush() {}
 
     /**
-     * Returns a push of a Java client: a resource for each metric, doubles, no units or descriptions.
+     * Returns a push like a Java client's, with a resource for each metric, double values, and no units or
+     * descriptions.
      *
-     * @param number the number of the push, from 0, which gives its time
+     * @param number the zero-based number of the push, which determines its timestamp
      */
     public static byte[] ofJava(int number) {
         ByteArrayOutputStream push = new ByteArrayOutputStream(16 * 1024);
@@ -38,9 +39,9 @@ public final class SyntheticPush {
     }
 
     /**
-     * Returns a push of librdkafka: one scope for all metrics, integers, descriptions.
+     * Returns a push like librdkafka's, with one scope for all metrics, integer values and descriptions.
      *
-     * @param number the number of the push, from 0, which gives its time
+     * @param number the zero-based number of the push, which determines its timestamp
      */
     public static byte[] ofLibrdkafka(int number) {
         ByteArrayOutputStream scope = new ByteArrayOutputStream();

@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.core.otlp;
 
-/** The tags that this package reads or writes by name: field number and wire type, one byte each. */
+/**
+ * The protobuf tags that this package reads or writes. Each is one byte that combines a field number and a wire type.
+ */
 final class Tag {
     // MetricsData
     static final byte RESOURCE_METRICS = 1 << 3 | Schema.WIRE_LENGTH;
@@ -34,7 +36,7 @@ final class Tag {
     // Sum
     static final byte TEMPORALITY = 2 << 3 | Schema.WIRE_VARINT;
     static final byte MONOTONIC = 3 << 3 | Schema.WIRE_VARINT;
-    // NumberDataPoint; all data points have start time and time under these numbers
+    // NumberDataPoint. All kinds of data points use these numbers for the start time and the time.
     static final byte START_TIME = 2 << 3 | Schema.WIRE_FIXED64;
     static final byte TIME = 3 << 3 | Schema.WIRE_FIXED64;
     static final byte DOUBLE_VALUE = 4 << 3 | Schema.WIRE_FIXED64;
@@ -51,7 +53,7 @@ final class Tag {
     // KeyValue
     static final byte KEY = 1 << 3 | Schema.WIRE_LENGTH;
     static final byte VALUE = 2 << 3 | Schema.WIRE_LENGTH;
-    // AnyValue, the members that Kafka's clients use and those as simple
+    // AnyValue: the members that Kafka's clients use, and the other scalars
     static final byte STRING_VALUE = 1 << 3 | Schema.WIRE_LENGTH;
     static final byte BOOL_VALUE = 2 << 3 | Schema.WIRE_VARINT;
     static final byte INT_ATTRIBUTE_VALUE = 3 << 3 | Schema.WIRE_VARINT;

@@ -7,8 +7,8 @@ package dev.clienttelemetry.core.otlp;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Drops the duplicates that Java consumers push since 4.1 (KIP-1109): a point with {@code topic=orders_v1} beside the
- * same point with {@code topic=orders.v1}. Not thread-safe.
+ * Drops the duplicates that Java consumers have pushed since Kafka 4.1 (KIP-1109), such as a point with
+ * {@code topic=orders_v1} in addition to the same point with {@code topic=orders.v1}. Not thread-safe.
  */
 final class TopicTwins {
     static final byte[] TOPIC = "topic".getBytes(StandardCharsets.UTF_8);
@@ -20,7 +20,7 @@ final class TopicTwins {
     private final HashIndex dottedSeries = new HashIndex();
     private final byte[] underscored = new byte[MAX_TOPIC_BYTES];
 
-    /** Whether the topic of the point that was hashed last has a dot. */
+    /** Whether the topic of the most recently hashed point contains a dot. */
     private boolean dotted;
 
     TopicTwins(Push push) {

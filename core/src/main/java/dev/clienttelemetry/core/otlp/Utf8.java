@@ -25,7 +25,7 @@ public final class Utf8 {
         return this;
     }
 
-    /** Refers to the key of the {@code KeyValue} in a range. */
+    /** Points this object at the key of the {@code KeyValue} in a range. */
     Utf8 setToKey(int from, int to) {
         byte[] b = bytes();
         return from < to && b[from] == Tag.KEY
@@ -72,7 +72,7 @@ public final class Utf8 {
         return false;
     }
 
-    /** Returns a hash of the seed and the string, under a secret key of this process. */
+    /** Returns a hash of the seed and the string, using the secret key of this process. */
     public long hash(long seed) {
         return KeyedHash.quick(seed, bytes(), start, end);
     }

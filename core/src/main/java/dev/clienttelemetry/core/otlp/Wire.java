@@ -79,9 +79,7 @@ final class Wire {
         return position + 1;
     }
 
-    /**
-     * Returns the position after the field's value, of any wire type but groups, in bytes that the check has accepted.
-     */
+    /** Returns the position after a field's value in checked bytes. It handles every wire type except groups. */
     static int afterValue(byte[] bytes, int at, int wireType) {
         switch (wireType) {
             case Schema.WIRE_VARINT:
@@ -108,7 +106,7 @@ final class Wire {
 
     /** Returns whether all bytes of a range are below 128. */
     static boolean isAscii(byte[] bytes, int start, int end) {
-        // The last words may overlap with earlier ones, which is cheaper than byte by byte.
+        // The last words may overlap earlier ones, which is cheaper than checking the remainder byte by byte.
         if (end - start >= 16) {
             long high = fixed64(bytes, end - 16) | fixed64(bytes, end - 8);
             // The compiler removes the bounds checks of a loop in this form.
@@ -125,8 +123,8 @@ final class Wire {
     }
 
     /**
-     * Returns the position of the first invalid UTF-8 sequence in a range, or the range's end. Valid is
-     * what Unicode's table 3-7 says: no surrogates, no overlong forms, no code point above U+10FFFF.
+     * Returns the position of the first invalid UTF-8 sequence in a range, or the range's end. Validity follows table
+     * 3-7 of the Unicode standard, which allows no surrogates, no overlong forms and no code point above U+10FFFF.
      */
     static int validUtf8(byte[] bytes, int start, int end) {
         int at = isAscii(bytes, start, end) ? end : start;
@@ -148,7 +146,7 @@ final class Wire {
         }
     }
 
-    /** Returns the length of the well-formed multi-byte sequence at a position, 0 if there is none. */
+    /** Returns the length of the well-formed multi-byte sequence at a position, or 0 if there is none. */
     private static int sequenceLength(byte[] bytes, int at, int end) {
         int lead = bytes[at] & 0xff;
         int available = end - at;

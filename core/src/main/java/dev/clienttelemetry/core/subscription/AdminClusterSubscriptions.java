@@ -27,11 +27,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** The subscriptions of a cluster that is reached by Kafka's Admin client, 3.7 to 4.4. Not thread-safe. */
+/** Reads and changes a cluster's subscriptions through Kafka's Admin client, for Kafka 3.7 to 4.4. Not thread-safe. */
 public final class AdminClusterSubscriptions implements ClusterSubscriptions {
     /**
-     * The controller refuses a request as a whole if it needs more than 10,000 records; a subscription needs up to
-     * three.
+     * The controller rejects a whole request if it produces more than 10,000 metadata records, and a subscription
+     * produces up to three.
      */
     private static final int MAX_CHANGES_AT_ONCE = 1_000;
 
@@ -80,7 +80,10 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
         return entries;
     }
 
-    /** Uses a method that is deprecated since 4.1, because the one that replaces it is missing before. */
+    /**
+     * Lists the subscriptions with a method that is deprecated since Kafka 4.1, because its replacement does not exist
+     * in earlier versions.
+     */
     @SuppressWarnings({"deprecation", "removal"})
     private List<ConfigResource> resources() throws ClusterException {
         return await(admin.listClientMetricsResources().all()).stream()
@@ -151,7 +154,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
 
     @Override
     public void close() {
-        // Does not wait for requests in flight: the next comparison repeats changes that were not made.
+        // Do not wait for requests in flight, because the next comparison repeats any change that was not made.
         admin.close(Duration.ZERO);
     }
 }

@@ -13,8 +13,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The paths that a provider may read. Kafka's own file providers understand {@code allowed.paths} in the same way, but
- * the class with which they do so is internal and missing in 3.7.
+ * The paths that a provider may read. Kafka's own file providers interpret {@code allowed.paths} in the same way, but
+ * the class that they use for it is internal and missing in 3.7.
  */
 public final class AllowedPaths {
     public static final String CONFIG = "allowed.paths";
@@ -60,8 +60,8 @@ public final class AllowedPaths {
     }
 
     /**
-     * Returns whether a path, with its symbolic links resolved, may be read. A missing one may not if paths are
-     * restricted.
+     * Returns whether a path may be read, after resolving its symbolic links. If paths are restricted, a path that does
+     * not exist is not allowed.
      */
     public boolean contain(Path path) {
         if (allowed == null) {

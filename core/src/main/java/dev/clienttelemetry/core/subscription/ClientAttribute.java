@@ -13,11 +13,11 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attributes of a client that a match selector can test: the client attributes of KIP-714, "Client matching". An
+ * The attributes of a client that a match selector can test, as listed in KIP-714 under "Client matching". An
  * attribute's name in a {@code match} entry is the lower-case name of its constant.
  */
 public enum ClientAttribute {
-    /** The client instance id as Kafka's 22 characters. */
+    /** The client instance id in Kafka's 22-character Base64 form. */
     CLIENT_INSTANCE_ID((id, client) -> id == null ? null : id.toString()),
     /** The client id of the request header. */
     CLIENT_ID(Client::clientId),
@@ -27,7 +27,7 @@ public enum ClientAttribute {
     CLIENT_SOFTWARE_VERSION(client -> unknownIfEmpty(client.softwareVersion())),
     /** The client's address as text. */
     CLIENT_SOURCE_ADDRESS(Client::sourceAddress),
-    /** The client's port, decimal. */
+    /** The client's port as a decimal number. */
     CLIENT_SOURCE_PORT(Client::sourcePort);
 
     private final String key = name().toLowerCase(Locale.ROOT);
@@ -41,7 +41,7 @@ public enum ClientAttribute {
         this((id, client) -> ofClient.apply(client));
     }
 
-    /** Brokers match an empty software name or version as this text. */
+    /** Returns "unknown" for an empty software name or version, because brokers match against that text. */
     private static @Nullable String unknownIfEmpty(@Nullable String software) {
         return software != null && software.isEmpty() ? "unknown" : software;
     }
@@ -66,7 +66,7 @@ public enum ClientAttribute {
      * Finds an attribute by its name.
      *
      * @param key the name, exactly as in a {@code match} entry
-     * @return the attribute, empty if Kafka knows none of that name
+     * @return the attribute, empty if Kafka has no attribute with that name
      */
     static Optional<ClientAttribute> forKey(String key) {
         for (ClientAttribute attribute : values()) {

@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metrics that clients offer, by the names under which they push them. The Java clients' come from their own
- * registries (kafka-clients 4.4.0), librdkafka's from its documentation. Immutable.
+ * Lists the names of the metrics that clients can push. The names for Java clients come from their own metric
+ * registries (kafka-clients 4.4.0), and those for librdkafka from its documentation. Immutable.
  */
 public final class ClientMetricNames {
     private static final String RESOURCE = "client-metric-names.txt";
@@ -60,7 +60,7 @@ public final class ClientMetricNames {
             return key;
         }
 
-        /** Returns the name, as the command line shows and takes it. */
+        /** Returns the name that the command line displays and accepts. */
         @Override
         public String toString() {
             return key;
@@ -100,7 +100,7 @@ public final class ClientMetricNames {
         return Collections.unmodifiableNavigableSet(names.get(type));
     }
 
-    /** Returns whether a client of the type has a metric that the prefix asks for; {@code *} asks for all. */
+    /** Returns whether a client of this type has a metric that matches the prefix. {@code *} matches all metrics. */
     public boolean has(ClientType type, String prefix) {
         if (prefix.equals(Subscription.ALL_METRICS)) {
             return true;
@@ -109,13 +109,13 @@ public final class ClientMetricNames {
         return first != null && first.startsWith(prefix);
     }
 
-    /** Returns whether any client has a metric that the prefix asks for. */
+    /** Returns whether any client has a metric that matches the prefix. */
     boolean has(String prefix) {
         return names.keySet().stream().anyMatch(type -> has(type, prefix));
     }
 
     /**
-     * Returns the names that a prefix asks for, by client type; types without any are omitted.
+     * Returns the names that match a prefix, by client type. Types without a match are omitted.
      *
      * @param prefix a prefix, or {@code *}
      */
@@ -135,7 +135,7 @@ public final class ClientMetricNames {
         return asked;
     }
 
-    /** Returns the known name or group of names that is nearest to a prefix no client has, null if none is near. */
+    /** Returns the known name or group of names that is nearest to an unknown prefix, or null if none is near. */
     @Nullable
     String nearest(String prefix) {
         NavigableSet<String> candidates = new TreeSet<>();

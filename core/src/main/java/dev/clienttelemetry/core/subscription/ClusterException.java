@@ -6,7 +6,7 @@ package dev.clienttelemetry.core.subscription;
 
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when a cluster does not answer, or does not allow a request. The message is one line for the operator. */
+/** Thrown when a cluster does not respond or rejects a request. The message is one line for the operator. */
 public final class ClusterException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 
-/** The subscriptions of a cluster, to read and to change. */
+/** Reads and changes the subscriptions of a cluster. */
 public interface ClusterSubscriptions extends AutoCloseable {
 
     /**
      * Returns the ids of the brokers that are alive.
      *
-     * @throws ClusterException if the cluster does not answer
+     * @throws ClusterException if the cluster does not respond
      */
     SortedSet<Integer> liveBrokers() throws ClusterException;
 
     /**
-     * Returns the configs of all subscriptions by name: the entries whose source is DYNAMIC_CLIENT_METRICS_CONFIG.
+     * Returns the configs of all subscriptions by name. They contain only the entries whose source is
+     * DYNAMIC_CLIENT_METRICS_CONFIG.
      *
-     * @throws ClusterException if the cluster does not answer or does not allow it
+     * @throws ClusterException if the cluster does not respond or denies access
      */
     Map<String, Map<String, String>> read() throws ClusterException;
 
@@ -29,8 +30,8 @@ public interface ClusterSubscriptions extends AutoCloseable {
      * Applies changes. Each one succeeds or fails independently.
      *
      * @param changes the changes
-     * @return why a change was refused, by name; empty if all were made
-     * @throws ClusterException if the cluster does not answer
+     * @return the reason for each rejected change, by subscription name; empty if all were applied
+     * @throws ClusterException if the cluster does not respond
      */
     Map<String, String> apply(List<SubscriptionChange> changes) throws ClusterException;
 

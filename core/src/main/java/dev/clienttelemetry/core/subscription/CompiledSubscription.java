@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The metrics and the interval that one client is asked for: the subscriptions that match it, combined. Immutable.
+ * The metrics and the push interval requested from one client, combined from all subscriptions that match it.
+ * Immutable.
  *
  * @param metrics the requested metric name prefixes, sorted, without duplicates or prefixes that others cover; exactly
  *     {@code *} if everything is requested; empty if nothing matches
@@ -24,9 +25,10 @@ public record CompiledSubscription(List<String> metrics, int intervalMs) {
     }
 
     /**
-     * Returns the SubscriptionId: CRC32C over metrics and interval, XORed with the hash of the client instance id. The
-     * same input gives the same id in every JVM, so clients survive a restart of the host without a new subscription.
-     * Apache Kafka computes it in the same way but over a set in no particular order, so the values differ.
+     * Returns the SubscriptionId, which is the CRC32C of the metrics and the interval, XORed with the hash of the
+     * client instance id. The same input gives the same id in every JVM, so clients survive a restart of the host
+     * without a new subscription. Apache Kafka computes it in the same way but over a set in no particular order, so
+     * the values differ.
      *
      * @param clientInstanceId the client instance
      */

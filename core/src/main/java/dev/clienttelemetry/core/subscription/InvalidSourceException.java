@@ -42,7 +42,7 @@ public final class InvalidSourceException extends Exception {
         return String.join(separator, lines);
     }
 
-    /** Returns the errors in files, empty if the source is no file. */
+    /** Returns the errors found in files, or an empty list if the source is not a file. */
     public List<SourceError> errors() {
         return errors;
     }

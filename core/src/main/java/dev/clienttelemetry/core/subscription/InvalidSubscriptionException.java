@@ -7,7 +7,7 @@ package dev.clienttelemetry.core.subscription;
 import dev.clienttelemetry.core.message.Quoted;
 import java.util.List;
 
-/** Thrown for a subscription that Apache Kafka would refuse. */
+/** Thrown for a subscription that Apache Kafka would reject. */
 public final class InvalidSubscriptionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -10,20 +10,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds how often one or several regular expressions look at a character. {@link Pattern} has no bound of its own, and
- * backtracking can take time exponential in the length of a string that a client chose. Not thread-safe.
+ * Limits the number of steps that one or more regular expressions may take, where a step is one access to a character
+ * of the input. {@link Pattern} has no limit of its own, and backtracking can take time exponential in the length of a
+ * string that a client chose. Not thread-safe.
  */
 public final class MatchBudget {
     private long remainingSteps;
 
-    /** Thrown at the bound. Without a stack trace, which would cost more than the match. */
+    /** Thrown when the budget is exhausted. It has no stack trace, which would cost more than the match. */
     static final class BoundExceededException extends RuntimeException {
         BoundExceededException() {
             super(null, null, false, false);
         }
     }
 
-    /** Creates a budget of {@code maxSteps} looks at a character, repeats counted. */
+    /** Creates a budget of {@code maxSteps} character accesses, including repeated ones. */
     public MatchBudget(long maxSteps) {
         this.remainingSteps = maxSteps;
     }
@@ -47,7 +48,7 @@ public final class MatchBudget {
         }
     }
 
-    /** Returns a matcher that throws {@link BoundExceededException} at the bound. */
+    /** Returns a matcher that throws {@link BoundExceededException} when the budget is exhausted. */
     Matcher matcher(Pattern pattern, String value) {
         return pattern.matcher(new CountedText(value));
     }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * One condition of a subscription: an attribute and a regular expression ({@link Pattern}'s syntax) that must match the
  * attribute's whole value. Immutable and thread-safe; two selectors are equal when attribute and expression are.
  *
- * <p>A match is bounded to {@value #MAX_STEPS} looks at a character and by the thread's stack: beyond either the value
- * does not match. Apache Kafka has no such bound.
+ * <p>A match is limited to {@value #MAX_STEPS} character accesses and by the size of the thread's stack. If it exceeds
+ * either limit, the value does not match. Apache Kafka has no such limit.
  */
 public final class MatchSelector {
     /**
-     * The most characters that one match may look at, repeats counted: a few milliseconds at worst. Enough for an
-     * expression whose work grows with the square of a client id of 300 characters.
+     * The maximum number of character accesses in one match, which take a few milliseconds at worst. It is enough for
+     * an expression that takes quadratic time on a client id of 300 characters.
      */
     public static final int MAX_STEPS = 100_000;
 
@@ -35,14 +35,14 @@ public final class MatchSelector {
         NO_MATCH,
         /** The host does not know the attribute, so the selector does not match. */
         UNKNOWN_VALUE,
-        /** The step bound or the stack ended the match, so the selector does not match. */
+        /** The match exceeded the step limit or overflowed the stack, so the selector does not match. */
         BOUND_EXCEEDED
     }
 
     /**
      * Creates a selector.
      *
-     * @param attribute what to look at
+     * @param attribute the client attribute to match
      * @param regex the regular expression
      * @throws PatternSyntaxException if the expression is invalid
      */
@@ -52,7 +52,7 @@ public final class MatchSelector {
         this.pattern = Pattern.compile(regex);
     }
 
-    /** Returns the attribute that the selector looks at. */
+    /** Returns the attribute that the selector matches against. */
     public ClientAttribute attribute() {
         return attribute;
     }
@@ -63,7 +63,7 @@ public final class MatchSelector {
     }
 
     /**
-     * Returns whether a value matches; false if it is unknown or the step bound is exceeded.
+     * Returns whether a value matches; false if it is unknown or the step limit is exceeded.
      *
      * @param value the value of the attribute, null if unknown
      */
@@ -87,7 +87,8 @@ public final class MatchSelector {
         try {
             return new MatchBudget(maxSteps).matcher(pattern, value).matches() ? Outcome.MATCH : Outcome.NO_MATCH;
         } catch (MatchBudget.BoundExceededException | StackOverflowError e) {
-            // Groups under a quantifier recurse per character: a long value ends the stack before the step bound.
+            // A group under a quantifier recurses for each character, so a long value overflows the stack before it
+            // reaches the step limit.
             return Outcome.BOUND_EXCEEDED;
         }
     }

@@ -11,9 +11,9 @@ import java.nio.file.Path;
  * One error in the files that subscriptions are read from.
  *
  * @param file the file's path
- * @param line the line, from 1; 0 if the error concerns the whole file
- * @param column the column, from 1; 0 if the error concerns the whole file
- * @param found the invalid content, escaped and bounded
+ * @param line the one-based line number; 0 if the error concerns the whole file
+ * @param column the one-based column number; 0 if the error concerns the whole file
+ * @param found the invalid content, escaped and truncated
  * @param expected the valid form
  */
 public record SourceError(String file, int line, int column, String found, String expected) {

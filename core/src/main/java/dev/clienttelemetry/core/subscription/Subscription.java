@@ -22,12 +22,13 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A CLIENT_METRICS subscription (KIP-714): which clients are to push which metrics, how often. Immutable.
+ * A CLIENT_METRICS subscription (KIP-714), which specifies which clients push which metrics, and how often. Immutable.
  *
  * @param name the subscription's name, not empty
- * @param metrics prefixes of metric names; {@code *} stands for all. Empty asks for none, yet the interval counts
- * @param intervalMs the push interval in milliseconds, {@value #MIN_INTERVAL_MS} to {@value #MAX_INTERVAL_MS}; empty
- *     if the subscription does not set it, which means {@value #DEFAULT_INTERVAL_MS}
+ * @param metrics prefixes of metric names; {@code *} stands for all. An empty list requests no metrics, but the
+ *     interval still applies
+ * @param intervalMs the push interval in milliseconds, {@value #MIN_INTERVAL_MS} to {@value #MAX_INTERVAL_MS}; empty if
+ *     the subscription does not set it, which means {@value #DEFAULT_INTERVAL_MS}
  * @param match the selectors, at most one for an attribute, all of which a client must match; empty matches every
  *     client
  */
@@ -38,9 +39,9 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
     static final String INTERVAL_MS = "interval.ms";
     /** The config key of the selectors. */
     public static final String MATCH = "match";
-    /** The entry of {@link #METRICS} that asks for every metric. */
+    /** The entry of {@link #METRICS} that requests every metric. */
     static final String ALL_METRICS = "*";
-    /** The interval if a subscription names none, and the longest that ever takes effect, in milliseconds. */
+    /** The default interval in milliseconds, which is also the longest interval that ever takes effect. */
     static final int DEFAULT_INTERVAL_MS = 300_000;
     /** The shortest interval that Kafka accepts, in milliseconds. */
     static final int MIN_INTERVAL_MS = 100;
@@ -61,7 +62,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
     private static final String INTERVAL_EXPECTED =
             "a whole number of milliseconds, " + MIN_INTERVAL_MS + " to " + MAX_INTERVAL_MS;
 
-    // ConfigDef's way of splitting a list.
+    // This is how ConfigDef splits a list.
     private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
 
     /** Copies the lists. */
@@ -70,7 +71,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
         match = List.copyOf(match);
     }
 
-    /** Returns the interval that counts for this subscription alone, in milliseconds. */
+    /** Returns the interval that takes effect if only this subscription matches, in milliseconds. */
     int effectiveIntervalMs() {
         return Math.min(intervalMs.orElse(DEFAULT_INTERVAL_MS), DEFAULT_INTERVAL_MS);
     }
@@ -91,13 +92,13 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
     }
 
     /**
-     * Reads a subscription from Kafka's own syntax, accepting what Apache Kafka 4.4 accepts: an entry that is there
-     * twice counts once, and if {@code match} names an attribute twice the last one counts.
+     * Parses a subscription in Kafka's own syntax, and accepts the same input as Apache Kafka 4.4. Duplicate entries
+     * are ignored, and if {@code match} names an attribute twice, the last selector applies.
      *
      * @param name the subscription's name
      * @param config the config of the CLIENT_METRICS resource
      * @return the subscription
-     * @throws InvalidSubscriptionException naming everything that Kafka would refuse
+     * @throws InvalidSubscriptionException if Kafka would reject the config; the message lists every problem
      */
     public static Subscription fromConfig(String name, Map<String, String> config) {
         List<String> problems = new ArrayList<>();
@@ -133,7 +134,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
         return List.copyOf(entries);
     }
 
-    /** Splits a value as Kafka does, without repetitions. */
+    /** Splits a value as Kafka does, and removes duplicates. */
     static Set<String> entries(String value) {
         String text = value.trim();
         return text.isEmpty() ? Set.of() : new LinkedHashSet<>(Arrays.asList(COMMA.split(text, -1)));
@@ -176,7 +177,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
                 i = end - 1;
                 continue;
             }
-            // As Apache Kafka splits it: no '=' within the expression, but any number at its end, which it drops.
+            // Split as Apache Kafka does: '=' is not allowed inside the expression, but trailing ones are dropped.
             String[] parts = entry.split("=");
             if (parts.length != 2) {
                 problems.add(
@@ -206,7 +207,7 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
         return List.copyOf(selectors.values());
     }
 
-    /** Returns the attribute of a name; reports an unknown one, and returns null for it. */
+    /** Returns the attribute with the given name. For an unknown name, it records a problem and returns null. */
     private static @Nullable ClientAttribute attribute(String key, List<String> problems) {
         ClientAttribute attribute = ClientAttribute.forKey(key).orElse(null);
         if (attribute == null) {

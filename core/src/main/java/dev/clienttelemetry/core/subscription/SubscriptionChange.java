@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one subscription of a cluster.
+ * A change to one of a cluster's subscriptions.
  *
  * @param name the subscription
  * @param kind whether it is created, updated or deleted
@@ -24,11 +24,11 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
 
     /** Whether a subscription is created, updated or deleted. */
     public enum Kind {
-        /** The cluster does not have it yet. */
+        /** The subscription does not exist in the cluster yet. */
         CREATE,
-        /** The cluster has it with other values. */
+        /** The subscription exists with different values. */
         UPDATE,
-        /** The cluster has it and should not. */
+        /** The subscription exists but should not. */
         DELETE
     }
 
@@ -48,12 +48,13 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
     }
 
     /**
-     * Returns the changes that make a cluster equal to a set. Values that mean the same to Kafka are equal: lists in
-     * another order, an empty value and none, the default interval and none.
+     * Returns the changes that make a cluster's subscriptions match a set. Values that mean the same to Kafka are
+     * treated as equal: the order of a list is ignored, and an empty value or the default interval equals an absent
+     * value.
      *
      * @param wanted the set
      * @param cluster the configs of the cluster's subscriptions by name, dynamic entries only
-     * @param prune whether subscriptions that are not in the set are deleted; else they are left alone
+     * @param prune whether subscriptions that are not in the set are deleted; otherwise they are left alone
      * @return the changes, sorted by name
      */
     public static List<SubscriptionChange> between(
@@ -83,7 +84,7 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
     private static List<Field> fields(Map<String, String> from, Map<String, String> to) {
         List<Field> fields = new ArrayList<>();
         Set<String> keys = new LinkedHashSet<>(Subscription.KEYS);
-        // A later Kafka may have more keys; those that are not supplied are removed.
+        // A later Kafka version may have more keys. Those that are not supplied are removed.
         keys.addAll(new TreeSet<>(from.keySet()));
         for (String key : keys) {
             String present = from.get(key);
@@ -109,7 +110,7 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
                 default -> subscription.intervalMs();
             };
         } catch (InvalidSubscriptionException e) {
-            // From an older Kafka, which accepts more, or a newer one, which has more keys.
+            // The value comes from an older Kafka version, which is more lenient, or a newer one, which has more keys.
             return text;
         }
     }

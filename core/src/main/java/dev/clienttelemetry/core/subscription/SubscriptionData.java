@@ -14,10 +14,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys in which a ConfigProvider supplies subscriptions: {@code names}, the complete list, comma-separated, and for
- * each name {@code <name>.metrics}, {@code <name>.interval.ms} and {@code <name>.match} in Kafka's CLIENT_METRICS
- * syntax. {@code names} is required: without it, a source that lost its contents would look like one that supplies no
- * subscription.
+ * Converts between subscriptions and the keys that a ConfigProvider supplies. {@code names} is the complete,
+ * comma-separated list of subscriptions, and each name has {@code <name>.metrics}, {@code <name>.interval.ms} and
+ * {@code <name>.match} in Kafka's CLIENT_METRICS syntax. {@code names} is required, because otherwise a source that
+ * lost its contents would look like one that supplies no subscription.
  */
 public final class SubscriptionData {
     private static final String NAMES = "names";
@@ -26,7 +26,7 @@ public final class SubscriptionData {
 
     private SubscriptionData() {}
 
-    /** Returns the data of a set. */
+    /** Returns the keys and values that describe a set. */
     public static Map<String, String> of(SubscriptionSet set) {
         Map<String, String> data = new LinkedHashMap<>();
         data.put(NAMES, String.join(",", set.byName().keySet()));
@@ -37,10 +37,11 @@ public final class SubscriptionData {
     }
 
     /**
-     * Reads data. Space around a value does not count: DirectoryConfigProvider's values may end in a newline. Every key
-     * must belong to a listed subscription: a misspelt {@code match} would otherwise ask all clients.
+     * Parses a provider's data. Whitespace around a value is ignored, because the values of DirectoryConfigProvider may
+     * end in a newline. Every key must belong to a listed subscription, because a misspelled {@code match} key would
+     * otherwise make the subscription match all clients.
      *
-     * @throws InvalidSourceException with the errors
+     * @throws InvalidSourceException if the data is invalid; the message lists the errors
      */
     public static SubscriptionSet parse(Map<String, String> data) throws InvalidSourceException {
         String list = data.get(NAMES);

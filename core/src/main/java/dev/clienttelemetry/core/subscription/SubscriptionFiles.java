@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads subscriptions from a YAML file or a directory of YAML files. A directory's files are those that end in
- * {@code .yaml} or {@code .yml} and do not start with a dot; together they are one set.
+ * {@code .yaml} or {@code .yml} and do not start with a dot, and together they form one set.
  *
- * <p>A properties file is an error: if it were ignored, its subscriptions would be deleted with {@code prune}.
+ * <p>A properties file is reported as an error, because ignoring it would let {@code prune} delete its subscriptions.
  */
 public final class SubscriptionFiles {
-    /** The largest file, in bytes. */
+    /** The maximum size of a file in bytes. */
     static final int MAX_FILE_BYTES = 1 << 20;
 
     private static final String PROPERTIES = ".properties";
@@ -49,7 +49,7 @@ public final class SubscriptionFiles {
     }
 
     /**
-     * Writes a set as YAML that {@link #read} takes for the same set.
+     * Writes a set as YAML that {@link #read} parses back into the same set.
      *
      * @param set the subscriptions; each has metrics, an interval or selectors
      */
@@ -58,7 +58,7 @@ public final class SubscriptionFiles {
     }
 
     /**
-     * Returns why a subscription that Kafka accepts cannot be written to a file, null if it can.
+     * Returns why a subscription that Kafka accepts cannot be written to a file, or null if it can.
      *
      * @param subscription the subscription
      */
@@ -76,7 +76,7 @@ public final class SubscriptionFiles {
         return yaml.subscriptions();
     }
 
-    /** Returns a file that does not end with a newline: it may be incomplete. */
+    /** Returns a file that does not end with a newline, and may therefore be incomplete. */
     public static Optional<Path> unterminated(Map<Path, ByteBuffer> files) {
         return files.entrySet().stream()
                 .filter(file -> {
@@ -91,7 +91,7 @@ public final class SubscriptionFiles {
      * Reads the bytes of a file, or of the files of a directory, by path.
      *
      * @param path the file or directory
-     * @param allowed the paths that may be read; a directory's link that leads out of them is an error
+     * @param allowed the paths that may be read; a symbolic link that points outside them is an error
      */
     public static Map<Path, ByteBuffer> bytes(Path path, AllowedPaths allowed) throws InvalidSourceException {
         List<SourceError> errors = new ArrayList<>();
@@ -109,7 +109,8 @@ public final class SubscriptionFiles {
             errors.add(new SourceError(path, "an unreadable file (" + e + ")", "a readable YAML file"));
         }
         if (files.isEmpty() && errors.isEmpty()) {
-            // Most often a wrong mount. Taken as "no subscriptions", it would delete all of the cluster's with prune.
+            // This is usually a wrong mount. Treating it as "no subscriptions" would let prune delete all of the
+            // cluster's subscriptions.
             errors.add(new SourceError(
                     path,
                     "no .yaml or .yml file in the directory",
@@ -134,8 +135,8 @@ public final class SubscriptionFiles {
     }
 
     /**
-     * Returns why a file may not be read, or null. An entry of a directory is never ignored: prune would delete its
-     * subscriptions.
+     * Returns why a file cannot be read, or null if it can. A bad entry in a directory is never skipped, because prune
+     * would then delete its subscriptions.
      */
     private static @Nullable SourceError error(Path file, AllowedPaths allowed) throws IOException {
         if (file.toString().endsWith(PROPERTIES)) {

@@ -24,24 +24,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Warns of subscriptions that Kafka accepts and that hurt clients or brokers. Reviews the whole set, as it would be
- * active.
+ * Warns about subscriptions that Kafka accepts but that can hurt clients or brokers. It reviews the whole set of
+ * subscriptions that would be active together.
  */
 public final class SubscriptionReview {
-    /** Pushes per second, of all brokers together, above which an interval is too short. */
+    /** The cluster-wide rate of pushes per second above which an interval is considered too short. */
     static final int MAX_PUSHES_PER_SECOND = 200;
     /** How many clients are assumed if the number is unknown. */
     static final int ASSUMED_CLIENTS = 1_000;
 
     /**
-     * The software names and versions that are tried are short, so a match that takes more steps counts as no match.
+     * The step limit for trial matches. The software names and versions that are tried are short, so a match that takes
+     * more steps counts as no match.
      */
     private static final int MAX_STEPS = 10_000;
 
     private static final String STREAMS_PREFIX = "org.apache.kafka.stream.";
     private static final List<String> JAVA_NAME = List.of(Software.JAVA);
     private static final List<String> JAVA_VERSIONS = List.of("3.7.0", "3.9.2", "4.0.0", "4.2.2", "4.4.0");
-    /** Clients that take {@code *} for a prefix. */
+    /** The clients that treat {@code *} as a literal prefix. */
     private static final List<String> NAMES_WITHOUT_STAR = List.of("kgo", "dekaf");
 
     private static final List<String> LIBRDKAFKA_NAMES = List.of(
@@ -50,11 +51,14 @@ public final class SubscriptionReview {
             "confluent-kafka-go",
             "confluent-kafka-dotnet",
             "confluent-kafka-javascript");
-    /** Clients asked for metrics that they do not have, or for several prefixes, fail in these versions. */
+    /**
+     * The librdkafka versions that fail if a subscription requests only metrics that they do not have, or several
+     * prefixes.
+     */
     private static final List<String> LIBRDKAFKA_VERSIONS = harmedReleases(Software.LIBRDKAFKA)
             .flatMap(release -> Stream.of(release.toString(), "1.0.0-librdkafka-" + release))
             .toList();
-    /** Clients that cannot load zstd fail in these versions, which include builds of vendors. */
+    /** The Java client versions, including vendor builds, that fail if they cannot load zstd. */
     private static final List<String> ZSTD_VERSIONS = harmedReleases(Software.JAVA)
             .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
             .toList();
@@ -66,7 +70,8 @@ public final class SubscriptionReview {
     private final ClientMetricNames names = ClientMetricNames.load();
     private final List<SubscriptionWarning> warnings = new ArrayList<>();
     /**
-     * The prefixes that old librdkafka clients are asked for, by the selectors on other attributes than the software.
+     * The prefixes requested from old librdkafka clients, grouped by the selectors that do not concern the client
+     * software.
      */
     private final Map<Set<MatchSelector>, Set<String>> librdkafkaPrefixes = new HashMap<>();
 
@@ -215,10 +220,11 @@ public final class SubscriptionReview {
                             + " and 2.5.3 to 2.10.0 loses its connection at every push",
                     RECOMMENDED + ", or ask only for the prefix 'org.apache.kafka.'.");
         }
-        // Subscriptions with other selectors may match other clients, those without any match the same.
+        // Subscriptions with different selectors may match different clients, but those without selectors match these
+        // clients too.
         Set<String> prefixes = new HashSet<>(librdkafkaPrefixes.get(otherSelectors(subscription)));
         prefixes.addAll(librdkafkaPrefixes.getOrDefault(Set.of(), Set.of()));
-        // A broker asks for '*' alone if that is one of the prefixes.
+        // If '*' is one of the prefixes, the broker requests only '*'.
         if (prefixes.size() > 1 && !prefixes.contains(Subscription.ALL_METRICS)) {
             warn(
                     subscription,
@@ -248,7 +254,10 @@ public final class SubscriptionReview {
                                 + HarmfulVersions.OPT_IN_SUFFIX + "'."));
     }
 
-    /** Returns the releases that a subscription can harm, with the first four patches of each minor version. */
+    /**
+     * Returns the releases that a subscription can break, considering the first four patch releases of each minor
+     * version.
+     */
     private static Stream<Release> harmedReleases(String software) {
         return HarmfulVersions.all().stream()
                 .filter(harm -> harm.software().equals(software) && harm.trigger() == Trigger.SUBSCRIPTION)
@@ -277,7 +286,7 @@ public final class SubscriptionReview {
                 && matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, LIBRDKAFKA_VERSIONS);
     }
 
-    /** Returns whether the selectors on an attribute match at least one of some values. */
+    /** Returns whether the selectors on an attribute match at least one of the given values. */
     private static boolean matchesAny(Subscription subscription, ClientAttribute attribute, List<String> values) {
         return values.stream().anyMatch(value -> subscription.match().stream()
                 .filter(selector -> selector.attribute() == attribute)

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All subscriptions that are active together, by name. Immutable and thread-safe. */
 public final class SubscriptionSet {
-    /** The set without a subscription. */
+    /** The empty set. */
     public static final SubscriptionSet EMPTY = new SubscriptionSet(List.of());
 
     private final Map<String, Subscription> byName;
@@ -50,8 +50,8 @@ public final class SubscriptionSet {
     }
 
     /**
-     * Compiles the set for a client (KIP-714, "Client metrics subscription"): the metrics of all matching subscriptions
-     * and the least interval.
+     * Compiles the set for a client (KIP-714, "Client metrics subscription"). The result has the metrics of all
+     * matching subscriptions, and the shortest of their intervals.
      *
      * @param id the client instance id
      * @param client the client
@@ -84,7 +84,7 @@ public final class SubscriptionSet {
         List<String> kept = new ArrayList<>(sorted.size());
         String last = null;
         for (String prefix : sorted) {
-            // Sorted, everything that starts with a prefix follows it at once.
+            // In sorted order, all strings that start with a prefix come directly after it.
             if (last == null || !prefix.startsWith(last)) {
                 kept.add(prefix);
                 last = prefix;
@@ -94,8 +94,8 @@ public final class SubscriptionSet {
     }
 
     /**
-     * Returns this set together with the cluster's subscriptions that are not in it: the active set if nothing is
-     * deleted. Omits configs that Kafka 4.4 would refuse.
+     * Returns this set together with the cluster's subscriptions that are not in it, which is the active set if nothing
+     * is pruned. Configs that Kafka 4.4 would reject are omitted.
      *
      * @param cluster the configs of the cluster's subscriptions by name
      */
@@ -106,7 +106,8 @@ public final class SubscriptionSet {
                 try {
                     all.put(name, Subscription.fromConfig(name, config));
                 } catch (InvalidSubscriptionException e) {
-                    // Set by an older Kafka, which accepts more. It cannot be judged or compiled with certainty.
+                    // An older, more lenient Kafka version accepted this config. It cannot be reviewed or compiled
+                    // reliably.
                     return;
                 }
             }

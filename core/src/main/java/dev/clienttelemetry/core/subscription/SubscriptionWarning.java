@@ -24,7 +24,7 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         SEVERAL_PREFIXES,
         /** Java clients of some versions fail if they cannot load zstd. */
         ZSTD,
-        /** Some clients take {@code *} for a prefix and push nothing. */
+        /** Some clients treat {@code *} as a literal prefix and push nothing. */
         ALL_METRICS,
         /** Pushes of Kafka Streams may exceed {@code telemetry.max.bytes}. */
         BROAD,
@@ -42,7 +42,10 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         OPEN_PATTERN
     }
 
-    /** Returns whether another warning is about the same problem. The numbers in a warning of the load vary. */
+    /**
+     * Returns whether another warning is about the same problem. Load warnings are compared without their text, because
+     * the numbers in it vary.
+     */
     public boolean isSameProblem(SubscriptionWarning other) {
         return subscription.equals(other.subscription)
                 && kind == other.kind

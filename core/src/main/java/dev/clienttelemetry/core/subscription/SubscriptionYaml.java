@@ -105,7 +105,7 @@ final class SubscriptionYaml {
         return new SubscriptionSet(subscriptions);
     }
 
-    /** Returns the root, or null if the text has none or is invalid. */
+    /** Returns the root node, or null if the text is empty or invalid. */
     private @Nullable Node compose(byte[] text) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(file)
@@ -138,7 +138,7 @@ final class SubscriptionYaml {
         return problem.contains("unknown escape character") ? "single quotes, or a double backslash" : "valid YAML";
     }
 
-    /** Writes a set as YAML that {@link #read} takes for the same set. */
+    /** Writes a set as YAML that {@link #read} parses back into the same set. */
     static String write(SubscriptionSet set) {
         List<Map<String, Object>> list = new ArrayList<>();
         for (Subscription subscription : set.subscriptions()) {
@@ -338,7 +338,10 @@ final class SubscriptionYaml {
         return null;
     }
 
-    /** Returns the known fields of a mapping; reports unknown and repeated ones. Null if the node is no mapping. */
+    /**
+     * Returns the known fields of a mapping, and reports unknown and duplicate ones. Returns null if the node is not a
+     * mapping.
+     */
     private @Nullable Map<String, Node> fields(Node node, List<String> known, String expected) {
         if (!(node instanceof MappingNode mapping)) {
             error(node, describe(node), expected);

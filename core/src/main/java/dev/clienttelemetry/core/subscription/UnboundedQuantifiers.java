@@ -7,9 +7,9 @@ package dev.clienttelemetry.core.subscription;
 import java.util.regex.Pattern;
 
 /**
- * Counts the unbounded quantifiers ({@code *} and {@code +}) of a regular expression. With one inside another, or with
- * more than two, the work of a match can grow with the cube of the value's length or faster. Possessive quantifiers are
- * not counted, because they do not backtrack. The rule is an estimate: not every expression that it finds is slow.
+ * Counts the unbounded quantifiers ({@code *} and {@code +}) of a regular expression. If they are nested, or if there
+ * are more than two, the work of a match can grow with the cube of the value's length or faster. Possessive quantifiers
+ * are not counted, because they do not backtrack. This is a heuristic, so not every expression that it flags is slow.
  */
 final class UnboundedQuantifiers {
     private static final int MAX = 2;

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  * A record of the telemetry topic: a push, the end of a client instance, or the plugin's own metrics. The format is
  * public API, see {@code topic.md}.
  *
- * @param key the client instance id in Kafka's 22 characters, or {@code broker-N}
+ * @param key the client instance id in Kafka's 22-character Base64 form, or {@code broker-N}
  * @param receivedMs when the broker received the push, in milliseconds since the epoch
  * @param labels the known labels of the client
  * @param pushIntervalMs the push interval; 0 if it is unknown
- * @param terminating whether the client announced its end
+ * @param terminating whether this is the client's terminating push
  * @param nodeId the broker that wrote the record; -1 if it is unknown
  * @param value OTLP {@code MetricsData}, not checked and not copied; empty at the end of an instance
  */
@@ -41,7 +41,7 @@ public record TelemetryRecord(
         boolean terminating,
         int nodeId,
         byte[] value) {
-    /** {@link #parse} cuts labels to this many characters. */
+    /** {@link #parse} truncates labels to this many characters. */
     public static final int MAX_LABEL_LENGTH = 1024;
 
     private static final String PUSH_INTERVAL = "push_interval_ms";
@@ -144,7 +144,7 @@ public record TelemetryRecord(
         return labels.getOrDefault(label, "");
     }
 
-    /** Returns the client's application. If the record does not name it, the built-in rules do. */
+    /** Returns the client's application. If the record has no application name, the built-in rules derive one. */
     public ApplicationId application() {
         String name = label(Label.CLIENT_APPLICATION);
         String principal = label(Label.PRINCIPAL);
@@ -156,7 +156,7 @@ public record TelemetryRecord(
         return new ApplicationId(name, principal);
     }
 
-    /** Returns whether the record has the plugin's own metrics. */
+    /** Returns whether the record contains the plugin's own metrics. */
     public boolean isOfBroker() {
         return key.length() != INSTANCE_ID_LENGTH;
     }

@@ -17,14 +17,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Asks the upstream whether it serves a connection. A broker closes a connection that sends DescribeCluster before it is
- * authenticated; after a SaslHandshake it first answers ILLEGAL_SASL_STATE. So success or a missing permission proves that this
- * connection is served. Nothing else proves it: ApiVersions and the SASL requests are answered before authentication.
+ * Checks that a connection is authenticated by sending DescribeCluster on it to the upstream broker. A broker closes a
+ * connection that sends this request before authenticating (after a SaslHandshake, it first responds with
+ * ILLEGAL_SASL_STATE). A successful response or an authorization error therefore proves that the broker serves this
+ * connection. ApiVersions and the SASL requests prove nothing, because brokers respond to them before authentication.
  */
 final class AuthenticationProbe {
     /**
-     * How long an answer may take. A broker answers the requests of a connection in turn, so this one waits for a consumer's
-     * fetch ({@code fetch.max.wait.ms}). Kroxylicious closes a connection whose request takes 20 s; the worker needs the rest.
+     * How long to wait for the response. A broker handles a connection's requests in order, so the probe may have to
+     * wait for a consumer's fetch ({@code fetch.max.wait.ms}). Kroxylicious closes a connection whose request takes 20
+     * s, and the worker needs the remaining time.
      */
     static final long TIMEOUT_MS = 14_000;
 
@@ -33,11 +35,11 @@ final class AuthenticationProbe {
     private AuthenticationProbe() {}
 
     /**
-     * Sends DescribeCluster. Called on the connection's event loop.
+     * Sends DescribeCluster. Must be called on the connection's event loop.
      *
      * @param context the connection's context
-     * @param timer ends the wait
-     * @return whether the upstream serves the connection and answered in time; completes on any thread
+     * @param timer schedules the timeout
+     * @return whether the upstream serves the connection and responded in time; completes on any thread
      */
     static CompletionStage<Boolean> send(FilterContext context, ScheduledExecutorService timer) {
         CompletableFuture<Boolean> served = new CompletableFuture<>();

@@ -45,17 +45,17 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The filter of one connection: offers the telemetry APIs, answers their requests, and applies KIP-1313's header rule if it
- * is enabled.
+ * Filters one connection. It advertises the telemetry APIs, responds to their requests, and applies KIP-1313's header
+ * rule if that is enabled.
  *
- * <p>A telemetry request is answered only after the upstream has answered a probe on this connection, because the gateway
- * cannot tell by itself which clients are authenticated; see {@link AuthenticationProbe}.
+ * <p>The gateway cannot tell by itself which clients are authenticated, so it responds to a telemetry request only
+ * after the upstream broker has responded to an {@link AuthenticationProbe} on the same connection.
  *
- * <p>Runs on the connection's event loop, one request after the other. While an answer is pending, Kroxylicious holds back the
- * connection's next requests, so their order stays.
+ * <p>The filter runs on the connection's event loop and handles one request at a time. While a response is pending,
+ * Kroxylicious holds back the connection's later requests, which preserves their order.
  *
- * <p>{@code onRequest} and {@code onResponse} have four parameters up to Kroxylicious 0.18 and five from 0.19 on, which warns of
- * filters that override the older methods. Hence a subclass for each.
+ * <p>{@code onRequest} and {@code onResponse} have four parameters up to Kroxylicious 0.18, and five from 0.19 on. The
+ * newer versions warn about filters that override the old methods, so there is a subclass for each signature.
  */
 abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     private static final Constructor<? extends ClientTelemetryFilter> CONSTRUCTOR = constructor();
@@ -69,7 +69,10 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     private final ConnectionClientInstanceId connectionId;
     private final ConnectionInstances instances = new ConnectionInstances();
     private final Workers.Lane lane = new Workers.Lane();
-    /** Bounded, because a client that is not authenticated chooses names of up to 32 KiB too. */
+    /**
+     * The connection's client. Its strings are truncated, because even an unauthenticated client can send names of up
+     * to 32 KiB.
+     */
     private Client client =
             Client.of(null, ClientInformation.EMPTY.softwareName(), ClientInformation.EMPTY.softwareVersion());
 
@@ -81,7 +84,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         this.connectionId = new ConnectionClientInstanceId(gateway.settings().headerIdMayBeOmitted());
     }
 
-    /** Creates the filter of a connection, of the class that this host calls. */
+    /** Creates the filter for a connection, using the subclass that matches this version of Kroxylicious. */
     static ClientTelemetryFilter of(Gateway gateway, GatewayMeters meters, FilterDispatchExecutor eventLoop) {
         try {
             return CONSTRUCTOR.newInstance(gateway, meters, eventLoop);
@@ -93,7 +96,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     private static Constructor<? extends ClientTelemetryFilter> constructor() {
         boolean fiveParameters = Stream.of(RequestFilter.class.getMethods())
                 .anyMatch(method -> method.getName().equals("onRequest") && method.getParameterCount() == 5);
-        // By name, because it is compiled after this class, with the newer API.
+        // Load the subclass by name, because FiveParameterFilter is compiled after this class, against the newer API.
         String name = fiveParameters ? "FiveParameterFilter" : "FourParameterFilter";
         try {
             return Class.forName(ClientTelemetryFilter.class.getPackageName() + '.' + name)
@@ -130,7 +133,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
             @Nullable String principal,
             FilterContext context) {
         if (client.clientId() == null) {
-            // Later requests may omit it (KIP-1313).
+            // Remember the client id, because later requests may omit it (KIP-1313).
             client = Client.of(header.clientId(), client.softwareName(), client.softwareVersion());
         }
         Uuid headerId;
@@ -155,12 +158,13 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
 
     private Uuid headerId(short headerVersion, RequestHeaderData header) throws InvalidHeaderException {
         Uuid id = connectionId.check(headerVersion, ClientInstanceIdHeader.read(header));
-        // A broker with the same rule would refuse the requests that the proxy and the gateway send without an id.
+        // Remove the id, because a broker with the same rule would reject the requests that the proxy and the gateway
+        // send without one.
         ClientInstanceIdHeader.remove(header);
         return id;
     }
 
-    /** Remembers the client's software unless a broker would refuse its name or version (KIP-511). */
+    /** Remembers the client's software unless a broker would reject its name or version (KIP-511). */
     private void readSoftware(short version, ApiVersionsRequestData request) {
         if (version >= FIRST_API_VERSIONS_WITH_SOFTWARE
                 && new ApiVersionsRequest(request, FIRST_API_VERSIONS_WITH_SOFTWARE).isValid()) {
@@ -190,9 +194,10 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     private CompletionStage<RequestFilterResult> push(
             short version, Uuid headerId, PushTelemetryRequestData request, Client client, FilterContext context) {
         ByteBuffer payload = request.metrics() == null ? NO_PAYLOAD : request.metrics();
-        // The size is checked after other things, but the bytes of a payload that is too large are not needed for that.
+        // The size error is reported only after the other checks, but those do not need the bytes of an oversized
+        // payload.
         boolean tooLarge = payload.remaining() > gateway.settings().telemetryMaxBytes();
-        // The request must not hold the payload while the upstream is asked; see PendingPayloads.
+        // The request must not retain the payload during the authentication probe; see PendingPayloads.
         request.setMetrics(null);
         return answerIfServed(
                 version,
@@ -205,10 +210,11 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     }
 
     /**
-     * Answers a telemetry request if the upstream serves this connection, else closes the connection.
+     * Responds to a telemetry request if the upstream broker serves this connection, and closes the connection
+     * otherwise.
      *
-     * @param answer gives the answer from the payload; called on a worker
-     * @param refusal gives the answer with an error
+     * @param answer creates the response from the payload; called on a worker
+     * @param refusal creates an error response
      */
     private CompletionStage<RequestFilterResult> answerIfServed(
             short version,
@@ -279,7 +285,10 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         return context.requestFilterResultBuilder().withCloseConnection().completed();
     }
 
-    /** Answers INVALID_REQUEST if the host can, and closes: for some APIs Kafka's own error response has no error in it. */
+    /**
+     * Responds with INVALID_REQUEST if the proxy can, and closes the connection, because for some APIs Kafka's own
+     * error response carries no error code.
+     */
     private CompletionStage<RequestFilterResult> violation(
             InvalidHeaderException violation,
             ApiKeys api,

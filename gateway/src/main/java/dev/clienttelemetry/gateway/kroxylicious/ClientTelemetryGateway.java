@@ -19,9 +19,9 @@ import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the gateway's filters: {@code type: ClientTelemetryGateway} in Kroxylicious' {@code filterDefinitions}. All virtual
- * clusters that use a definition share its gateway. Kroxylicious 0.22 and later creates a factory for each virtual cluster, so the
- * factories find the gateway by its {@code name}.
+ * Creates the gateway's filters. It is configured as {@code type: ClientTelemetryGateway} in Kroxylicious'
+ * {@code filterDefinitions}. All virtual clusters that use a definition share its gateway. Kroxylicious 0.22 and later
+ * creates a factory for each virtual cluster, so the factories find the gateway by its {@code name}.
  */
 @Plugin(configType = ClientTelemetryGatewayConfig.class)
 public final class ClientTelemetryGateway
@@ -30,7 +30,7 @@ public final class ClientTelemetryGateway
     @GuardedBy("itself")
     private static final Map<String, Running> RUNNING = new HashMap<>();
 
-    /** Creates the factory. It starts nothing. */
+    /** Creates the factory without starting a gateway. */
     public ClientTelemetryGateway() {}
 
     /** A started gateway with its metrics and the number of factories that use it. */
@@ -46,9 +46,9 @@ public final class ClientTelemetryGateway
     }
 
     /**
-     * Starts a gateway, or returns the running one of the same name and settings.
+     * Starts a gateway, or returns the running one with the same name and settings.
      *
-     * @throws PluginConfigurationException if a setting is wrong; the proxy does not start then
+     * @throws PluginConfigurationException if a setting is invalid, which prevents the proxy from starting
      */
     @Override
     public Running initialize(FilterFactoryContext context, @Nullable ClientTelemetryGatewayConfig config) {

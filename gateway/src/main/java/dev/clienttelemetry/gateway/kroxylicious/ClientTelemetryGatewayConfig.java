@@ -13,10 +13,11 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigException;
 
 /**
- * Reads {@link GatewaySettings} from the {@code config} of the filter's definition. Only {@code subscriptions} is required.
+ * Reads {@link GatewaySettings} from the {@code config} of the filter's definition. Only {@code subscriptions} is
+ * required.
  *
- * <p>Jackson delivers a map and not an object, because Kroxylicious configures it to ignore unknown keys, to cut 2.7 to 2 and to
- * accept 1 as true.
+ * <p>The configuration is bound to a map rather than an object, because Kroxylicious configures Jackson to ignore
+ * unknown keys, truncate 2.7 to 2 and accept 1 as true.
  */
 public final class ClientTelemetryGatewayConfig {
     static final List<String> KEYS = List.of(
@@ -70,7 +71,8 @@ public final class ClientTelemetryGatewayConfig {
     }
 
     private static long waitingMaxBytes(ConfigSection config, long heapBytes) {
-        // The bound applies twice: for requests that wait for the upstream, and for those that wait for the workers.
+        // The limit applies twice: once to requests waiting for the upstream broker, and once to those waiting for the
+        // workers.
         long most = heapBytes / 4;
         long bytes = config.wholeNumber("waitingMaxBytes", Math.min(GatewaySettings.DEFAULT_WAITING_MAX_BYTES, most));
         if (bytes > most) {

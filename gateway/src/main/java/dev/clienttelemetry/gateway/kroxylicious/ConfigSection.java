@@ -18,8 +18,8 @@ import org.apache.kafka.common.config.ConfigException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads typed values from one map of the YAML configuration. Each exception has the full key. None has the value of an unknown key,
- * because it may be a misplaced secret.
+ * Reads typed values from one map of the YAML configuration. Error messages name the full key. They never include the
+ * value of an unknown key, because it may be a misplaced secret.
  */
 final class ConfigSection {
     private final String prefix;
@@ -47,7 +47,7 @@ final class ConfigSection {
         }
     }
 
-    /** Returns a text, or the default if the key is absent or empty. Accepts numbers and booleans. */
+    /** Returns a string, or the default if the key is absent or empty. Accepts numbers and booleans. */
     String text(String key, String absent) {
         return Objects.requireNonNullElse(text(key), absent);
     }
@@ -120,11 +120,14 @@ final class ConfigSection {
         if (value == null || value instanceof Map) {
             return (Map<?, ?>) value;
         }
-        // Without the value, because these maps contain secrets.
+        // Omit the value, because these maps contain secrets.
         throw new ConfigException(prefix + key + " must be a map of keys and values, not " + kind(value));
     }
 
-    /** Returns the map of a key with texts as values, as in a broker's properties. A list becomes a comma-separated text. */
+    /**
+     * Returns the map under a key with its values as strings, like a broker's properties. A list becomes a
+     * comma-separated string.
+     */
     Map<String, String> properties(String key) {
         Map<String, String> properties = new LinkedHashMap<>();
         Map<?, ?> map = map(key);

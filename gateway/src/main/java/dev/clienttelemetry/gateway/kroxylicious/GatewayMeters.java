@@ -27,8 +27,8 @@ import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers a gateway's metrics in the proxy's Micrometer registry: the filter's own and the plugin's. The plugin gets the
- * KIP-714 metrics that only the gateway knows, and exports them too. Thread-safe.
+ * Registers the filter's and the plugin's metrics in the proxy's Micrometer registry. It also passes the KIP-714
+ * metrics that only the gateway can count to the plugin, which exports them too. Thread-safe.
  */
 final class GatewayMeters implements AutoCloseable {
     private final MeterRegistry registry;
@@ -50,15 +50,17 @@ final class GatewayMeters implements AutoCloseable {
         this.pluginMetrics = gateway.pipeline().metrics();
         try {
             this.eventLoopTime = own(Timer.builder("client_telemetry.gateway.event_loop.duration")
-                    .description("Time that telemetry requests take on the proxy's event loops")
+                    .description("Time spent handling telemetry requests on the proxy's event loops")
                     .tags(gatewayTag)
                     .register(registry));
             this.violations =
                     counter("header.violations", "Connections closed because a request broke KIP-1313's header rule");
             this.notServed =
-                    counter("not_served.connections", "Connections closed because the upstream does not serve them");
+                    counter("not_served.connections", "Connections closed because the upstream broker did not confirm"
+                            + " that they are authenticated");
             this.instancesRefused =
-                    counter("refused.instances", "Telemetry requests throttled for too many instances of a connection");
+                    counter("refused.instances", "Telemetry requests throttled because their connection had too many"
+                            + " client instances");
             registerWorkers(gateway.workers());
             TelemetryRequestMetrics metrics = gateway.metrics();
             registerRefusedPushes("unsupported_compression", metrics.unsupportedCompressions());
@@ -85,10 +87,12 @@ final class GatewayMeters implements AutoCloseable {
     }
 
     private void registerWorkers(Workers workers) {
-        gauge("waiting", "bytes", workers::waitingBytes, "Memory of telemetry requests that wait or are in progress");
-        gauge("waiting.requests", null, workers::waitingRequests, "Telemetry requests that wait or are in progress");
-        total("late.answers", workers, Workers::late, "Telemetry requests throttled because their work took too long");
-        total("refused.requests", workers, Workers::refused, "Telemetry requests throttled because too many wait");
+        gauge("waiting", "bytes", workers::waitingBytes, "Memory used by telemetry requests that are queued or in"
+                + " progress");
+        gauge("waiting.requests", null, workers::waitingRequests, "Telemetry requests that are queued or in progress");
+        total("late.answers", workers, Workers::late, "Telemetry requests throttled because they took too long to"
+                + " process");
+        total("refused.requests", workers, Workers::refused, "Telemetry requests throttled because too many were queued");
     }
 
     private void gauge(String name, @Nullable String unit, Supplier<Number> value, String description) {
@@ -111,7 +115,7 @@ final class GatewayMeters implements AutoCloseable {
                 "refused.pushes",
                 pushes,
                 dev.clienttelemetry.metrics.Counter::total,
-                "Pushes refused for their payload before the plugin gets them",
+                "Pushes rejected because of their payload before they reached the plugin",
                 "reason",
                 reason);
     }

@@ -26,10 +26,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers instruments in a Micrometer registry under their OpenTelemetry names. Micrometer's Prometheus registry converts them.
+ * Registers instruments in a Micrometer registry under their OpenTelemetry names. Micrometer's Prometheus registry
+ * converts them.
  *
- * <p>Kroxylicious refuses two meters of one name whose tags have different keys. So all series of a name have the same keys, with
- * {@value #NO_VALUE} for a missing value.
+ * <p>Kroxylicious rejects two meters that have the same name but different tag keys. All series of a name therefore
+ * have the same keys, with {@value #NO_VALUE} for a missing value.
  */
 final class MicrometerExposition implements Exposition, AutoCloseable {
     /** The tag with the name of the gateway. */
@@ -39,7 +40,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
 
     private final MeterRegistry registry;
     private final String gateway;
-    // Keeps the sources alive, to which Micrometer has weak references only.
+    // This map keeps the sources alive, because Micrometer holds only weak references to them.
     @GuardedBy("this")
     private final Map<Series, Meter> meters = new HashMap<>();
 
@@ -51,7 +52,8 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     @Override
     public synchronized void register(Series series) {
         if (series.sum() || series.instrument().otelName() == null) {
-            // Prometheus adds up the parts of a sum. An instrument without a name is a part of another one.
+            // Skip sums, which Prometheus can compute from their parts, and instruments without a name, which are part
+            // of another instrument.
             return;
         }
         meters.put(series, meter(series));
@@ -97,7 +99,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
                 .register(registry);
     }
 
-    /** Returns the unit for the end of a Prometheus name. Micrometer adds seconds itself. */
+    /** Returns the unit suffix of a Prometheus name. Micrometer adds the suffix for seconds itself. */
     private static @Nullable String baseUnit(Instrument instrument) {
         return instrument.unit().equals("By") ? BaseUnits.BYTES : null;
     }
@@ -114,7 +116,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
             tags = tags.and(Instrument.EXPORTER_ATTRIBUTE, series.exporter());
         }
         if (instrument == Instrument.POINTS_SENT || instrument == Instrument.POINTS_REJECTED) {
-            // One metric in OpenTelemetry, together with POINTS_FAILED, whose tag it is.
+            // In OpenTelemetry these form one metric with POINTS_FAILED, so they need its tag.
             return tags.and(
                     Instrument.ERROR_TYPE, instrument == Instrument.POINTS_REJECTED ? Instrument.REJECTED : NO_VALUE);
         }

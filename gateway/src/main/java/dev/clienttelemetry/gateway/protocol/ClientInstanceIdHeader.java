@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the field, so it is among the header's unknown tagged fields.
  */
 public final class ClientInstanceIdHeader {
-    /** The tag. KIP-1313 as published has none; 0 is the first free one in header v2. */
+    /** The field's tag. The published KIP-1313 does not assign one, and 0 is the first free tag in header v2. */
     public static final int TAG = 0;
 
     private static final int UUID_BYTES = 16;
@@ -54,7 +54,7 @@ public final class ClientInstanceIdHeader {
     }
 
     /**
-     * Removes the id, so that the upstream does not get it.
+     * Removes the id, so that it is not forwarded to the upstream broker.
      *
      * @param header a request's header, changed in place
      */

@@ -8,15 +8,14 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * KIP-1313's header rule for one connection. The first request whose header has room for a client instance id decides: if it has
- * an id, every later one must carry the same, or may omit it if so configured; if it has none, no later one may carry one.
+ * Enforces KIP-1313's header rule for one connection. The rule depends on the first request whose header version can
+ * carry a client instance id. If that request has an id, every later request must carry the same id, or may omit it if
+ * so configured. If it has no id, no later request may carry one. Requests with an older header version are exempt.
  *
- * <p>Requests with an older header are exempt.
- *
- * <p>Not thread-safe: a connection's requests come one after the other.
+ * <p>Not thread-safe, because a connection's requests are handled one at a time.
  */
 public final class ConnectionClientInstanceId {
-    /** The first header version with room for the id, as KIP-1313 was published. Later revisions say 3. */
+    /** The first header version that can carry the id in the published KIP-1313. Later revisions of the KIP say 3. */
     private static final short FIRST_HEADER_VERSION = 2;
 
     private final boolean mayBeOmitted;
@@ -26,7 +25,7 @@ public final class ConnectionClientInstanceId {
     /**
      * Creates the rule for a new connection.
      *
-     * @param mayBeOmitted whether later requests may omit the id; the first one's then applies to them
+     * @param mayBeOmitted whether later requests may omit the id, in which case the first request's id applies to them
      */
     public ConnectionClientInstanceId(boolean mayBeOmitted) {
         this.mayBeOmitted = mayBeOmitted;

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Limits the client instances of one connection, because each takes memory. A client has one instance. Not thread-safe: a
- * connection's requests come one after the other.
+ * Limits the client instances of one connection, because each takes memory, and a normal client has only one. Not
+ * thread-safe, because a connection's requests are handled one at a time.
  */
 public final class ConnectionInstances {
     /** The maximum number of instances of one connection. */
@@ -24,7 +24,8 @@ public final class ConnectionInstances {
     /**
      * Returns whether the connection's next telemetry request is within the limit.
      *
-     * @param id the client instance id in its body; zero in a request for a new one, which counts when it is {@linkplain #register registered}
+     * @param id the client instance id in the request's body. It is zero in a request for a new id, which is counted
+     *     once it is {@linkplain #register registered}
      */
     public boolean admits(Uuid id) {
         return ids.contains(id) || ids.size() < MAX && (Uuid.ZERO_UUID.equals(id) || ids.add(id));

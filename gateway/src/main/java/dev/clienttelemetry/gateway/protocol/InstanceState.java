@@ -11,8 +11,8 @@ import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Holds the compiled subscription of one client instance, and the times that throttling needs. After a change of the subscriptions
- * an instance gets a new state, as in Apache Kafka, so that the client may fetch its new subscription at once.
+ * Holds the compiled subscription of one client instance, and the times that throttling needs. When the subscriptions
+ * change, an instance gets a new state, as in Apache Kafka, so that the client may fetch its new subscription at once.
  */
 final class InstanceState {
     private static final long MIN_LIFE_MS = 60_000;
@@ -25,7 +25,7 @@ final class InstanceState {
     // Guarded by InstanceStates' lock.
     private long expiresAtMs;
 
-    // The flags are needed because the clock may have any value, also 0.
+    // The flags are needed because the clock may have any value, including 0.
     @GuardedBy("this")
     private boolean subscribed;
 
@@ -85,8 +85,8 @@ final class InstanceState {
     }
 
     /**
-     * Returns whether a GetTelemetrySubscriptions is allowed: a push interval after the last request, or at once if the last answer
-     * was that the subscription or the compression is wrong.
+     * Returns whether a GetTelemetrySubscriptions request is allowed. It is allowed one push interval after the last
+     * request, or immediately if the last response reported an unknown subscription or an unsupported compression type.
      */
     synchronized boolean admitsSubscribing(long nowMs) {
         if ((!subscribed || elapsed(subscribedAtMs, nowMs)) && (!pushed || elapsed(pushedAtMs, nowMs))) {
@@ -98,8 +98,8 @@ final class InstanceState {
     }
 
     /**
-     * Returns whether a push is allowed: a push interval after the last one, or at once if it is the first one after a
-     * GetTelemetrySubscriptions, because clients send that after 0.5 to 1.5 intervals.
+     * Returns whether a push is allowed. It is allowed one push interval after the last push. The first push after a
+     * GetTelemetrySubscriptions request is allowed immediately, because clients send it after 0.5 to 1.5 intervals.
      */
     synchronized boolean admitsPush(long nowMs) {
         boolean firstAfterSubscribing = subscribed && (!pushed || subscribedAtMs - pushedAtMs > 0);

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Remembers each client instance for MAX(60*1000, PushIntervalMs * 3) ms after its last request (KIP-714). Beyond a bound it
- * forgets the least recently seen one. Thread-safe.
+ * Tracks each client instance for MAX(60*1000, PushIntervalMs * 3) ms after its last request (KIP-714). If there are
+ * too many instances, the least recently seen one is evicted. Thread-safe.
  */
 final class InstanceStates {
     private final int max;
@@ -48,7 +48,7 @@ final class InstanceStates {
         }
     }
 
-    /** Returns the state of an instance with its current subscription; a new state for an unknown id. */
+    /** Returns the state of an instance with its current subscription, creating the state if the id is unknown. */
     InstanceState seen(Uuid id, Client client, long nowMs) {
         SubscriptionSet active = subscriptions.get();
         InstanceState known;
@@ -63,7 +63,7 @@ final class InstanceStates {
                 return known;
             }
         }
-        // Outside the lock, because match selectors are regular expressions.
+        // Compile outside the lock, because match selectors are regular expressions.
         Client identity = known == null ? client : known.client();
         CompiledSubscription compiled = active.compile(id, identity);
         synchronized (live) {
@@ -76,14 +76,15 @@ final class InstanceStates {
             state.seen(nowMs);
             live.put(id, state);
             if (live.size() > max) {
-                // Does not search for expired ones, which would take time with every request of a flood of new ids.
+                // Do not search for expired instances here, because that would slow down every request in a flood of
+                // new ids.
                 live.remove(live.keySet().iterator().next());
             }
             return state;
         }
     }
 
-    /** Forgets expired instances. */
+    /** Removes expired instances. */
     void expire(long nowMs) {
         synchronized (live) {
             live.values().removeIf(state -> state.expired(nowMs));

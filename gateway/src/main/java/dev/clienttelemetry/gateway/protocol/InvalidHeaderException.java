@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.gateway.protocol;
 
-/** A request header that breaks KIP-1313's rule. Has no stack trace, because clients can cause it at will. */
+/**
+ * Thrown for a request header that breaks KIP-1313's rule. It has no stack trace, because clients can cause it at will.
+ */
 public final class InvalidHeaderException extends Exception {
     private static final long serialVersionUID = 1L;
 

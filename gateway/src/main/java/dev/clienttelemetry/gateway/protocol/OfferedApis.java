@@ -11,16 +11,17 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersionCollect
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Offers clients version 0 of the two telemetry APIs, whatever the upstream offers of them. */
+/** Advertises version 0 of the two telemetry APIs to clients, regardless of what the upstream broker supports. */
 public final class OfferedApis {
     private OfferedApis() {}
 
     /**
-     * Adds the telemetry APIs to the upstream's answer to ApiVersions. An answer with an error lists no APIs and stays as it is.
+     * Adds the telemetry APIs to the upstream broker's ApiVersions response. An error response lists no APIs and is
+     * left unchanged.
      *
      * @param response changed in place
-     * @return false if telemetry cannot be offered, because the upstream lacks DescribeCluster and would close each connection on
-     *     which the gateway asks it
+     * @return false if telemetry cannot be offered, because the upstream lacks DescribeCluster and would close every
+     *     connection on which the gateway sends that request
      */
     public static boolean offerTelemetry(ApiVersionsResponseData response) {
         if (response.errorCode() != Errors.NONE.code()) {

@@ -26,13 +26,15 @@ final class RequestedMetrics {
      */
     static List<String> of(List<String> prefixes, Client client) {
         if (prefixes.contains("*")) {
-            // Some clients treat "*" as a prefix. All treat "" as every metric.
+            // Some clients treat "*" as a literal prefix, but all of them treat "" as every metric.
             return ALL;
         }
         return prefixes.size() > 1 && seesOnlyTheLastPrefix(client) ? List.of(commonPrefix(prefixes)) : prefixes;
     }
 
-    /** Returns whether a client is librdkafka 2.5.0 to 2.10.0 (its issue 5105). */
+    /**
+     * Returns whether a client is librdkafka 2.5.0 to 2.10.0, which uses only the last prefix (librdkafka issue 5105).
+     */
     private static boolean seesOnlyTheLastPrefix(Client client) {
         String text = Objects.requireNonNullElse(client.softwareVersion(), "");
         int embedded = text.indexOf(EMBEDDED_VERSION);

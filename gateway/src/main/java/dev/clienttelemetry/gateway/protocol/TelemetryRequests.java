@@ -26,10 +26,10 @@ import org.apache.kafka.common.message.PushTelemetryResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Answers GetTelemetrySubscriptions and PushTelemetry as a broker does, with the checks of Apache Kafka's ClientMetricsManager in
- * the same order. {@code src/site/markdown/gateway.md} lists the differences.
+ * Handles GetTelemetrySubscriptions and PushTelemetry as a broker does, with the checks of Apache Kafka's
+ * ClientMetricsManager in the same order. {@code src/site/markdown/gateway.md} lists the differences.
  *
- * <p>Thread-safe. Calls the exporter on the calling thread, which may therefore block.
+ * <p>Thread-safe. The exporter runs on the calling thread, so a call may block.
  */
 public final class TelemetryRequests {
     /** zstd, lz4, gzip and snappy, in Apache Kafka's order. Type 0, no compression, is always accepted. */
@@ -45,12 +45,13 @@ public final class TelemetryRequests {
     private final TelemetryRequestMetrics metrics;
 
     /**
-     * Creates a broker's side without client instances.
+     * Creates a handler that knows no client instances yet.
      *
      * @param subscriptions returns the current set; a new object makes every instance fetch its subscription again
-     * @param exporter gets the valid pushes, in order for each instance. If it throws, the client gets INVALID_RECORD
+     * @param exporter receives the valid pushes, in order for each instance. If it throws, the client gets
+     *     INVALID_RECORD
      * @param maxBytes {@code telemetry.max.bytes}: the maximum size of a push, both compressed and decompressed
-     * @param maxInstances the maximum number of client instances remembered
+     * @param maxInstances the maximum number of client instances to track
      * @param zstdWorks whether this process can load zstd; otherwise it offers only gzip
      * @param clockMs a monotonic clock in milliseconds
      * @param metrics counts the requests
@@ -72,7 +73,7 @@ public final class TelemetryRequests {
     }
 
     /**
-     * Answers a GetTelemetrySubscriptions v0.
+     * Handles a GetTelemetrySubscriptions v0 request.
      *
      * @param request the request
      * @param headerId the client instance id in its header, zero if there is none
@@ -101,7 +102,8 @@ public final class TelemetryRequests {
         instance.lastError(Errors.NONE);
         CompiledSubscription subscription = instance.subscription();
         return new GetTelemetrySubscriptionsResponseData()
-                // The KIPs answer zero to a client that has an id. Released clients (no header id) refuse that.
+                // The KIPs return a zero id to a client that already has one, but released clients, which send no
+                // header id, reject that.
                 .setClientInstanceId(Uuid.ZERO_UUID.equals(headerId) ? id : Uuid.ZERO_UUID)
                 .setSubscriptionId(subscription.subscriptionId(id))
                 .setRequestedMetrics(RequestedMetrics.of(subscription.metrics(), client))
@@ -119,7 +121,7 @@ public final class TelemetryRequests {
     }
 
     /**
-     * Answers a PushTelemetry v0, after it has passed a valid payload to the exporter.
+     * Handles a PushTelemetry v0 request, and passes a valid payload to the exporter before responding.
      *
      * @param request the request
      * @param headerId the client instance id in its header, zero if there is none
@@ -137,7 +139,7 @@ public final class TelemetryRequests {
         InstanceState instance = instances.seen(id, client, nowMs);
         Errors error = check(request, instance, nowMs);
         if (request.terminating()) {
-            // Also if the push is invalid, because the client sends no other one.
+            // Terminate even if the push is invalid, because the client will not send another one.
             instance.terminate();
         }
         if (error == Errors.NONE) {
@@ -147,7 +149,7 @@ public final class TelemetryRequests {
         return answer(error);
     }
 
-    /** Returns whether a request has a client instance id in its header and another one in its body (KIP-1313). */
+    /** Returns whether a request has a client instance id in its header and a different one in its body (KIP-1313). */
     private static boolean contradict(Uuid headerId, Uuid id) {
         return !Uuid.ZERO_UUID.equals(headerId) && !headerId.equals(id);
     }
@@ -203,7 +205,7 @@ public final class TelemetryRequests {
         }
     }
 
-    /** Forgets expired client instances. Only memory depends on how often it is called. */
+    /** Removes expired client instances. How often this is called affects only memory use. */
     public void expireInstances() {
         instances.expire(clockMs.getAsLong());
     }
@@ -213,7 +215,7 @@ public final class TelemetryRequests {
         return instances.count(clockMs.getAsLong());
     }
 
-    /** Returns how many of them have a non-empty subscription: KIP-714's ClientMetricsActiveInstanceCount. */
+    /** Returns how many live instances have a non-empty subscription: KIP-714's ClientMetricsActiveInstanceCount. */
     public int activeInstanceCount() {
         return instances.activeCount(clockMs.getAsLong());
     }

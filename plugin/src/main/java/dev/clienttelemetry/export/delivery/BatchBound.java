@@ -7,12 +7,13 @@ package dev.clienttelemetry.export.delivery;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The largest batch in bytes: the configured bound, or less for a while after the backend refused a request as too
- * large. Not thread-safe.
+ * Tracks the maximum batch size in bytes. This is the configured limit, but it is lowered temporarily after the backend
+ * rejects a request as too large. Not thread-safe.
  */
 final class BatchBound {
     /**
-     * How long a lowered bound is kept before it grows by half: a request that is refused again costs its whole body.
+     * How long a lowered limit is kept before it grows by 50%. The wait is long because each rejected request wastes a
+     * whole request body.
      */
     static final long GROW_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -25,7 +26,7 @@ final class BatchBound {
         this.bytes = configured;
     }
 
-    /** Returns the bound now. */
+    /** Returns the current limit. */
     long bytes(long now) {
         while (bytes < configured && now - changedNanos >= GROW_AFTER_NANOS) {
             bytes = Math.min(configured, bytes + bytes / 2 + 1);
@@ -35,11 +36,11 @@ final class BatchBound {
     }
 
     /**
-     * Notes that the backend refused a request as too large. Of several that were sent before the bound was lowered,
-     * only the first one lowers it.
+     * Records that the backend rejected a request as too large. If several such requests were sent before the limit was
+     * lowered, only the first one lowers it.
      *
      * @param size the request's size in bytes
-     * @return whether the bound was lowered
+     * @return whether the limit was lowered
      */
     boolean refused(long size, long now) {
         if (size > bytes(now) && bytes < configured) {

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.delivery;
 
 import dev.clienttelemetry.export.queue.Batch;
 
-/** The delivery of one batch, through all its attempts. Not thread-safe. */
+/** The delivery state of one batch across all its attempts. Not thread-safe. */
 final class Delivery {
     final Batch batch;
 

@@ -34,13 +34,16 @@ public final class DeliveryLoop {
     private static final Logger LOG = LoggerFactory.getLogger(DeliveryLoop.class);
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** After this time a new batch goes before the retries, so that batches that keep failing cannot starve the others. */
+    /**
+     * After this time a new batch takes priority over retries, so that batches that keep failing cannot starve the
+     * others.
+     */
     private static final long NEW_BATCH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Bounds the time that it takes to fill a batch with tiny items. */
     private static final int BATCH_MAX_ITEMS = 4096;
 
-    /** The part of the time for closing in which undelivered items are counted. */
+    /** The part of the shutdown timeout that is reserved for counting undelivered items. */
     private static final long ABANDON_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
     private final DeliverySettings settings;
@@ -60,7 +63,9 @@ public final class DeliveryLoop {
     private boolean flushRequested;
     private long lastNewBatchNanos;
 
-    /** The batch between two owners. After an unexpected exception the next step drops it, to free its memory. */
+    /**
+     * The batch that is being handed over. After an unexpected exception, the next step drops it to free its memory.
+     */
     private @Nullable Batch currentBatch;
 
     /** One request. Only its first result counts, because a second one would complete the batch twice. */
@@ -84,7 +89,7 @@ public final class DeliveryLoop {
         }
     }
 
-    /** Creates a loop that does not run yet. The caller closes the exporter after the loop. */
+    /** Creates a loop without starting it. The caller must close the exporter after closing the loop. */
     public DeliveryLoop(DeliverySettings settings, SendQueue queue, Exporter exporter) {
         this(settings, queue, exporter, System::nanoTime, Math::random, LOG);
     }
@@ -110,7 +115,7 @@ public final class DeliveryLoop {
         this.policy = new ResultPolicy(settings, exporter, queue, bound, random, limitedLog, nanoClock.getAsLong());
     }
 
-    /** Starts the thread. To be called once. */
+    /** Starts the thread. Call this only once. */
     public void start(String threadName) {
         thread.setName(threadName);
         thread.setDaemon(true);
@@ -133,8 +138,9 @@ public final class DeliveryLoop {
     }
 
     /**
-     * Sends the pending items of all loops at once, and waits for the results until the time is up. Undelivered items are
-     * then counted as {@link PushDropReason#SHUTDOWN}. To be called after the last item was added. Idempotent.
+     * Sends the pending items of all loops at once, and waits for the results until the timeout expires. Undelivered
+     * items are then counted as {@link PushDropReason#SHUTDOWN}. Call this after the last item has been added.
+     * Idempotent.
      */
     public static void close(List<DeliveryLoop> loops, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -172,7 +178,7 @@ public final class DeliveryLoop {
                 }
             }
         } catch (InterruptedException e) {
-            // The time for closing is up.
+            // The shutdown timeout has expired.
         } finally {
             abandon();
         }
@@ -211,11 +217,14 @@ public final class DeliveryLoop {
             }
             send(next, now);
         }
-        // Last, because sending must not depend on whether a line can be logged.
+        // This comes last, so that a failure to log cannot prevent sending.
         exporter.reachability().tick();
     }
 
-    /** The limit of a batch is not enough to keep the exporter's share, because a single larger item is still sent. */
+    /**
+     * Returns whether no further request may be sent. The batch limit alone cannot keep the exporter within its share
+     * of memory, because an oversized item is still sent.
+     */
     private boolean isSaturated() {
         return inFlight.size() >= settings.requestsInFlightMax()
                 || (!inFlight.isEmpty()
@@ -242,7 +251,10 @@ public final class DeliveryLoop {
         return new Delivery(batch);
     }
 
-    /** Grows with the requests in flight: if the CPU or the backend is slow, fewer and larger requests cost less. */
+    /**
+     * Returns the linger time, which grows with the number of requests in flight. Fewer and larger requests are cheaper
+     * when the CPU or the backend is slow.
+     */
     private long lingerNanos() {
         return flushRequested ? 0 : TimeUnit.MILLISECONDS.toNanos(settings.batchLingerMs()) * (1 + inFlight.size());
     }
@@ -290,7 +302,7 @@ public final class DeliveryLoop {
             queue.done(currentBatch, PushDropReason.INTERNAL_ERROR, now);
         }
         currentBatch = null;
-        // Successes first, because a timeout is treated differently if other requests succeed.
+        // Apply successes first, because a timeout is treated differently if other requests succeed.
         applyResults(true, now);
         applyResults(false, now);
     }

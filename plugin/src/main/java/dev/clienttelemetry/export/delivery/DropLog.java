@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Logs when drops begin, and when nothing was dropped for a minute. Reads a counter
- * about once a second, so that request threads, which drop, do not log. For one thread.
+ * Logs when drops begin, and again when nothing has been dropped for a minute. It polls a counter about once a second,
+ * so that the request threads that drop pushes never have to log. Not thread-safe.
  */
 public final class DropLog {
     private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -31,8 +31,8 @@ public final class DropLog {
      * Creates a log that ignores earlier drops.
      *
      * @param subject what is dropped, in the plural
-     * @param cause why they happen and what to do, for the log
-     * @param dropped counts them
+     * @param cause why the drops happen and what to do, for the log
+     * @param dropped returns the total number of drops
      * @param nanoClock the monotonic clock
      * @param log receives the lines
      */
@@ -45,7 +45,7 @@ public final class DropLog {
         this.seen = dropped.getAsLong();
     }
 
-    /** Logs a change. */
+    /** Polls the counter, and logs if drops have started or stopped. */
     public void tick() {
         long nanos = nanoClock.getAsLong();
         long total = dropped.getAsLong();

@@ -26,14 +26,19 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the result of a request: completes the batch, schedules a retry, or splits it to find the item that the backend
- * refuses. Holds the batches that wait for a retry. Not thread-safe.
+ * Applies the result of a request: it completes the batch, schedules a retry, or splits the batch to find the item that
+ * the backend rejects. It also holds the batches that are waiting for a retry. Not thread-safe.
  */
 final class ResultPolicy {
-    /** Six pushes at the default push interval: enough to see that a client's pushes are accepted again. */
+    /**
+     * How long a source is sent in separate requests. This covers six pushes at the default push interval, which is
+     * enough to see that the client's pushes are accepted again.
+     */
     private static final long ISOLATION_NANOS = TimeUnit.MINUTES.toNanos(30);
 
-    /** Its number of attempts is ignored: a batch is retried until it is too old. */
+    /**
+     * The back-off schedule. Its maximum number of attempts is ignored, because a batch is retried until it is too old.
+     */
     private static final RetryPolicy BACK_OFF = RetryPolicy.getDefault();
 
     private static final double JITTER = 0.2;
@@ -47,10 +52,16 @@ final class ResultPolicy {
     private final DoubleSupplier random;
     private final RateLimitedLog log;
 
-    /** Sorted by due time. Short, because few new batches are tried while it is long. */
+    /**
+     * The pending retries, sorted by due time. The list stays short, because few new batches are started while it is
+     * long.
+     */
     private final List<Delivery> retries = new ArrayList<>();
 
-    /** Single items that time out while others are accepted. They are kept apart, so that they hold up no new batch. */
+    /**
+     * Single items that time out while other requests succeed. They are kept apart so that they do not delay new
+     * batches.
+     */
     private final Queue<Delivery> postponed = new PriorityQueue<>(BY_DUE_TIME);
 
     private long accepted;
@@ -74,7 +85,7 @@ final class ResultPolicy {
         this.throttledUntilNanos = now;
     }
 
-    /** Returns until when the endpoint asked for a pause. */
+    /** Returns the time until which the endpoint has asked the plugin to wait. */
     long throttledUntilNanos() {
         return throttledUntilNanos;
     }
@@ -115,7 +126,8 @@ final class ResultPolicy {
     }
 
     /**
-     * Takes over a delivery whose request has ended. Logs only after the batch has its next owner.
+     * Handles a delivery whose request has completed. It logs only after the batch has been handed on, so that a
+     * logging failure cannot lose the batch.
      *
      * @param inFlight how many other requests are in flight
      */
@@ -134,7 +146,7 @@ final class ResultPolicy {
                 log.warn(
                         "endpoint",
                         () -> "Dropped a batch of " + batch.size() + " bytes, because the "
-                                + exporter.descriptor().name() + " endpoint refuses every request: " + result.detail());
+                                + exporter.descriptor().name() + " endpoint rejects every request: " + result.detail());
             }
             case CANCELLED -> queue.done(batch, PushDropReason.SHUTDOWN, now);
         }
@@ -158,7 +170,7 @@ final class ResultPolicy {
             log.warn(
                     "partial",
                     () -> "The backend rejected " + part + ": "
-                            + (result.detail().isEmpty() ? "it did not say why" : result.detail()));
+                            + (result.detail().isEmpty() ? "no reason given" : result.detail()));
         } else if (!result.detail().isEmpty()) {
             log.warn("warning", () -> "The backend accepted a request with a warning: " + result.detail());
         }
@@ -180,12 +192,12 @@ final class ResultPolicy {
         retryAt(delivery, now + wait);
         if (now + wait - throttledUntilNanos > 0) {
             throttledUntilNanos = now + wait;
-            // If the backend counts as unreachable, that state is logged already.
+            // If the backend is unreachable, that has already been logged.
             if (exporter.reachability().state() == Reachability.State.REACHABLE) {
                 log.warn(
                         "throttled",
-                        () -> "Sending pauses for " + TimeUnit.NANOSECONDS.toMillis(wait)
-                                + " ms, because the endpoint asks for it: " + result.detail());
+                        () -> "Sending is suspended for " + TimeUnit.NANOSECONDS.toMillis(wait)
+                                + " ms at the endpoint's request: " + result.detail());
             }
         }
     }
@@ -198,9 +210,10 @@ final class ResultPolicy {
     }
 
     /**
-     * Never drops, because the backend may only be slow. After the second timeout the batch is split, because its size or
-     * one of its items may be the cause. If nothing else was accepted meanwhile, the endpoint may be down, so there are
-     * no more parts than parallel requests. A backend that is over an unknown limit is treated in the same way.
+     * Handles a timeout. The batch is never dropped here, because the backend may only be slow. After the second
+     * timeout the batch is split, because its size or one of its items may be the cause. If nothing else has been
+     * accepted in the meantime, the endpoint may be down, so splitting stops at as many parts as there may be
+     * concurrent requests. A backend that reports exceeding an unknown limit is treated in the same way.
      */
     private void timedOut(Delivery delivery, ExportResult result, int inFlight, long now) {
         Batch batch = delivery.batch;
@@ -213,7 +226,7 @@ final class ResultPolicy {
         if (othersAccepted && batch.itemCount() > 1) {
             narrowDown(batch, true, now);
         } else if (othersAccepted) {
-            // Each pause doubles the time since the first attempt.
+            // Each delay doubles the total time since the first attempt.
             delivery.dueNanos = now + Math.max(backOff, now - batch.firstAttemptNanos());
             String item = batch.first().describe();
             String remedy = result.outcome() == Outcome.TIMEOUT
@@ -242,7 +255,7 @@ final class ResultPolicy {
         queue.done(batch, PushDropReason.REFUSED_BY_BACKEND, now);
         log.warn(
                 "refused",
-                () -> "Dropped " + batch.first().describe() + ", which the backend refuses: " + result.detail()
+                () -> "Dropped " + batch.first().describe() + ", which the backend rejected: " + result.detail()
                         + ". For 30 minutes, data from this source is sent in separate requests");
     }
 
@@ -271,7 +284,7 @@ final class ResultPolicy {
         if (bound.refused(size, now)) {
             log.warn(
                     "too large",
-                    () -> "The backend refused a request of " + size + " bytes as too large: " + result.detail()
+                    () -> "The backend rejected a request of " + size + " bytes as too large: " + result.detail()
                             + ". Requests are limited to " + bound.bytes(now)
                             + " bytes for now. Set client.telemetry.batch.max.bytes to the backend's limit");
         }
@@ -289,7 +302,7 @@ final class ResultPolicy {
         for (Batch half : batch.halves()) {
             Delivery delivery = new Delivery(half);
             delivery.attempts = attempts;
-            // Halves inherit the timeout, but a single source gets two attempts of its own.
+            // The halves inherit the timeout, but a half with a single source gets two attempts of its own.
             delivery.timedOut = timedOut && half.sources() > 1;
             delivery.acceptedAtTimeout = accepted;
             retryAt(delivery, dueNanos);

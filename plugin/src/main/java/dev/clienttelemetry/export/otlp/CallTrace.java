@@ -39,10 +39,10 @@ final class CallTrace extends EventListener {
 
     private enum Stage {
         CONNECTING("no connection"),
-        HANDSHAKE("the TLS handshake got no answer"),
+        HANDSHAKE("no response to the TLS handshake"),
         SENDING("the request could not be sent"),
-        WAITING("no answer"),
-        READING("the answer was incomplete");
+        WAITING("no response"),
+        READING("the response was incomplete");
 
         private final String timeout;
 
@@ -109,14 +109,14 @@ final class CallTrace extends EventListener {
         boolean stale = used != null && !newConnection && stage != Stage.READING;
         if (stale && port == sockets.timedOutPort) {
             return ExportResult.of(
-                    Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no answer" + within);
+                    Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no response" + within);
         }
         return ExportResult.of(
                 stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, ErrorTypes.of(failure), explain(failure, settings));
     }
 
     /**
-     * Names the proxy, if there is one, because the failure may be the proxy's. If a direct connection could not be
+     * Adds the proxy to the detail, because it may have caused the failure. If a direct connection could not be
      * established, it points out a proxy variable that has no effect.
      */
     ExportResult withProxyDetail(ExportResult result, OtlpSettings settings) {
@@ -161,9 +161,9 @@ final class CallTrace extends EventListener {
         if (!newConnection || stage == Stage.READING || (tls && stage == Stage.CONNECTING)) {
             return "the connection broke: " + reason;
         }
-        // With TLS 1.3, a client learns only after its handshake that its certificate was refused.
+        // With TLS 1.3, a client learns only after its handshake that its certificate was rejected.
         String speaks = "the endpoint speaks " + settings.protocol().description();
-        return "the connection broke before an answer: " + reason
+        return "the connection broke before a response arrived: " + reason
                 + (tls ? CHECK_CLIENT_CERTIFICATE + speaks : "; check that " + speaks + " without TLS");
     }
 

@@ -18,7 +18,9 @@ import okhttp3.Response;
 import okio.BufferedSink;
 import okio.BufferedSource;
 
-/** OTLP over gRPC: one unary call for each request, framed as the "gRPC over HTTP2" specification says. */
+/**
+ * Sends OTLP over gRPC, with one unary call for each request, framed as the "gRPC over HTTP2" specification requires.
+ */
 final class GrpcTransport extends OtlpTransport {
     private static final MediaType GRPC = MediaType.get("application/grpc");
     private static final String METHOD = "/opentelemetry.proto.collector.metrics.v1.MetricsService/Export";
@@ -36,7 +38,8 @@ final class GrpcTransport extends OtlpTransport {
         request.url(settings().url().newBuilder().encodedPath(METHOD).build())
                 .header("te", "trailers")
                 .header("grpc-timeout", settings().timeout().toMillis() + "m")
-                // Otherwise OkHttp offers gzip for the whole body, which gRPC does not have: it compresses messages.
+                // Without this header, OkHttp offers gzip for the whole body, whereas gRPC compresses individual
+                // messages.
                 .header("accept-encoding", "identity");
         if (settings().gzip()) {
             request.header("grpc-encoding", "gzip");
@@ -75,7 +78,7 @@ final class GrpcTransport extends OtlpTransport {
             return notGrpc(response);
         }
         byte[] message = message(response.body().source());
-        // An answer without a message may have all in its headers ("Trailers-Only").
+        // A response without a message may carry its status in the headers ("Trailers-Only").
         Headers trailers = response.headers();
         if (trailers.get("grpc-status") == null) {
             trailers = response.trailers();
@@ -83,7 +86,7 @@ final class GrpcTransport extends OtlpTransport {
         String status = trailers.get("grpc-status");
         if (status == null) {
             return isGrpc(response)
-                    ? ExportResult.of(ExportResult.Outcome.RETRY, "UNKNOWN", "the answer has no grpc-status")
+                    ? ExportResult.of(ExportResult.Outcome.RETRY, "UNKNOWN", "the response has no grpc-status")
                     : ExportResult.of(
                             ExportResult.Outcome.ENDPOINT_REFUSES,
                             "UNKNOWN",
@@ -99,7 +102,7 @@ final class GrpcTransport extends OtlpTransport {
                     OtlpResponses.grpcMessage(trailers.get("grpc-message")),
                     trailers.get("grpc-status-details-bin"));
         }
-        // The status says success. Without a valid message only the points rejected in a partial success are unknown.
+        // The status indicates success. An invalid message only leaves it unknown whether some points were rejected.
         return PartialSuccess.isResponse(message)
                 ? PartialSuccess.parse(message).answer()
                 : ExportResult.accepted(0, "(the response is not an ExportMetricsServiceResponse)");
@@ -108,7 +111,7 @@ final class GrpcTransport extends OtlpTransport {
     private ExportResult notGrpc(Response response) {
         ExportResult answer = OtlpResponses.http(response.code(), response.header("retry-after"), "", clock.instant());
         if (answer.outcome() == ExportResult.Outcome.CONTENT_REFUSED) {
-            // An endpoint that speaks gRPC would have answered with a gRPC status.
+            // An endpoint that speaks gRPC would have responded with a gRPC status.
             return answer.withOutcome(
                     ExportResult.Outcome.ENDPOINT_REFUSES,
                     "; does the endpoint speak " + OtlpProtocol.GRPC.description() + "?");
@@ -121,7 +124,7 @@ final class GrpcTransport extends OtlpTransport {
         return type != null && type.startsWith("application/grpc");
     }
 
-    /** Returns the first message; reads to the end, as trailers come after it. */
+    /** Returns the first message. It reads to the end of the body, because the trailers follow the body. */
     private static byte[] message(BufferedSource source) throws IOException {
         byte[] message = new byte[0];
         if (source.request(FRAME_HEADER_BYTES)) {

@@ -20,7 +20,7 @@ import okhttp3.Response;
 import okio.BufferedSink;
 import okio.BufferedSource;
 
-/** OTLP over HTTP with protobuf bodies. */
+/** Sends OTLP over HTTP with protobuf bodies. */
 final class HttpTransport extends OtlpTransport {
     private static final MediaType PROTOBUF = MediaType.get("application/x-protobuf");
 
@@ -83,8 +83,8 @@ final class HttpTransport extends OtlpTransport {
     }
 
     /**
-     * Returns the answer to a request with status 2xx. It is a success only with an OTLP response, because login pages
-     * and proxies also answer 200. An empty body of any type is a valid response, and so is a JSON object.
+     * Interprets a response with a 2xx status. It counts as a success only if the body is an OTLP response, because
+     * login pages and proxies also return 200. An empty body of any type is a valid response, and so is a JSON object.
      */
     private static ExportResult success(Response response, byte[] body) {
         if (body.length == 0) {
@@ -113,7 +113,7 @@ final class HttpTransport extends OtlpTransport {
         try {
             body = bounded(response.body().source());
         } catch (IOException e) {
-            // The status is known, and is enough without its explanation.
+            // The status code is enough, even without the error message.
             return "";
         }
         return isProtobuf(response)

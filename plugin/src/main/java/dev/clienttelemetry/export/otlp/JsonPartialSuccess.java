@@ -11,8 +11,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads an {@code ExportMetricsServiceResponse} in JSON, which some backends answer to any request. Jackson is on the
- * class path of every broker.
+ * Reads an {@code ExportMetricsServiceResponse} in JSON, which some backends return regardless of the request's format.
+ * Jackson is on the class path of every broker.
  */
 final class JsonPartialSuccess {
     private static final ObjectMapper JSON = new ObjectMapper();

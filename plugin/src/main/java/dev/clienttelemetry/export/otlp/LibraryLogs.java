@@ -21,11 +21,11 @@ import okio.Okio;
 import org.slf4j.LoggerFactory;
 
 /**
- * Redirects the log records of the bundled libraries from java.util.logging to SLF4J, as one line each, and the same
- * line at most once a minute. A broker would print them to stderr with stack traces.
+ * Redirects the log records of the bundled libraries from java.util.logging to SLF4J. Each record becomes one line, and
+ * the same line is logged at most once a minute. Without this, a broker would print the records to stderr with stack
+ * traces.
  *
- * <p>The loggers are named by packages of classes that the build relocates, so in a broker only this plugin logs to
- * them.
+ * <p>The loggers are named after packages that the build relocates, so in a broker only this plugin logs to them.
  */
 public final class LibraryLogs extends Handler {
     private static final int MAX_KIND_LENGTH = 80;
@@ -40,7 +40,7 @@ public final class LibraryLogs extends Handler {
         this.limit = new RateLimitedLog(LoggerFactory.getLogger(LibraryLogs.class), nanoClock);
     }
 
-    /** Routes the records to SLF4J from the first call on. */
+    /** Starts routing the records to SLF4J. Idempotent. */
     public static synchronized void route() {
         if (!ROUTED.isEmpty()) {
             return;

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Merges the {@code otel.*} settings: {@code server.properties} wins over system properties, and those win over environment
- * variables. The last two may be meant for an OpenTelemetry agent in the same process, so an invalid value there is only a
- * warning. Messages never show a value. Immutable.
+ * Merges the {@code otel.*} settings. {@code server.properties} takes precedence over system properties, which take
+ * precedence over environment variables. The last two may be meant for an OpenTelemetry agent in the same process, so
+ * an invalid value there only causes a warning. Messages never show a value. Immutable.
  */
 public final class OtelProperties {
     static final String GENERAL = "otel.exporter.otlp.";
@@ -49,7 +49,7 @@ public final class OtelProperties {
             "client.key",
             "client.certificate");
 
-    /** A value that is not empty. Its methods throw an unchecked exception if it is invalid. */
+    /** A non-empty setting. Its methods throw an unchecked exception if the value is invalid. */
     record Setting(String key, String value, String origin) {
         ConfigProperties asProperties() {
             return DefaultConfigProperties.createFromMap(Map.of(key, value));
@@ -112,7 +112,8 @@ public final class OtelProperties {
         systemProperties.forEach((key, value) -> put(merged, key.toString(), value.toString(), "a system property"));
         for (String key : serverProperties.keySet()) {
             warnIfUnknown(normalized(key));
-            // Either form of an option hides both forms from the other sources, even if it is empty.
+            // Setting either the general or the metrics-specific key here, even to an empty value, hides both keys in
+            // the other sources.
             String general = normalized(key).replace(METRICS, GENERAL);
             merged.keySet().removeIf(other -> other.replace(METRICS, GENERAL).equals(general));
         }
@@ -140,7 +141,7 @@ public final class OtelProperties {
     }
 
     /**
-     * Parses an option of the OTLP exporter. Its form for metrics wins over its general form.
+     * Parses an option of the OTLP exporter. The metrics-specific key takes precedence over the general key.
      *
      * @param expected describes the valid values
      * @param parser throws any unchecked exception for an invalid value

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the client for each request, and renews its connections. A busy connection never ends by itself, so it would
- * never follow a change in DNS or behind a load balancer. OkHttp has no maximum age, so the whole pool is replaced, and
- * requests in flight finish in the old one. Thread-safe.
+ * Provides the HTTP client for each request, and periodically renews its connections. A busy connection never closes by
+ * itself, so it would never pick up a change in DNS or behind a load balancer. OkHttp has no maximum connection age, so
+ * the whole pool is replaced, and requests in flight finish in the old pool. Thread-safe.
  */
 final class OtlpConnections {
     private static final Logger LOG = LoggerFactory.getLogger(OtlpConnections.class);
@@ -34,7 +34,10 @@ final class OtlpConnections {
     private static final long MAX_CONNECT_MILLIS = 10_000;
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** Not zero, so that an overloaded endpoint does not get a TLS handshake with each request. */
+    /**
+     * The maximum age while the endpoint is failing. It is not zero, so that an overloaded endpoint does not get a TLS
+     * handshake with each request.
+     */
     private static final long FAILING_MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final OtlpSettings settings;
@@ -66,14 +69,18 @@ final class OtlpConnections {
         this.poolCreatedNanos = nanoClock.getAsLong();
     }
 
-    /** With TLS, OkHttp would load the JVM's default trust store now, and a failure would stop the host's start. */
+    /**
+     * Configures the client without TLS for now. Otherwise OkHttp would load the JVM's default trust store here, and a
+     * failure would prevent the host from starting.
+     */
     private static OkHttpClient.Builder clientWithoutTls(OtlpSettings settings) {
         boolean cleartextGrpc =
                 settings.protocol() == OtlpProtocol.GRPC && !settings.url().isHttps();
         Duration timeout = settings.timeout();
-        // Read and write time out shortly before the call does. Only a read or write timeout makes OkHttp check with a
-        // ping whether an HTTP/2 connection is alive; after a call timeout a dead one would stay in the pool, and the
-        // next request would hang. Only then does it read a response that came before the whole body was written.
+        // The read and write timeouts are slightly shorter than the call timeout, for two reasons. Only a read or write
+        // timeout makes OkHttp ping an HTTP/2 connection; after a call timeout, a broken connection would stay in the
+        // pool and the next request would hang. And only after such a timeout does OkHttp read a response that arrived
+        // before the whole request body was written.
         long slack = Math.min(1_000, timeout.toMillis() / 10);
         Duration stall = timeout.minusMillis(slack);
         return new OkHttpClient.Builder()
@@ -97,7 +104,7 @@ final class OtlpConnections {
         return new ConnectionPool(8, 1, TimeUnit.MINUTES);
     }
 
-    /** Returns the client for one request, with the latest valid TLS files. To be followed by {@link #release}. */
+    /** Returns the client for one request, with the latest valid TLS files. The caller must {@link #release} it. */
     synchronized OkHttpClient acquire() throws IOException, GeneralSecurityException {
         if (settings.url().isHttps()) {
             loadTls();

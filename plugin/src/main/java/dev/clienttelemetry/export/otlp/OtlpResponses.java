@@ -18,13 +18,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interprets the responses of OTLP endpoints as the OTLP specification says ("Failures", "Retryable Response Codes",
- * "OTLP/gRPC Throttling", "OTLP/HTTP Throttling").
+ * Interprets the responses of OTLP endpoints according to the OTLP specification ("Failures", "Retryable Response
+ * Codes", "OTLP/gRPC Throttling", "OTLP/HTTP Throttling").
  */
 final class OtlpResponses {
     private static final String RETRY_INFO = "/google.rpc.RetryInfo";
 
-    /** gRPC has one code for quotas and for oversized messages. Only the texts of its libraries tell them apart. */
+    /**
+     * gRPC uses the same status code for quotas and for oversized messages, so only the error text tells them apart.
+     */
     private static final Pattern MESSAGE_TOO_LARGE =
             Pattern.compile("larger than|too large|exceeds (the )?max[a-z ]* size", Pattern.CASE_INSENSITIVE);
 
@@ -155,7 +157,7 @@ final class OtlpResponses {
         return new ExportResult(outcome, name, summary + remedy + askedToWait(retryAfterNanos), retryAfterNanos, 0);
     }
 
-    /** Returns how long the endpoint asks to wait, and how much of that the plugin waits. */
+    /** Describes how long the endpoint asked the plugin to wait, and how long the plugin will actually wait. */
     private static String askedToWait(long retryAfterNanos) {
         if (retryAfterNanos <= 0) {
             return "";
@@ -205,7 +207,7 @@ final class OtlpResponses {
         return Quoted.line(new String(out, 0, length, StandardCharsets.UTF_8));
     }
 
-    /** Retry-After (RFC 9110, 10.2.3): seconds or a date; -1 if it is neither. */
+    /** Parses Retry-After (RFC 9110, 10.2.3), which is a number of seconds or a date. Returns -1 if it is neither. */
     static long retryAfterNanos(@Nullable String value, Instant now) {
         if (value == null) {
             return ExportResult.NO_RETRY_AFTER;
@@ -226,9 +228,9 @@ final class OtlpResponses {
     }
 
     /**
-     * Returns {@code RetryInfo.retry_delay} from a base64 {@code google.rpc.Status}: details (field 3) are {@code Any}s
-     * of type_url (1) and value (2), the delay (1) is a {@code Duration} of seconds (1) and nanos (2). -1 if there is
-     * none.
+     * Returns {@code RetryInfo.retry_delay} from a Base64-encoded {@code google.rpc.Status}, or -1 if there is none.
+     * The status' details (field 3) are {@code Any} messages with a type_url (1) and a value (2). In that value, the
+     * delay (1) is a {@code Duration} with seconds (1) and nanos (2).
      */
     static long retryInfoNanos(@Nullable String details) {
         if (details == null) {

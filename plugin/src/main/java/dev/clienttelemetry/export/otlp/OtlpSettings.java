@@ -23,10 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The parsed {@code otel.exporter.otlp.*} settings. OpenTelemetry's library parses one setting at a time, so that a failure
- * can name its key.
+ * The parsed {@code otel.exporter.otlp.*} settings. OpenTelemetry's library parses one setting at a time, so that a
+ * failure can name its key.
  *
- * @param url the endpoint, without user and password; over HTTP with the complete path
+ * @param url the endpoint, without user and password; for HTTP it includes the complete path
  * @param headers the configured headers, which may contain secrets
  * @param timeout for one request, from connecting to the last byte of the response
  */
@@ -41,7 +41,7 @@ record OtlpSettings(
     private static final Logger LOG = LoggerFactory.getLogger(OtlpSettings.class);
     private static final String HTTP_PATH = "/v1/metrics";
 
-    /** Headers that only the transport sets: encodings, and those of one connection (RFC 9110, 7.6.1). */
+    /** The headers that only the transport may set: those for encodings, and hop-by-hop headers (RFC 9110, 7.6.1). */
     private static final Set<String> OWN_HEADERS = Set.of(
             "accept-encoding",
             "connection",
@@ -123,7 +123,7 @@ record OtlpSettings(
         HttpUrl given = HttpUrl.get(setting.value());
         boolean http = protocol == OtlpProtocol.HTTP_PROTOBUF;
         setting.require(given.query() == null || (http && setting.key().startsWith(OtelProperties.METRICS)));
-        // The library refuses a query, and logs the endpoint if its port does not fit the protocol.
+        // The library rejects a URL with a query, and logs the endpoint if its port does not match the protocol.
         Map<String, String> values = Map.of(
                 setting.key(),
                 withoutSecrets(given).toString(),
@@ -152,7 +152,7 @@ record OtlpSettings(
             if (OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
                 LOG.warn("{}: {} is not sent, because the protocol sets it", setting.key(), name);
             } else {
-                // The library would decode a plus as a blank, which breaks Base64 tokens.
+                // The library would decode a plus sign as a space, which breaks Base64 tokens.
                 headers.add(name, URLDecoder.decode(value.replace("+", "%2B"), StandardCharsets.UTF_8));
             }
         });

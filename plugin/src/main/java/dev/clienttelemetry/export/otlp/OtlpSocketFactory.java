@@ -19,17 +19,25 @@ import okio.AsyncTimeout;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates sockets that differ from OkHttp's own in three ways. They have no Nagle's algorithm, with which a request of
- * more than one segment waits some 40 ms for the peer's delayed acknowledgement. A socket is closed if one write takes
- * longer than a request may: on an HTTP/2 connection, a write to a backend that has stopped reading blocks all requests
- * until TCP gives up after a quarter of an hour, despite their timeouts. All sockets can be closed at once, because
- * cancelling a call does not end its write. Thread-safe.
+ * Creates sockets that differ from OkHttp's default sockets in three ways. Thread-safe.
+ *
+ * <ul>
+ *   <li>Nagle's algorithm is disabled, because it makes a request of more than one segment wait about 40 ms for the
+ *       peer's delayed acknowledgement.
+ *   <li>A socket is closed if a single write takes longer than the request timeout. On an HTTP/2 connection, a write to
+ *       a backend that has stopped reading would otherwise block all requests, despite their timeouts, until TCP gives
+ *       up after about 15 minutes.
+ *   <li>All sockets can be closed at once, because cancelling a call does not interrupt its write.
+ * </ul>
  */
 final class OtlpSocketFactory extends SocketFactory {
     private final long writeTimeoutNanos;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    /** The local port of the last socket with a timeout. A port, because OkHttp shows a TLS socket in place of ours. */
+    /**
+     * The local port of the last socket that timed out. The socket is identified by its port, because OkHttp only
+     * exposes the TLS socket that wraps it.
+     */
     volatile int timedOutPort;
 
     OtlpSocketFactory(Duration writeTimeout) {
@@ -122,7 +130,7 @@ final class OtlpSocketFactory extends SocketFactory {
             AsyncTimeout timeout = new AsyncTimeout() {
                 @Override
                 protected void timedOut() {
-                    // First, because the other requests on this socket fail as soon as it is closed.
+                    // Set this first, because the other requests on this socket fail as soon as it is closed.
                     timedOutPort = getLocalPort();
                     closeNow(BoundedSocket.this);
                 }

@@ -88,7 +88,7 @@ abstract class OtlpTransport implements AutoCloseable {
         return new Compressed(compressed, (int) compressed.size());
     }
 
-    /** Can be written once, which frees its memory before the response is awaited. */
+    /** A compressed message. It can be written only once, which frees its memory before the response arrives. */
     private record Compressed(Buffer bytes, int length) implements MessageWriter {
         @Override
         public int getContentLength() {
@@ -106,11 +106,11 @@ abstract class OtlpTransport implements AutoCloseable {
     }
 
     /**
-     * Sends a request, once. Returns at once and never throws.
+     * Sends a request without retrying. Never blocks or throws.
      *
      * @param message an {@code ExportMetricsServiceRequest}
-     * @param ownMetrics whether it has the plugin's own metrics instead of pushes
-     * @param onResult called once, on another thread unless this is closed
+     * @param ownMetrics whether it contains the plugin's own metrics instead of pushes
+     * @param onResult called once, on another thread unless this transport is closed
      */
     final void send(MessageWriter message, boolean ownMetrics, Consumer<ExportResult> onResult) {
         try {
@@ -118,7 +118,7 @@ abstract class OtlpTransport implements AutoCloseable {
         } catch (RejectedExecutionException e) {
             onResult.accept(ExportResult.of(ExportResult.Outcome.CANCELLED, Instrument.CANCELLED, "closed"));
         } catch (OutOfMemoryError e) {
-            // The process has as many threads as it may have.
+            // The process has reached its thread limit.
             onResult.accept(ExportResult.unexpected(e));
         }
     }
@@ -127,17 +127,17 @@ abstract class OtlpTransport implements AutoCloseable {
         try {
             onResult.accept(result);
         } catch (Throwable t) {
-            // The JVM would print it to stderr if it ended the thread.
+            // If the exception ended the thread, the JVM would print it to stderr.
             return;
         }
     }
 
-    /** Sends a request and always returns a result: without one the batch would stay in flight forever. */
+    /** Sends a request and always returns a result, because the batch would otherwise stay in flight forever. */
     private ExportResult exchangeOrFail(MessageWriter message, boolean ownMetrics) {
         try {
             return exchange(message, ownMetrics);
         } catch (Throwable t) {
-            // The JVM would print it to stderr if it ended the thread.
+            // If the exception ended the thread, the JVM would print it to stderr.
             return ExportResult.unexpected(t);
         }
     }
@@ -161,7 +161,7 @@ abstract class OtlpTransport implements AutoCloseable {
             // TLS could not be set up. The message has the cause and the remedy.
             result = ExportResult.of(ExportResult.Outcome.RETRY, ErrorTypes.of(e), String.valueOf(e.getMessage()));
         } catch (Throwable t) {
-            // The endpoint's state must include it.
+            // The endpoint's reachability must reflect this failure too.
             result = ExportResult.unexpected(t);
         }
         if (closed && result.outcome() != ExportResult.Outcome.ACCEPTED) {
@@ -170,7 +170,7 @@ abstract class OtlpTransport implements AutoCloseable {
         try {
             reachability.answered(result, processedBefore, ownMetrics);
         } catch (RuntimeException | Error e) {
-            // Its log failed. The batch still needs its result.
+            // Logging failed, but the batch still needs its result.
             return result;
         }
         return result;
@@ -193,10 +193,10 @@ abstract class OtlpTransport implements AutoCloseable {
         }
     }
 
-    /** Adds what the protocol requires. */
+    /** Adds the URL and headers that the protocol requires. */
     abstract void prepare(Request.Builder request);
 
-    /** Returns the body of the request for a message that is already compressed, if the settings say so. */
+    /** Returns the request body for a message, which is already compressed if compression is enabled. */
     abstract RequestBody body(MessageWriter message);
 
     /** Interprets the response. */
@@ -208,7 +208,7 @@ abstract class OtlpTransport implements AutoCloseable {
         closed = true;
         threads.shutdown();
         calls.forEach(Call::cancel);
-        // Cancelling does not end a write that hangs.
+        // Cancelling a call does not interrupt a blocked write.
         connections.closeAll();
         try {
             if (!threads.awaitTermination(500, TimeUnit.MILLISECONDS)) {

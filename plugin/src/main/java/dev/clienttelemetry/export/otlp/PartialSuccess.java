@@ -34,12 +34,12 @@ record PartialSuccess(long rejectedPoints, String message) {
         return new PartialSuccess(Math.max(0, rejected), Quoted.line(message));
     }
 
-    /** Returns the answer of a backend that accepted a request with this response. */
+    /** Returns the result of a request that the backend accepted with this response. */
     ExportResult answer() {
         return ExportResult.accepted(rejectedPoints, message);
     }
 
-    /** Returns whether bytes are a valid {@code ExportMetricsServiceResponse}. An empty body is one. */
+    /** Returns whether bytes are a valid {@code ExportMetricsServiceResponse}. An empty body is valid. */
     static boolean isResponse(byte[] bytes) {
         ProtoFields fields = new ProtoFields(bytes);
         while (fields.next()) {
@@ -49,7 +49,7 @@ record PartialSuccess(long rejectedPoints, String message) {
                 }
                 ProtoFields partial = new ProtoFields(fields.content());
                 while (partial.next()) {
-                    // To the end.
+                    // Skip to the end of the message.
                 }
                 if (!partial.isWellFormed()) {
                     return false;

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the small protobuf messages in a backend's answers, field by field. A malformed field ends the message, because
- * the status of an answer counts even if its body is malformed.
+ * Reads the small protobuf messages in a backend's responses, field by field. A malformed field simply ends the
+ * message, because the status of a response is still valid if its body is malformed.
  */
 final class ProtoFields {
     private final byte[] bytes;
@@ -24,7 +24,7 @@ final class ProtoFields {
         this.bytes = bytes;
     }
 
-    /** Goes to the next field; false at the end. */
+    /** Advances to the next field, and returns false at the end. */
     boolean next() {
         number = 0;
         content = null;
@@ -85,7 +85,9 @@ final class ProtoFields {
         return new String(content(), StandardCharsets.UTF_8);
     }
 
-    /** Returns -1 at the end of the bytes with the position behind them, so that the caller stops. */
+    /**
+     * Reads a varint. If it is incomplete, returns -1 and moves the position past the end, so that the caller stops.
+     */
     private long varint() {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {

@@ -43,9 +43,9 @@ record TlsFiles(
         boolean usesTrusted,
         boolean usesKey) {
     private static final String CERTIFICATES = "the path of a readable file with X.509 certificates in PEM";
-    private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM"
-            + " (openssl pkcs8 -topk8 -nocrypt). otel.exporter.otlp.client.certificate must have the key's"
-            + " certificate first, and then its issuers in order";
+    private static final String KEY = "the path of a readable file with only an unencrypted PKCS #8 key in PEM (openssl"
+            + " pkcs8 -topk8 -nocrypt). otel.exporter.otlp.client.certificate must contain the key's certificate"
+            + " first, followed by its issuers in order";
 
     static TlsFiles parse(OtelProperties properties) {
         Optional<Path> validTrusted = properties.option("certificate", CERTIFICATES, TlsFiles::certificates);
@@ -68,7 +68,7 @@ record TlsFiles(
                 validKey.isPresent());
     }
 
-    /** Returns these files with those in use that were ignored so far and have become valid. */
+    /** Returns a copy that also uses the files that were ignored so far but have since become valid. */
     TlsFiles rechecked() {
         return new TlsFiles(
                 trusted,
@@ -94,7 +94,10 @@ record TlsFiles(
                 .toList();
     }
 
-    /** Returns a text that changes if a file is created, written, replaced or made readable, also behind a symbolic link. */
+    /**
+     * Returns a fingerprint that changes when a file is created, written, replaced or made readable, even behind a
+     * symbolic link.
+     */
     String version() {
         return version(trusted) + "," + version(chain) + "," + version(key);
     }
@@ -152,7 +155,10 @@ record TlsFiles(
         }
     }
 
-    /** Also tests the key, because a renewal may have replaced only one of the two files so far. */
+    /**
+     * Loads the key and verifies that it matches the certificate, because a renewal may have replaced only one of the
+     * two files so far.
+     */
     private static X509KeyManager keyManager(Path key, Path chain) {
         try {
             X509KeyManager keys = TlsUtil.keyManager(Files.readAllBytes(key), Files.readAllBytes(chain));

@@ -1,5 +1,5 @@
 /**
- * Sends bytes over OTLP: the connection, its settings, and what each answer means for the request. May use the rest
- * of {@code export}, {@code metrics} and {@code message}.
+ * Exports over OTLP. It contains the connection, its settings, and the interpretation of responses. May use the rest of
+ * {@code export}, {@code metrics} and {@code message}.
  */
 package dev.clienttelemetry.export.otlp;

@@ -9,11 +9,12 @@ import io.opentelemetry.sdk.metrics.data.ExponentialHistogramPointData;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 
 /**
- * Classic buckets for an exponential histogram: for text scrapes, in which it would otherwise appear as {@code +Inf} alone.
+ * Converts an exponential histogram to classic buckets for text-format scrapes, which would otherwise show only the
+ * {@code +Inf} bucket.
  *
- * <p>The bounds are the powers of two in a fixed range, which are bounds of the exponential histogram at every scale from 0 on.
- * They are the same for all series and at all times, because queries add buckets of several series up by their bounds. Values
- * that are not positive count at the bound 0.
+ * <p>The bounds are the powers of two in a fixed range, which are also bucket bounds of an exponential histogram at any
+ * non-negative scale. They are the same for all series and at all times, because queries sum the buckets of several
+ * series by their bounds. Zero and negative values fall into the bucket with the bound 0.
  */
 final class ClassicBuckets {
     /** The lowest bound above 0 is two to the power of this. */
@@ -36,7 +37,7 @@ final class ClassicBuckets {
     }
 
     /**
-     * Adds the buckets of a histogram up.
+     * Merges the buckets of an exponential histogram into classic buckets.
      *
      * @throws IllegalArgumentException if the scale is negative, because its buckets then span several powers of two
      */

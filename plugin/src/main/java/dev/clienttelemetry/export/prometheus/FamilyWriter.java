@@ -20,11 +20,11 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Streams one exposition with Prometheus' writers, which only take complete expositions. It passes them a few series at a
- * time, and removes the lines that must not repeat. Not thread-safe.
+ * Streams one scrape response through the Prometheus client's writers, which only accept complete responses. It passes
+ * them a few series at a time, and removes the lines that must not repeat. Not thread-safe.
  */
 final class FamilyWriter {
-    /** Bounds the memory of a scrape: it holds fewer than twice this number of series. */
+    /** Bounds the memory of a scrape, which holds fewer than twice this number of series at a time. */
     static final int MAX_SERIES = 128;
 
     /** The library loads this class by name. Without a reference, the build would remove it from the jar. */
@@ -63,7 +63,10 @@ final class FamilyWriter {
         }
     }
 
-    /** Writes a part of a large family. Its parts must follow each other. In protobuf each part is a message. */
+    /**
+     * Writes a part of a large family. The parts of a family must be written consecutively. In protobuf each part is a
+     * message.
+     */
     void writePart(MetricSnapshot part, boolean first) throws IOException {
         encode(MetricSnapshots.of(part), first);
     }
@@ -86,7 +89,10 @@ final class FamilyWriter {
         format.write(format.equals(PROTOBUF) ? out : new LineFilter(withMetadata), families, EscapingScheme.ALLOW_UTF8);
     }
 
-    /** Removes the end marker, and optionally the lines of metadata. Line breaks in values are escaped. */
+    /**
+     * Removes the end marker and, optionally, the metadata lines. This is safe because line breaks in values are
+     * escaped.
+     */
     private final class LineFilter extends OutputStream {
         private final boolean withMetadata;
         private byte[] line = new byte[512];

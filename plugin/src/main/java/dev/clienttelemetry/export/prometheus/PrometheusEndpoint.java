@@ -45,7 +45,7 @@ public final class PrometheusEndpoint implements AutoCloseable {
     private final HttpServer server;
 
     /**
-     * Listens until {@link #close}. Several threads call the suppliers.
+     * Starts the endpoint, which listens until {@link #close} is called. Several threads call the suppliers.
      *
      * @param resource describes the plugin's own metrics
      * @param own collects the plugin's own metrics, cumulative
@@ -67,7 +67,7 @@ public final class PrometheusEndpoint implements AutoCloseable {
         this.server = HttpServer.create(new InetSocketAddress(host, settings.port()), 0);
         server.createContext(PATH, this::handle);
         server.setExecutor(threads);
-        // The server's thread is a daemon only if a daemon starts it.
+        // The server's thread is a daemon thread only if a daemon thread starts it.
         CompletableFuture.runAsync(server::start, threads).join();
         LOG.info("Prometheus can scrape {} on {}, port {}", PATH, settings.host(), port());
         if (!host.isLoopbackAddress() && Integer.getInteger(MAX_CONNECTIONS, 0) <= 0) {
@@ -79,7 +79,7 @@ public final class PrometheusEndpoint implements AutoCloseable {
         }
     }
 
-    /** Closes the connections of scrapes that exceed their time. To be called about once a second. */
+    /** Closes the connections of scrapes that have exceeded their time limit. Call this about once a second. */
     public void abortSlowScrapes() {
         if (threads.abortSlow()) {
             limitedLog.warn(
@@ -100,7 +100,10 @@ public final class PrometheusEndpoint implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** After an exception the server closes the connection without the last chunk, so the scraper sees the failure. */
+    /**
+     * Handles a scrape. After an exception, the server closes the connection without sending the last chunk, so the
+     * scraper sees the failure.
+     */
     private void handle(HttpExchange exchange) throws IOException {
         ExpositionFormatWriter format = FamilyWriter.format(header(exchange, "Accept"));
         exchange.getResponseHeaders().set("Content-Type", format.getContentType());

@@ -175,7 +175,7 @@ final class Scrape {
         return numbered.build();
     }
 
-    /** The resource wins over the attributes of a point, which may come from a client. */
+    /** Merges the labels. Resource attributes take precedence over point attributes, which may come from a client. */
     private Labels labels(Attributes point, Resource resource, Predicate<String> resourceKeys) {
         Map<String, String> labels = new TreeMap<>();
         point.forEach((key, value) -> labels.put(labelName(key.getKey()), value.toString()));

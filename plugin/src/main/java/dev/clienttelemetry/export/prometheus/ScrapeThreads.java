@@ -39,7 +39,7 @@ final class ScrapeThreads extends ThreadPoolExecutor {
         allowCoreThreadTimeOut(true);
     }
 
-    /** Aborts the requests that exceed their time, and returns whether there were any. */
+    /** Aborts the requests that have exceeded their time limit, and returns whether there were any. */
     synchronized boolean abortSlow() {
         int waiting = startNanos.size() == MAX_ACTIVE ? getQueue().size() : 0;
         int aborted = 0;

@@ -13,19 +13,26 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the pushes that wait for one worker, and shares that worker's time by deficit round robin: principals take turns,
- * and addresses take turns within their principal. The pushes of one owner stay in order. Not thread-safe.
+ * Holds the pushes that are waiting for one worker, and shares that worker's time by deficit round robin: the
+ * principals take turns, and addresses take turns within their principal. The pushes of one owner stay in order. Not
+ * thread-safe.
  */
 final class Backlog {
-    /** The time that a turn earns in each round. */
+    /** The processing time that a principal or address is granted in each round. */
     private static final long QUANTUM_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** A longer time is a pause of the process, not the cost of a push. */
+    /**
+     * The most that one push is charged. A longer time means that the JVM was suspended, not that the push was
+     * expensive.
+     */
     private static final long MAX_CHARGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A principal, whose members are addresses, or an address, which has pushes. It exists while it has pushes or debt. */
+    /**
+     * A participant in the round robin: either a principal, whose members are addresses, or an address, which holds
+     * pushes. It exists as long as it has pushes or owes time.
+     */
     private static final class Turn {
-        /** In the order of their next turns. */
+        /** The members, in the order of their next turns. */
         final Map<String, Turn> members = new LinkedHashMap<>(2);
 
         final ArrayDeque<ReceivedPush> pushes = new ArrayDeque<>(1);
@@ -89,7 +96,7 @@ final class Backlog {
         if (principal == null || address == null || address.pushes.isEmpty()) {
             return null;
         }
-        // At once, because a stalled worker would not remove the empty turns.
+        // Remove empty turns right away, because a stalled worker would never remove them.
         if (address.pushes.size() == 1) {
             principal.members.remove(owner.address());
         }

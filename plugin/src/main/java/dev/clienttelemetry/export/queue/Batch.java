@@ -13,21 +13,24 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * The content of one request, through all its attempts. The items of one source are adjacent and in order. The
- * {@link SendQueue} owns a batch while it waits for a retry, and may evict its items; otherwise the delivery owns it. Not
- * thread-safe, but an exporter may read it on any thread until it reports the result.
+ * The content of one request, across all its attempts. The items of one source are adjacent and in order. The
+ * {@link SendQueue} owns a batch while it waits for a retry, and may evict its items; otherwise the delivery owns it.
+ * Not thread-safe, but an exporter may read it on any thread until it reports the result.
  */
 public final class Batch {
     final List<Entry> entries = new ArrayList<>();
 
     boolean taken;
 
-    /** Returns whether the delivery owns it: it has left the queue, and is not yet parked, requeued, split or done. */
+    /**
+     * Returns whether the delivery owns this batch, meaning that the batch has left the queue and has not yet been
+     * parked, requeued, split or completed.
+     */
     public boolean isTaken() {
         return taken;
     }
 
-    /** Returns the first item; there must be one. */
+    /** Returns the first item. The batch must not be empty. */
     public ExportItem first() {
         return entries.get(0).item;
     }
@@ -52,7 +55,7 @@ public final class Batch {
         return earliest(entry -> entry.item.createdNanos());
     }
 
-    /** Returns when the first request with one of its items began; there must have been one. */
+    /** Returns when any item of this batch was first sent. At least one attempt must have been made. */
     public long firstAttemptNanos() {
         return earliest(entry -> entry.firstAttemptNanos);
     }

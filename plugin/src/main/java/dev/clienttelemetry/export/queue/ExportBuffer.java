@@ -16,15 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * Bounds the memory of pending data, and hands each item to the queues of the exporters that accept it. The queues share
- * an item by reference, so it counts once. Thread-safe.
+ * Bounds the memory of pending data, and hands each item to the queues of the exporters that accept it. The queues
+ * share an item by reference, so it counts once. Thread-safe.
  *
- * <p>Queued items use at most 7/8 of the memory; the rest stays free for the {@link Intake}. If memory is full, the
- * exporter that holds the most evicts the oldest pushes of its largest owner, and then that owner's application
- * intervals. Items in flight are never evicted.
+ * <p>Queued items use at most 7/8 of the memory; the rest stays free for the {@link Intake}. When the buffer is full,
+ * items are evicted from the exporter that holds the most memory. Within that exporter's queue, the owner with the
+ * largest usage loses its oldest pushes first, and then its application intervals. Items in flight are never evicted.
  */
 public final class ExportBuffer {
-    /** The objects around an item: its entries, its instance and its owner. Without it, tiny pushes would fill the heap. */
+    /**
+     * The heap size of the objects that accompany an item: its queue entries, its instance and its owner. Without this
+     * overhead, tiny pushes could fill the heap.
+     */
     static final long OVERHEAD_BYTES = 1024;
 
     /** Guards all queues. Held for no longer than it takes to fill a batch. */
@@ -66,12 +69,12 @@ public final class ExportBuffer {
         this.maxBytes = maxBytes;
     }
 
-    /** Returns the heap that a pending push retains, including the texts whose length its client chooses. */
+    /** Returns the heap that a pending push retains, including the strings whose length the client controls. */
     static long cost(int size, Client client) {
         return OVERHEAD_BYTES + HeapSize.ofArray(size) + HeapSize.of(client);
     }
 
-    /** Adds the queue of an exporter. To be called for all exporters before the first item. */
+    /** Adds the queue of an exporter. Call this for every exporter before the first item is added. */
     public SendQueue open(ExporterMetrics metrics, Predicate<ExportItem.Kind> accepts) {
         SendQueue queue = new SendQueue(this, metrics, accepts);
         queues.add(queue);
@@ -89,8 +92,9 @@ public final class ExportBuffer {
     }
 
     /**
-     * Returns the memory that one exporter's requests in flight may use: half of its equal share, and at most a quarter.
-     * They cannot be evicted, so with a full {@link Intake} more would leave too little for other exporters and owners.
+     * Returns the memory that one exporter's requests in flight may use: half of its fair share, and at most a quarter.
+     * Requests in flight cannot be evicted, so a higher limit would leave too little for other exporters and owners
+     * when the {@link Intake} is full.
      */
     public long inFlightMaxBytes() {
         return queuedMaxBytes() / 2 / Math.max(2, queues.size());
@@ -135,7 +139,7 @@ public final class ExportBuffer {
         add(item, 0, nanos);
     }
 
-    /** Queues an item in place of bytes that are reserved already. */
+    /** Queues an item, reusing the bytes that have already been reserved for it. */
     void add(ExportItem item, long reserved, long nanos) {
         long cost = item.cost();
         synchronized (lock) {

@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.queue;
 import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.Use;
 
-/** The unit that is queued, retried and dropped. The concatenated bytes of several items are one OTLP request. */
+/** The unit that is queued, retried and dropped. The concatenated bytes of several items form one OTLP request. */
 public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
     /** The content of an item. Exporters choose their items by it. */
     enum Kind {
@@ -15,7 +15,10 @@ public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
         PUSH,
         /** A push of any other instance. */
         UNSELECTED_PUSH,
-        /** The end of an instance without a terminating push to export. It has no bytes, and no metric counts it. */
+        /**
+         * Marks the end of an instance that has no terminating push to export. It has no bytes, and no metric counts
+         * it.
+         */
         INSTANCE_END,
         /** The metrics of one application at the end of an interval. */
         APPLICATION_METRICS,
@@ -37,22 +40,22 @@ public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
     /** Returns the item's source. Items with equal sources are delivered in order. */
     Object source();
 
-    /** Returns who is charged for its memory. */
+    /** Returns the owner that is charged for the item's memory. */
     Owner owner();
 
     /** Returns OTLP {@code MetricsData}, which must not be changed. */
     byte[] bytes();
 
-    /** Returns how many data points about clients it has. */
+    /** Returns how many data points about clients the item contains. */
     int points();
 
-    /** Returns when it was received or collected, by the monotonic clock. */
+    /** Returns when the item was received or collected, by the monotonic clock. */
     long createdNanos();
 
-    /** Returns the heap that it retains, in bytes. */
+    /** Returns the heap that the item retains, in bytes. */
     long cost();
 
-    /** Names it for the log, with the text of clients quoted. */
+    /** Describes the item for the log, quoting any text that came from a client. */
     String describe();
 
     /** Returns the length of {@link #bytes}. */

@@ -26,17 +26,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the unconverted pushes between the request threads and the workers. Thread-safe.
  *
- * <p>If the buffer is full, a new push evicts converted ones: with cumulative conversion that loses samples but no
- * increments. Unconverted pushes use at most half of the buffer. Otherwise an overload would fill all of it with them,
- * and each converted push would be evicted before it is sent. If that half is full, the {@linkplain Shares#largest
- * largest owner} loses its newest push.
+ * <p>If the buffer is full, a new push evicts converted pushes. With cumulative temporality, that loses samples but no
+ * increments. Unconverted pushes may use at most half of the buffer, because an overload would otherwise fill the whole
+ * buffer with them, and every converted push would be evicted before it is sent. If that half is full, the newest push
+ * of the {@linkplain Shares#largest largest owner} is dropped.
  */
 public final class Intake {
     private final ExportBuffer buffer;
     private final TelemetryMetrics metrics;
     private final LongSupplier nanoClock;
     private final int workers;
-    /** Request threads add here without a lock. The next holder of the lock sorts the pushes into the backlogs. */
+    /**
+     * Request threads add pushes here without a lock. The next thread that takes the lock moves them to the backlogs.
+     */
     private final Queue<ReceivedPush> arrivals = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger pushes = new AtomicInteger();
@@ -83,8 +85,8 @@ public final class Intake {
     }
 
     /**
-     * Queues a push, or counts it as dropped. Wakes no worker, because that would cost the request thread more than the
-     * rest of its work.
+     * Queues a push, or counts it as dropped. It does not wake a worker, because that would cost the request thread
+     * more than the rest of its work.
      *
      * @param admitted creates the push and its state; called only after its memory is reserved
      * @return whether the push was admitted
@@ -141,16 +143,16 @@ public final class Intake {
         return true;
     }
 
-    /** Returns the owner that last lost a push because the intake was full. */
+    /** Returns the owner whose push was most recently dropped because the intake was full. */
     public @Nullable Owner lastLoser() {
         return lastLoser;
     }
 
     /**
-     * Takes a worker's next push. It stays counted until {@link #converted} or {@link #drop}, and its owner is charged
-     * the time until the worker's next call.
+     * Takes a worker's next push. The push counts as pending until {@link #converted} or {@link #drop}, and its owner
+     * is charged for the time until the worker's next call.
      *
-     * @param worker its number, from 0
+     * @param worker the worker's zero-based number
      */
     public @Nullable ReceivedPush take(int worker) {
         synchronized (lock) {
@@ -159,7 +161,7 @@ public final class Intake {
         }
     }
 
-    /** One worker converts all pushes of an instance, so that they stay in order. */
+    /** Assigns new pushes to the workers. One worker converts all pushes of an instance, so that they stay in order. */
     @GuardedBy("lock")
     private void sortArrivals() {
         for (ReceivedPush push = arrivals.poll(); push != null; push = arrivals.poll()) {
@@ -181,13 +183,16 @@ public final class Intake {
     /** Queues the end of an instance that has no terminating push to export, and no other unconverted push. */
     public void ended(ClientInstance instance) {
         long nanos = nanoClock.getAsLong();
-        // Consumers of the telemetry topic take a record for a repeat unless it is later than the previous one.
+        // Consumers of the telemetry topic treat a record as a duplicate unless it is later than the previous one.
         long epochMillis =
                 Math.max(System.currentTimeMillis(), instance.previousPush().exportedEpochMillis() + 1);
         buffer.add(OutgoingPush.endOf(instance, nanos, epochMillis), nanos);
     }
 
-    /** Replaces a taken push by its conversion. Without a result or without any queue, the push counts as empty. */
+    /**
+     * Replaces a push from {@link #take} with its converted form. Without a result or without any queue, the push
+     * counts as empty.
+     */
     public void converted(ReceivedPush push, @Nullable OutgoingPush result, long nanos) {
         try {
             if (result == null || !buffer.accepts(ExportItem.Kind.PUSH)) {
@@ -201,21 +206,24 @@ public final class Intake {
         }
     }
 
-    /** Drops a taken push, and counts it for all exporters. */
+    /** Drops a push from {@link #take}, and counts it for all exporters. */
     public void drop(ReceivedPush push, PushDropReason reason) {
         buffer.free(push.cost());
         metrics.dropped(reason);
         remove(push);
     }
 
-    /** Must be the last step, so that a push is always counted in at least one stage. */
+    /**
+     * Stops counting a push as unconverted. This must be the last step, so that a push is always counted in at least
+     * one stage.
+     */
     private void remove(ReceivedPush push) {
         push.instance().addUnconverted(-1);
         bytes.addAndGet(-push.cost());
         pushes.decrementAndGet();
     }
 
-    /** Returns how many pushes are accepted and neither converted nor dropped. */
+    /** Returns how many pushes have been accepted but not yet converted nor dropped. */
     public int pushes() {
         return pushes.get();
     }

@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The items of one exporter that are not in flight, including those that wait for a retry. Orders them by age for
- * expiry, by owner for eviction, and by source for sending. A source with items in a batch is not ready until that batch
- * is done. Not thread-safe.
+ * Holds the items of one exporter that are not in flight, including those waiting for a retry. It indexes them by age
+ * for expiry, by owner for eviction, and by source for sending. A source with items in a batch is not ready until that
+ * batch is done. Not thread-safe.
  */
 final class PendingItems {
-    /** Bounds the isolated sources, because a client can create any number of instance ids. */
+    /** Limits the number of isolated sources, because a client can create any number of instance ids. */
     static final int MAX_ISOLATED = 4096;
 
     private static final Comparator<Entry> BY_AGE = Comparator.comparingLong(entry -> entry.sequence);
@@ -82,7 +82,10 @@ final class PendingItems {
     private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
     private final TreeSet<Lane> readyIsolated = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
 
-    /** By the hash code of the source, so that no text of a client is retained. A collision costs only extra requests. */
+    /**
+     * When the isolation of each source ends. The key is the source's hash code, so that no client-supplied text is
+     * retained. A collision only costs extra requests.
+     */
     private final Map<Integer, Long> isolatedUntilNanos = new LinkedHashMap<>();
 
     private long readyBytes;
@@ -112,7 +115,10 @@ final class PendingItems {
         return byAge.first();
     }
 
-    /** Returns the oldest push of the owner that holds too much, or its oldest application interval if it has no push. */
+    /**
+     * Returns the oldest push of the owner with the largest usage, or its oldest application interval if it has no
+     * push.
+     */
     Entry nextToEvict() {
         return Objects.requireNonNull(byOwner.get(shares.victim().owner())).first();
     }
@@ -122,7 +128,7 @@ final class PendingItems {
         return !readyIsolated.isEmpty() || (!ready.isEmpty() && readyBytes >= bytes);
     }
 
-    /** Returns the nanoseconds until a batch is due that is not full; {@code Long.MAX_VALUE} if nothing is ready. */
+    /** Returns the nanoseconds until a partially filled batch is due, or {@code Long.MAX_VALUE} if nothing is ready. */
     long untilDue(long lingerNanos, long now) {
         return readyIsolated.isEmpty() ? remainingLinger(lingerNanos, now) : 0;
     }
@@ -147,7 +153,7 @@ final class PendingItems {
         makeReady(lane, now);
     }
 
-    /** Moves the oldest items that are due into an empty batch. An isolated item gets the batch for itself. */
+    /** Moves the oldest items that are due into an empty batch. An isolated item is sent in a batch of its own. */
     void fill(Batch batch, BatchLimit limit, long lingerNanos, long now) {
         boolean due = readyBytes >= limit.bytes() || remainingLinger(lingerNanos, now) == 0;
         if (!readyIsolated.isEmpty()
@@ -232,7 +238,10 @@ final class PendingItems {
         isolatedUntilNanos.put(source.hashCode(), untilNanos);
     }
 
-    /** A lane's position depends on its first item: call this before that changes, and {@link #makeReady} afterwards. */
+    /**
+     * Removes a lane from its ready set. A lane's position depends on its first item, so call this before that item
+     * changes, and call {@link #makeReady} afterwards.
+     */
     private void unready(Lane lane) {
         if (lane.readyIn != null) {
             if (lane.readyIn == ready) {

@@ -33,7 +33,7 @@ public record ReceivedPush(
         return ExportBuffer.cost(size(), client);
     }
 
-    /** Returns the item that replaces this push. Only for the worker of its instance. */
+    /** Returns the converted item that replaces this push. Only the instance's worker may call this. */
     public OutgoingPush converted(ExportItem.Kind kind, byte[] bytes, int points) {
         long epochMillis = instance.previousPush().exportedEpochMillis();
         int intervalMs = (int) TimeUnit.NANOSECONDS.toMillis(instance.pushIntervalNanos());

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the items of one exporter, and counts each once: as delivered or as dropped. Thread-safe; one thread fills and
- * completes batches. All times are those of the monotonic clock.
+ * Holds the items of one exporter, and counts each item exactly once, as either delivered or dropped. Thread-safe; one
+ * thread fills and completes batches. All times are those of the monotonic clock.
  */
 public final class SendQueue {
     /** The argument of {@link #await} if no batch can be sent. */
@@ -43,7 +43,7 @@ public final class SendQueue {
     @GuardedBy("lock")
     private boolean closed;
 
-    /** The delivery's latest time, for evictions by other threads. */
+    /** The latest time passed in by the delivery thread. Other threads use it when they evict items. */
     @GuardedBy("lock")
     private long latestNanos;
 
@@ -54,7 +54,7 @@ public final class SendQueue {
         this.lock = buffer.lock;
         this.metrics = metrics;
         this.accepts = accepts;
-        // Registers the series now, because readers of the metrics take the locks in the opposite order.
+        // Register the series now, because threads that collect metrics take the locks in the opposite order.
         metrics.attemptFailed(Instrument.CANCELLED);
     }
 
@@ -73,7 +73,7 @@ public final class SendQueue {
         return pushes.get();
     }
 
-    /** Returns how many data points were in a request and are neither delivered nor dropped. */
+    /** Returns how many data points have been sent at least once but are not yet delivered or dropped. */
     public long pointsInFlight() {
         return pointsInFlight.get();
     }
@@ -158,7 +158,7 @@ public final class SendQueue {
         }
     }
 
-    /** Returns the nanoseconds until a batch is due that is not full; {@code Long.MAX_VALUE} if nothing is ready. */
+    /** Returns the nanoseconds until a partially filled batch is due, or {@code Long.MAX_VALUE} if nothing is ready. */
     public long untilDue(long lingerNanos, long now) {
         synchronized (lock) {
             return pending.untilDue(lingerNanos, now);
@@ -273,7 +273,7 @@ public final class SendQueue {
         }
     }
 
-    /** Returns the owner that last lost an item because the buffer was full. */
+    /** Returns the owner whose item was most recently evicted because the buffer was full. */
     public @Nullable Owner lastLoser() {
         return lastLoser;
     }
@@ -298,7 +298,7 @@ public final class SendQueue {
             }
         }
         count(item.kind(), reason);
-        // Last, so that a push is always counted in at least one place.
+        // This comes last, so that a push is always counted in at least one place.
         if (item.kind().isPush()) {
             pushes.decrementAndGet();
         }

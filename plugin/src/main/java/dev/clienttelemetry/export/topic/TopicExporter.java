@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes pushes to a topic of the cluster: a record for each push and for each client instance's end. The producer
- * never blocks and does not retry; failed records go back to the queue. Thread-safe.
+ * Writes pushes to the telemetry topic, with one record for each push and one for the end of each client instance. The
+ * producer never blocks and does not retry, so failed records go back to the send queue. Thread-safe.
  */
 public final class TopicExporter implements Exporter {
     private static final Logger LOG = LoggerFactory.getLogger(TopicExporter.class);
@@ -49,7 +49,7 @@ public final class TopicExporter implements Exporter {
     private volatile @Nullable String nodeId;
     private volatile boolean cancelled;
 
-    /** A record that was passed to the producer. Its first answer counts. */
+    /** A record that has been passed to the producer. Only its first result counts. */
     private final class Attempt {
         private final Consumer<ExportResult> onResult;
         private final boolean ownMetrics;
@@ -112,10 +112,11 @@ public final class TopicExporter implements Exporter {
     }
 
     /**
-     * Creates the exporter; connects to nothing.
+     * Creates the exporter without connecting.
      *
      * @param settings the settings
-     * @param refusal returns why no bootstrap server can be connected to, if that is the case; takes at most half a second
+     * @param refusal returns why no bootstrap server accepts connections, or null if one does; takes at most half a
+     *     second
      */
     public static TopicExporter open(TopicSettings settings, Supplier<@Nullable String> refusal) {
         return new TopicExporter(
@@ -137,7 +138,10 @@ public final class TopicExporter implements Exporter {
         return new Descriptor("topic", "the topic " + settings.name(), null, false, settings.producerHeapBytes());
     }
 
-    /** Accepts every instance, but no application metrics, because readers of the topic aggregate by themselves. */
+    /**
+     * Accepts the pushes of all instances, but no application metrics, because consumers of the topic compute their own
+     * aggregates.
+     */
     @Override
     public boolean accepts(ExportItem.Kind kind) {
         return switch (kind) {

@@ -27,13 +27,13 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Translates the failures of Kafka's clients into answers. Nearly all are retried: a topic that is missing, has no
- * leader or too few replicas, or must not be written to, is a matter of the cluster, and not of the push.
+ * Translates the exceptions of Kafka's clients into export results. Almost all are retried, because a missing topic, a
+ * missing leader, too few replicas or a missing ACL is a problem with the cluster and not with the push.
  */
 final class TopicFailures {
     private TopicFailures() {}
 
-    /** Returns the answer to a record that failed. */
+    /** Returns the result for a record that could not be written. */
     static ExportResult of(Throwable thrown) {
         Throwable failure = cause(thrown);
         if (failure instanceof RecordTooLargeException || failure instanceof RecordBatchTooLargeException) {
@@ -62,7 +62,7 @@ final class TopicFailures {
     /** Returns whether the topic may be missing. */
     static boolean mayBeMissing(Throwable failure) {
         return failure instanceof UnknownTopicOrPartitionException
-                // The producer has no metadata of the topic.
+                // The producer has no metadata for the topic.
                 || failure instanceof TimeoutException && !isBufferFull(failure);
     }
 

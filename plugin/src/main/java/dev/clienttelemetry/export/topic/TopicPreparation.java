@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Creates the topic if it is missing. Logs once how an existing one differs from the settings, and whether
- * everyone may write to it. For one thread.
+ * Creates the telemetry topic if it is missing. It also logs, once, how an existing topic differs from the settings and
+ * whether the topic is writable by everyone. Not thread-safe.
  */
 final class TopicPreparation implements TopicProducer.Preparation {
     private static final long TIMEOUT_SECONDS = 20;
@@ -96,7 +96,11 @@ final class TopicPreparation implements TopicProducer.Preparation {
         create(admin, settings.replicationFactor(), Math.max(1, brokers(admin)));
     }
 
-    /** The controller assigns replicas also to stopped brokers, but not to stopping ones. These count as up, so we retry later. */
+    /**
+     * Creates the topic, with fewer replicas if the cluster has too few brokers. The controller assigns replicas to
+     * stopped brokers, but not to brokers that are shutting down. Those still count as up, so in that case creation
+     * fails and is retried later.
+     */
     void create(Admin admin, int replicas, int brokersUp) throws Exception {
         NewTopic topic = new NewTopic(settings.name(), settings.partitions(), (short) replicas).configs(configs());
         try {
@@ -108,7 +112,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
                     replicas,
                     configs());
         } catch (TopicExistsException byAnotherBroker) {
-            // All brokers start with the same settings.
+            // Another broker created it first. All brokers start with the same settings.
         } catch (InvalidReplicationFactorException tooFewBrokers) {
             if (replicas <= brokersUp) {
                 throw tooFewBrokers;
@@ -117,7 +121,10 @@ final class TopicPreparation implements TopicProducer.Preparation {
         }
     }
 
-    /** Counts the brokers that are up. Waits for missing ones, because the whole cluster may be starting. */
+    /**
+     * Counts the brokers that are up. If there are too few, it waits for more, because the whole cluster may be
+     * starting.
+     */
     private int brokers(Admin admin) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FURTHER_BROKERS_MS);
         while (true) {
@@ -129,7 +136,10 @@ final class TopicPreparation implements TopicProducer.Preparation {
         }
     }
 
-    /** The active segment is never deleted, so it must be shorter than the retention. */
+    /**
+     * Returns the topic's configs. The active segment is never deleted, so segments must be smaller than the retention
+     * limits.
+     */
     Map<String, String> configs() {
         long segmentMs = settings.retentionMs() < 0
                 ? TimeUnit.DAYS.toMillis(1)
@@ -193,7 +203,10 @@ final class TopicPreparation implements TopicProducer.Preparation {
         }
     }
 
-    /** The topic has client ids, principals and addresses, and a reader cannot tell who wrote a record. */
+    /**
+     * Warns if the topic is open to everyone. It contains client ids, principals and addresses, and a consumer cannot
+     * tell who wrote a record.
+     */
     private void warnIfEveryoneMayWrite(Admin admin) throws Exception {
         AclBindingFilter filter = new AclBindingFilter(
                 new ResourcePatternFilter(ResourceType.TOPIC, settings.name(), PatternType.MATCH),
@@ -204,8 +217,9 @@ final class TopicPreparation implements TopicProducer.Preparation {
                     .anyMatch(acl -> acl.entry().operation() == AclOperation.WRITE
                             || acl.entry().operation() == AclOperation.ALL)) {
                 log.warn(
-                        "Everyone may write to the topic {}, because an ACL allows it to User:*. Allow WRITE to the brokers"
-                                + " only, and READ to whoever may see client ids, principals and addresses",
+                        "Everyone may write to the topic {}, because an ACL allows it to User:*. Grant WRITE only to"
+                                + " the brokers, and READ only to users who may see client ids, principals and"
+                                + " addresses",
                         settings.name());
             }
         } catch (SecurityDisabledException noAuthorizer) {

@@ -17,15 +17,18 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the producer. A thread prepares the topic and then creates the producer. Not earlier, because a producer's
- * metadata request makes brokers create a missing topic with their own defaults. The thread repeats this if the topic
- * is deleted or the producer fails permanently. Thread-safe.
+ * Manages the producer for the telemetry topic. A background thread prepares the topic and only then creates the
+ * producer, because a producer's metadata request would make the brokers auto-create a missing topic with their own
+ * defaults. The thread repeats these steps if the topic is deleted or the producer fails permanently. Thread-safe.
  */
 final class TopicProducer implements AutoCloseable {
     private static final long FIRST_METADATA_MS = 10_000;
     private static final long METADATA_POLL_MS = 20;
     private static final long CLOSE_MS = 400;
-    /** How long closed listeners are not logged: a broker opens its own after it has started its reporters. */
+    /**
+     * How long after startup closed listeners are not logged, because a broker opens its listeners only after it has
+     * started its reporters.
+     */
     private static final long STARTING_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final String topic;
@@ -38,7 +41,7 @@ final class TopicProducer implements AutoCloseable {
     private final Thread thread;
 
     private volatile @Nullable Producer<byte[], byte[]> current;
-    /** Why there is no producer. */
+    /** The reason why there is currently no producer. */
     private volatile @Nullable ExportResult lastFailure;
 
     @GuardedBy("this")
@@ -47,16 +50,16 @@ final class TopicProducer implements AutoCloseable {
     @GuardedBy("this")
     private boolean closed;
 
-    /** Makes the topic ready for records, and throws if it is not. */
+    /** Makes the topic ready for records, and throws an exception if that fails. */
     interface Preparation {
         void prepare() throws Exception;
     }
 
     /**
-     * Creates an owner without a producer.
+     * Creates an instance that has no producer yet.
      *
-     * @param refusal returns why no bootstrap server can be connected to, if that is the case
-     * @param onFailure called when the topic cannot be prepared or the producer not be created
+     * @param refusal returns why no bootstrap server accepts connections, or null if one does
+     * @param onFailure called when the topic cannot be prepared or the producer cannot be created
      * @param minPauseMs the shortest time between two attempts
      * @param maxPauseMs the longest time between two attempts while they fail
      */
@@ -111,8 +114,8 @@ final class TopicProducer implements AutoCloseable {
     }
 
     /**
-     * Returns whether records may still be delivered when the host stops: a replica is elsewhere, or this node's own
-     * listener is open, as it is if only the reporter is removed.
+     * Returns whether records can still be delivered while the host shuts down. That requires either a replica on
+     * another broker, or that this node's listener is still open, as it is when only the reporter is being removed.
      *
      * @param nodeId this node's id
      */
@@ -122,7 +125,7 @@ final class TopicProducer implements AutoCloseable {
             return false;
         }
         try {
-            // Any replica may be the leader by now: leaders move away from a broker before it stops.
+            // Any replica may be the leader by now, because leadership moves away from a broker before it stops.
             boolean elsewhere = producer.partitionsFor(topic).stream()
                     .flatMap(partition -> Stream.of(partition.replicas()))
                     .anyMatch(replica -> !replica.idString().equals(nodeId));
@@ -171,7 +174,7 @@ final class TopicProducer implements AutoCloseable {
         }
     }
 
-    /** Without metadata the first record fails. */
+    /** Waits for the topic's metadata, without which the first record would fail. */
     private void awaitMetadata(Producer<byte[], byte[]> producer) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FIRST_METADATA_MS);
         while (true) {
@@ -202,12 +205,13 @@ final class TopicProducer implements AutoCloseable {
     private void failed(Throwable failure, boolean starting) {
         Producer<byte[], byte[]> producer = current;
         if (producer != null && !(failure instanceof UnknownTopicOrPartitionException)) {
-            // The producer's records show whether it works.
+            // Keep the producer. The results of its records will show whether it works.
             return;
         }
         lastFailure = TopicFailures.of(failure);
         if (producer != null) {
-            // The producer would keep requesting metadata of the missing topic, which makes brokers create it.
+            // The producer would keep requesting metadata for the missing topic, which makes the brokers auto-create
+            // it.
             replace(producer);
         }
         if (!(failure instanceof NotListeningException && starting)) {
@@ -215,7 +219,10 @@ final class TopicProducer implements AutoCloseable {
         }
     }
 
-    /** Waits for the pause, and after a success also for a request; returns false if this is closed. */
+    /**
+     * Waits for the back-off time and, after a success, also until a check is requested. Returns false once this object
+     * is closed.
+     */
     private synchronized boolean await(boolean untilRequested, long pauseMs) {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
         long leftMs = pauseMs;
@@ -235,7 +242,7 @@ final class TopicProducer implements AutoCloseable {
         return !closed;
     }
 
-    /** Closes a producer on a thread of its own, because closing may wait for the network. */
+    /** Closes a producer on a separate thread, because closing may wait for the network. */
     private static Thread closeAsync(Producer<byte[], byte[]> producer) {
         Thread closing = new Thread(() -> producer.close(Duration.ZERO), "client-telemetry-topic-close");
         closing.setDaemon(true);
@@ -243,7 +250,10 @@ final class TopicProducer implements AutoCloseable {
         return closing;
     }
 
-    /** Ends the thread and closes the producer, which gives up its records. Takes at most half a second. Repeatable. */
+    /**
+     * Stops the thread and closes the producer, which abandons its pending records. Takes at most half a second.
+     * Idempotent.
+     */
     @Override
     public void close() {
         Producer<byte[], byte[]> last;

@@ -22,7 +22,10 @@ final class TopicRecords {
         this.nodeId = TelemetryRecord.number(host.nodeId());
     }
 
-    /** Returns the record of a push or of an instance's end. It has all labels, also those that the payload omits. */
+    /**
+     * Returns the record for a push or for the end of an instance. Its headers carry all labels, including those that
+     * the payload omits.
+     */
     ProducerRecord<byte[], byte[]> of(OutgoingPush push) {
         return new TelemetryRecord(
                         push.instance().idText(),

@@ -17,10 +17,10 @@ import org.apache.kafka.common.config.ConfigException;
  *
  * @param name the topic's name
  * @param create whether the plugin creates the topic if it does not exist
- * @param partitions partitions of a topic that the plugin creates
- * @param replicationFactor its replicas, or the number of brokers if these are fewer
+ * @param partitions the number of partitions of a topic that the plugin creates
+ * @param replicationFactor its replication factor, which is lowered if the cluster has fewer brokers
  * @param retentionMs its {@code retention.ms}
- * @param retentionBytes its {@code retention.bytes}, which is for each partition
+ * @param retentionBytes its {@code retention.bytes}, which applies to each partition
  * @param producer the complete settings of the producer; they may contain secrets
  */
 public record TopicSettings(
@@ -36,7 +36,7 @@ public record TopicSettings(
     private static final String REQUEST_TIMEOUT_MS = "10000";
     private static final long DELIVERY_TIMEOUT_MS = 15_000;
     private static final String LINGER_MS = "5";
-    /** Twice the default of telemetry.max.bytes, because a producer compares it with the size before compression. */
+    /** Twice the default of telemetry.max.bytes, because the producer applies this limit before compression. */
     private static final String MAX_REQUEST_SIZE = String.valueOf(2 * 1024 * 1024);
 
     /** The settings that operators must not change. */
@@ -64,8 +64,9 @@ public record TopicSettings(
         settings.putIfAbsent(
                 ProducerConfig.BUFFER_MEMORY_CONFIG, String.valueOf(Math.min(BUFFER_MEMORY, bufferMaxBytes / 4)));
         settings.putIfAbsent(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, MAX_REQUEST_SIZE);
-        // The plugin retries, keeps the order within a client instance, and readers recognize a repeated record by its
-        // time. A producer that retries logs a warning each time, and one with a producer id may end in an error state.
+        // The plugin does its own retries and keeps the order within a client instance, and consumers recognize a
+        // duplicate record by its timestamp. A retrying producer would log a warning for each retry, and an idempotent
+        // one can end up in a fatal error state.
         settings.putIfAbsent(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "false");
         if (String.valueOf(settings.get(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG))
                 .equals("false")) {
@@ -111,11 +112,11 @@ public record TopicSettings(
     }
 
     /**
-     * Returns the settings of the Admin client that prepares the topic: how to reach the cluster, as the producer does.
+     * Returns the settings of the Admin client that prepares the topic. It connects in the same way as the producer.
      */
     Map<String, Object> admin() {
         Map<String, Object> settings = new HashMap<>(producer);
-        // Keys that Kafka does not define stay, because login classes may read them.
+        // Keep the keys that Kafka does not define, because login modules and callback handlers may read them.
         settings.keySet()
                 .removeIf(key -> ProducerConfig.configNames().contains(key)
                         && !AdminClientConfig.configNames().contains(key));
@@ -126,7 +127,7 @@ public record TopicSettings(
         return settings;
     }
 
-    /** Returns the settings without those of the producer, which may be secret. */
+    /** Describes the settings without those of the producer, which may contain secrets. */
     @Override
     public String toString() {
         return "topic " + name;

@@ -2,7 +2,5 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-/**
- * Exports to a topic of the cluster, one record for each push. Uses Kafka's producer and Admin client.
- */
+/** Exports to the telemetry topic, with one record for each push. Uses Kafka's producer and Admin client. */
 package dev.clienttelemetry.export.topic;
