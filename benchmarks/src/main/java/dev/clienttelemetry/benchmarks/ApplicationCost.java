@@ -39,7 +39,7 @@ public final class ApplicationCost {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final ClientInstances instances = Unrestricted.instances(System::nanoTime);
+    private final ClientInstances instances = Host.instances();
     private final ClientPushReader reader = new ClientPushReader(Host.SETTINGS, metrics);
     private final PushConverter converter = Host.converter(metrics);
     private final ApplicationMetrics applications;

@@ -60,7 +60,7 @@ public class ConversionBenchmark {
     public void setUp() {
         pushes = new RecordedPush(payload);
         converter = Host.converter(new TelemetryMetrics());
-        ClientInstances registry = Unrestricted.instances(System::nanoTime);
+        ClientInstances registry = Host.instances();
         instances = new ClientInstance[clients];
         for (int i = 0; i < clients; i++) {
             instances[i] = registry.pushed(0x3f1d2c4b5a697887L, i, Host.CLIENT, 2000, false);

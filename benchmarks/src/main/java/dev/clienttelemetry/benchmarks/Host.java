@@ -5,15 +5,21 @@
 package dev.clienttelemetry.benchmarks;
 
 import dev.clienttelemetry.convert.ConversionSettings;
+import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.convert.PushConverter;
 import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.convert.Timestamps;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.label.Redaction;
+import dev.clienttelemetry.core.name.IncludedMetrics;
+import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 
 /** What every benchmark assumes of the host: its default settings and a client as brokers see one. */
 final class Host {
@@ -36,10 +42,14 @@ final class Host {
             CLUSTER_ID,
             Temporality.CUMULATIVE,
             true,
-            Unrestricted.EXCLUSION,
+            new Exclusion(IncludedMetrics.DEFAULT, List.of(), List.of(), new Redaction(Set.of())),
             ApplicationRules.BUILT_IN);
 
     private Host() {}
+
+    static ClientInstances instances() {
+        return ClientInstances.unbounded(System::nanoTime, new TelemetryMetrics());
+    }
 
     /**
      * Returns a converter whose clock gains two seconds with each push. With the real clock, a benchmark would push so

@@ -118,7 +118,7 @@ public final class WholePath {
 
     private static long pointsOfSteadyPush(RecordedPush pushes) {
         PushConverter converter = Host.converter(new TelemetryMetrics());
-        ClientInstance instance = Unrestricted.instances(System::nanoTime).pushed(1, 1, Host.CLIENT, 2000, false);
+        ClientInstance instance = Host.instances().pushed(1, 1, Host.CLIENT, 2000, false);
         converter.convert(instance, Host.CLIENT, pushes.push(0), System.nanoTime());
         return converter
                 .convert(instance, Host.CLIENT, pushes.push(1), System.nanoTime())

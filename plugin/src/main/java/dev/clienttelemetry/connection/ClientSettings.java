@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.connection;
 
+import dev.clienttelemetry.core.connection.BootstrapAddress;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.Causes;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +88,7 @@ public final class ClientSettings {
             throw new ConfigException("In " + kind.prefix() + "*: " + Causes.text(e));
         }
         for (String address : addresses) {
-            if (Utils.getPort(address) == null) {
+            if (BootstrapAddress.port(address) == null) {
                 throw new ConfigException(failure.invalidAddress(address));
             }
         }

@@ -47,6 +47,11 @@ public final class ClientInstances {
         this.ends = metrics.instancesEnded();
     }
 
+    /** Creates an empty table without a memory limit. Use it only for synthetic clients, as the warm-up does. */
+    public static ClientInstances unbounded(LongSupplier nanoClock, TelemetryMetrics metrics) {
+        return new ClientInstances(new StateBudget(Long.MAX_VALUE, metrics, nanoClock), nanoClock, metrics);
+    }
+
     /**
      * Records an admitted push. Called on request threads; takes the budget's lock only for a new instance or a changed
      * client.

@@ -16,7 +16,6 @@ import dev.clienttelemetry.export.queue.Intake;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.instance.HostClock;
-import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -58,8 +57,7 @@ final class WarmUp {
     private static final int MAX_PAYLOAD_BYTES = 1 << 20;
 
     final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final ClientInstances instances = new ClientInstances(
-            new StateBudget(Integer.MAX_VALUE, metrics, System::nanoTime), System::nanoTime, metrics);
+    private final ClientInstances instances = ClientInstances.unbounded(System::nanoTime, metrics);
     private final Intake intake = new Intake(new ExportBuffer(MAX_PAYLOAD_BYTES), metrics, 1, System::nanoTime);
     private final PushReceiver receiver =
             new PushReceiver(new PushPayload(MAX_PAYLOAD_BYTES, false), instances, intake, metrics);

@@ -9,9 +9,10 @@ import dev.clienttelemetry.core.message.Causes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
-import org.apache.kafka.common.utils.Utils;
 
 /** Creates the plugin's own instance of a provider that is listed in the broker's {@code config.providers}. */
 public final class NamedConfigProvider {
@@ -70,13 +71,28 @@ public final class NamedConfigProvider {
                     + "' must name it.");
         }
         try {
-            ConfigProvider provider = Utils.newInstance(className, ConfigProvider.class);
+            ConfigProvider provider = instantiate(className);
             provider.configure(parameters);
             return provider;
         } catch (ConfigException e) {
             throw e;
         } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
             throw new ConfigException(classKey, className, "The provider cannot be created: " + Causes.text(e));
+        }
+    }
+
+    /** Loads the class as Kafka does: with the thread's context class loader, or else with Kafka's own. */
+    private static ConfigProvider instantiate(String className) throws ClassNotFoundException {
+        ClassLoader loader = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), ConfigProvider.class.getClassLoader());
+        Class<? extends ConfigProvider> type =
+                Class.forName(className, true, loader).asSubclass(ConfigProvider.class);
+        try {
+            return type.getDeclaredConstructor().newInstance();
+        } catch (NoSuchMethodException e) {
+            throw new KafkaException(className + " needs a public constructor without arguments", e);
+        } catch (ReflectiveOperationException e) {
+            throw new KafkaException("Cannot instantiate " + className, e);
         }
     }
 

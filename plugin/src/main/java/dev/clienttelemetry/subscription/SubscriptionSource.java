@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the subscriptions that a ConfigProvider supplies at a path. Works with every provider that supplies
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * the same content, or four if a file does not end with a newline.
  */
 public final class SubscriptionSource implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(SubscriptionSource.class);
     private static final int UNCHANGED_POLLS = 1;
     private static final int UNCHANGED_POLLS_WITHOUT_NEWLINE = 3;
 
@@ -115,6 +117,10 @@ public final class SubscriptionSource implements AutoCloseable {
     /** Closes the provider. */
     @Override
     public void close() {
-        Utils.closeQuietly(provider, "the provider of subscriptions");
+        try {
+            provider.close();
+        } catch (Throwable failure) {
+            LOG.warn("Failed to close the subscription provider {}", provider.getClass().getName(), failure);
+        }
     }
 }

@@ -7,7 +7,6 @@ package dev.clienttelemetry.instance;
 import dev.clienttelemetry.convert.Exclusion;
 import dev.clienttelemetry.core.label.Redaction;
 import dev.clienttelemetry.core.name.IncludedMetrics;
-import dev.clienttelemetry.memory.StateBudget;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +20,6 @@ public final class Unrestricted {
     private Unrestricted() {}
 
     public static ClientInstances instances(LongSupplier nanoClock) {
-        TelemetryMetrics metrics = new TelemetryMetrics();
-        return new ClientInstances(new StateBudget(Long.MAX_VALUE, metrics, nanoClock), nanoClock, metrics);
+        return ClientInstances.unbounded(nanoClock, new TelemetryMetrics());
     }
 }

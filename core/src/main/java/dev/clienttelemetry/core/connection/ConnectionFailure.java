@@ -163,7 +163,7 @@ public final class ConnectionFailure {
         }
         if (cause instanceof AuthenticationException) {
             boolean mechanism = cause instanceof UnsupportedSaslMechanismException;
-            return "Cannot log in at " + bootstrapServers + ": " + Causes.text(cause) + ". Check "
+            return "Cannot authenticate to " + bootstrapServers + ": " + Causes.text(cause) + ". Check "
                     + settingName.apply(mechanism ? "sasl.mechanism" : "sasl.jaas.config") + ".";
         }
         if (found.stream().anyMatch(one -> one.problem().isEmpty())) {

@@ -21,7 +21,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,7 +135,7 @@ public final class ListenerProbe {
     }
 
     private Found look(String address, byte[] greeting) {
-        try (Socket socket = connected(Utils.getHost(address), port(address))) {
+        try (Socket socket = connected(BootstrapAddress.host(address), port(address))) {
             socket.setSoTimeout((int) timeout.toMillis());
             return new Found(address, greeting.length == 0 ? Listener.SILENT : answer(socket, greeting), "");
         } catch (UnknownHostException e) {
@@ -189,12 +188,12 @@ public final class ListenerProbe {
     }
 
     private static boolean hasPort(String address) {
-        return Utils.getHost(address) != null && port(address) != 0;
+        return BootstrapAddress.host(address) != null && port(address) != 0;
     }
 
     private static int port(String address) {
         try {
-            Integer port = Utils.getPort(address);
+            Integer port = BootstrapAddress.port(address);
             return port == null || port < 1 || port > 65_535 ? 0 : port;
         } catch (NumberFormatException e) {
             return 0;
@@ -219,7 +218,7 @@ public final class ListenerProbe {
 
     private static byte[] clientHello(String address) {
         try {
-            SSLEngine engine = SSLContext.getDefault().createSSLEngine(Utils.getHost(address), port(address));
+            SSLEngine engine = SSLContext.getDefault().createSSLEngine(BootstrapAddress.host(address), port(address));
             engine.setUseClientMode(true);
             ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
             engine.wrap(ByteBuffer.allocate(0), hello);

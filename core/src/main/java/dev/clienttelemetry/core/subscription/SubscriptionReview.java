@@ -216,8 +216,8 @@ public final class SubscriptionReview {
                     subscription,
                     Kind.LIBRDKAFKA,
                     "it asks librdkafka's " + String.join(" and ", without)
-                            + " only for metrics that they do not have. Then librdkafka 2.5.0 to 2.5.2 aborts its process,"
-                            + " and 2.5.3 to 2.10.0 loses its connection at every push",
+                            + " only for metrics that they do not have. In that case librdkafka 2.5.0 to 2.5.2 aborts"
+                            + " its process, and 2.5.3 to 2.10.0 loses its connection at every push",
                     RECOMMENDED + ", or ask only for the prefix 'org.apache.kafka.'.");
         }
         // Subscriptions with different selectors may match different clients, but those without selectors match these

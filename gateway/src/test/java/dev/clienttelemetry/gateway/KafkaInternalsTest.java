@@ -1,0 +1,63 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.clienttelemetry.testing.KafkaReferences;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Lists the classes outside Kafka's public API that the gateway uses. Any Kafka release may change or remove them, so
+ * add one only if there is no public alternative. The plugin's test of the same name covers the pipeline.
+ */
+class KafkaInternalsTest {
+    /** The Kafka version that the gateway compiles against does not annotate its public API. */
+    private static final List<String> PUBLIC_PACKAGES = List.of(
+            "org.apache.kafka.common",
+            "org.apache.kafka.common.config",
+            "org.apache.kafka.common.config.provider",
+            "org.apache.kafka.common.errors",
+            "org.apache.kafka.common.security.auth");
+
+    private static final List<String> ACCEPTED = List.of(
+            // Kroxylicious' filter API is defined in terms of Kafka's protocol classes.
+            "org.apache.kafka.common.message.ApiVersionsRequestData",
+            "org.apache.kafka.common.message.ApiVersionsResponseData",
+            "org.apache.kafka.common.message.DescribeClusterRequestData",
+            "org.apache.kafka.common.message.DescribeClusterResponseData",
+            "org.apache.kafka.common.message.GetTelemetrySubscriptionsRequestData",
+            "org.apache.kafka.common.message.GetTelemetrySubscriptionsResponseData",
+            "org.apache.kafka.common.message.PushTelemetryRequestData",
+            "org.apache.kafka.common.message.PushTelemetryResponseData",
+            "org.apache.kafka.common.message.RequestHeaderData",
+            "org.apache.kafka.common.message.ResponseHeaderData",
+            "org.apache.kafka.common.protocol.ApiKeys",
+            "org.apache.kafka.common.protocol.ApiMessage",
+            "org.apache.kafka.common.protocol.Errors",
+            "org.apache.kafka.common.protocol.types.RawTaggedField",
+            // The gateway defaults and validates a client's software name and version in the same way as a broker.
+            "org.apache.kafka.common.network.ClientInformation",
+            "org.apache.kafka.common.requests.ApiVersionsRequest");
+
+    @Test
+    void usesOnlyTheAcceptedInternalClasses() throws IOException {
+        List<URI> classFiles = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("dev.clienttelemetry.gateway")
+                .stream()
+                .map(type -> type.getSource().orElseThrow().getUri())
+                .toList();
+
+        assertThat(KafkaReferences.in(classFiles))
+                .filteredOn(name -> !PUBLIC_PACKAGES.contains(name.substring(0, name.lastIndexOf('.'))))
+                .containsExactlyInAnyOrderElementsOf(ACCEPTED);
+    }
+}

@@ -1,0 +1,60 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import dev.clienttelemetry.testing.KafkaReferences;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import org.apache.kafka.common.annotation.InterfaceAudience;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Lists the classes outside Kafka's public API that the plugin and {@code core} use. Any Kafka release may change or
+ * remove them, so add one only if there is no public alternative and the plugin still works on all supported versions.
+ */
+class KafkaInternalsTest {
+    private static final List<String> ACCEPTED = List.of(
+            // Its absence identifies Kafka 3.7. It is only looked up by name.
+            "org.apache.kafka.common.compress.Compression",
+            // ListenerProbe takes the key of ApiVersions from it.
+            "org.apache.kafka.common.protocol.ApiKeys",
+            // TopicFailures names an exception by its error code.
+            "org.apache.kafka.common.protocol.Errors",
+            // RequestClient reads the client's software and port from it by reflection, and omits them if that fails.
+            "org.apache.kafka.common.requests.RequestContext",
+            // RenewingSslEngineFactory delegates to it.
+            "org.apache.kafka.common.security.ssl.DefaultSslEngineFactory",
+            // The broker's registry, which receives the plugin's MBeans and provides the request counts.
+            "org.apache.kafka.server.metrics.KafkaYammerMetrics");
+
+    @Test
+    void usesOnlyTheAcceptedInternalClasses() throws IOException {
+        List<URI> classFiles = new ClassFileImporter()
+                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .importPackages("dev.clienttelemetry")
+                .stream()
+                .filter(type -> !type.getPackageName().startsWith("dev.clienttelemetry.testing"))
+                .map(type -> type.getSource().orElseThrow().getUri())
+                .toList();
+
+        assertThat(KafkaReferences.in(classFiles))
+                .filteredOn(name -> !isPublicApi(name))
+                .containsExactlyInAnyOrderElementsOf(ACCEPTED);
+    }
+
+    private static boolean isPublicApi(String name) {
+        try {
+            return Class.forName(name, false, KafkaInternalsTest.class.getClassLoader())
+                    .isAnnotationPresent(InterfaceAudience.Public.class);
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+}
