@@ -46,7 +46,7 @@ public final class Workers implements AutoCloseable {
     private final int maxRequests;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicInteger waitingRequests = new AtomicInteger();
-    private final LongAdder refused = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private final LongAdder late = new LongAdder();
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
     private final ScheduledExecutorService timer;
@@ -91,7 +91,7 @@ public final class Workers implements AutoCloseable {
     public <T> Optional<CompletionStage<T>> submit(
             Lane lane, int payloadBytes, Supplier<T> work, Supplier<T> fallback) {
         if (!lane.taken.compareAndSet(false, true)) {
-            refused.increment();
+            rejected.increment();
             return Optional.empty();
         }
         long bytes = HeapSize.ofArray(payloadBytes) + REQUEST_BYTES;
@@ -100,7 +100,7 @@ public final class Workers implements AutoCloseable {
         boolean full = waitingBytes.addAndGet(bytes) > maxBytes + REQUEST_BYTES && requests > 1;
         if (full || requests > maxRequests) {
             release(lane, bytes);
-            refused.increment();
+            rejected.increment();
             return Optional.empty();
         }
         CompletableFuture<T> done = new CompletableFuture<>();
@@ -115,7 +115,7 @@ public final class Workers implements AutoCloseable {
                 deadline.cancel(false);
             }
             release(lane, bytes);
-            refused.increment();
+            rejected.increment();
             return Optional.empty();
         }
         return Optional.of(done);
@@ -170,8 +170,8 @@ public final class Workers implements AutoCloseable {
     }
 
     /** Returns how many requests were rejected because a limit was reached or their lane was taken. */
-    public long refused() {
-        return refused.sum();
+    public long rejected() {
+        return rejected.sum();
     }
 
     /** Returns how many requests got the fallback response because their work took too long. */

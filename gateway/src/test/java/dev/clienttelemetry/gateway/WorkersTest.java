@@ -132,7 +132,7 @@ class WorkersTest {
         deadlinesPass();
         assertThat(slow.get()).isEqualTo("too late");
         assertThat(take(lane, "third", false)).isEmpty();
-        assertThat(workers.refused()).isEqualTo(2);
+        assertThat(workers.rejected()).isEqualTo(2);
         held.countDown();
 
         assertThat(take("another connection's", false).get()).isEqualTo("another connection's");
@@ -155,7 +155,7 @@ class WorkersTest {
         assertThat(workers.waitingRequests()).isEqualTo(3);
         assertThat(take(new Workers.Lane(), "fourth", false)).isEmpty();
         assertThat(workers.waitingRequests()).isEqualTo(3);
-        assertThat(workers.refused()).isEqualTo(1);
+        assertThat(workers.rejected()).isEqualTo(1);
         held.countDown();
 
         assertThat(slow.get()).isEqualTo("slow");
@@ -173,7 +173,7 @@ class WorkersTest {
             holding.await();
 
             assertThat(take(small, new Workers.Lane(), "second", false)).isEmpty();
-            assertThat(small.refused()).isEqualTo(1);
+            assertThat(small.rejected()).isEqualTo(1);
             assertThat(small.waitingRequests()).isEqualTo(1);
             assertThat(small.waitingBytes()).isEqualTo(PAYLOAD_BYTES + REQUEST_BYTES);
             held.countDown();
@@ -196,7 +196,7 @@ class WorkersTest {
 
         timer.setRemoveOnCancelPolicy(true);
         assertThat(take(new Workers.Lane(), "late", false)).isEmpty();
-        assertThat(workers.refused()).isEqualTo(1);
+        assertThat(workers.rejected()).isEqualTo(1);
         assertThat(workers.waitingRequests()).isZero();
         assertThat(workers.waitingBytes()).isZero();
         assertThat(timer.getQueue()).isEmpty();
@@ -219,7 +219,7 @@ class WorkersTest {
         Workers.Lane lane = new Workers.Lane();
         try {
             assertThat(take(waiting, lane, "starved", false)).isEmpty();
-            assertThat(waiting.refused()).isEqualTo(1);
+            assertThat(waiting.rejected()).isEqualTo(1);
             assertThat(waiting.waitingRequests()).isZero();
             assertThat(waiting.waitingBytes()).isZero();
 

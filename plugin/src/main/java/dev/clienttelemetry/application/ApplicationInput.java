@@ -154,7 +154,7 @@ public final class ApplicationInput {
         private final Client client;
         private final long nowNanos = applications.nowNanos();
         /** Why a series was rejected. Once it is set, this push does not contend for the budget's lock again. */
-        private @Nullable ApplicationDropReason refusal;
+        private @Nullable ApplicationDropReason rejection;
 
         Addition(Application application, ClientInstance instance, Client client) {
             this.application = application;
@@ -201,7 +201,7 @@ public final class ApplicationInput {
                     if (reason != null) {
                         dropped.increment(reason);
                     } else if (add(new SeriesKey(metric, keys, values), point.doubleValue()) == null) {
-                        dropped.increment(Objects.requireNonNull(refusal));
+                        dropped.increment(Objects.requireNonNull(rejection));
                     }
                 }
             }
@@ -211,8 +211,8 @@ public final class ApplicationInput {
         @GuardedBy("application")
         private ApplicationSeries.@Nullable Cell add(SeriesKey key, double value) {
             ApplicationSeries series = application.find(key);
-            if (series == null && refusal == null) {
-                refusal = application.create(key, instance.owner(), applications.nowEpochNanos());
+            if (series == null && rejection == null) {
+                rejection = application.create(key, instance.owner(), applications.nowEpochNanos());
                 series = application.find(key);
             }
             if (series == null) {

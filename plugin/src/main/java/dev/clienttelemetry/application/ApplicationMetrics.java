@@ -63,7 +63,7 @@ public final class ApplicationMetrics {
     /** The applications, keyed by {@code service.instance.id}. */
     private final ConcurrentMap<String, Application> applications = new ConcurrentHashMap<>();
 
-    private volatile Snapshot snapshot = new Snapshot(new Interval(0, 0, 0), List.of());
+    private volatile IntervalSnapshot snapshot = new IntervalSnapshot(new Interval(0, 0, 0), List.of());
 
     /**
      * Identifies an application across intervals, and describes it for logs. Equality ignores the owner, so that
@@ -150,7 +150,7 @@ public final class ApplicationMetrics {
             complete &= application.publish(interval, published);
         }
         applications.values().removeIf(application -> !application.isOpen());
-        snapshot = new Snapshot(
+        snapshot = new IntervalSnapshot(
                 interval, byMetric.values().stream().map(List::copyOf).toList());
         return complete;
     }

@@ -150,7 +150,7 @@ final class Keys {
                     null,
                     new NonEmptyString(),
                     MEDIUM,
-                    "The client instances to export when instances.export is selected, in the syntax of a"
+                    "The client instances to export if instances.export=selected, in the syntax of a"
                             + " subscription's match selectors, for example client_id=orders-.*")
             .define(
                     METRICS_INCLUDE,
@@ -278,8 +278,7 @@ final class Keys {
                     new NonEmptyString(),
                     MEDIUM,
                     "The address that the scrape endpoint listens on. Use 0.0.0.0 to listen on all interfaces.")
-            .define(PROMETHEUS_PORT, INT, 9464, between(1, 65_535), MEDIUM, "The port that the scrape endpoint listens"
-                    + " on.")
+            .define(PROMETHEUS_PORT, INT, 9464, between(1, 65_535), MEDIUM, "The port of the scrape endpoint.")
             .define(TOPIC_NAME, STRING, "client-telemetry", topicName(), MEDIUM, "The name of the telemetry topic.")
             .define(
                     TOPIC_CREATE,

@@ -79,7 +79,7 @@ public final class ClientSettings {
      */
     public static Map<String, Object> check(PluginClient kind, Map<String, ?> broker, String clientId) {
         Map<String, Object> settings = of(kind, broker, clientId);
-        refusePemAsPath(kind, settings);
+        rejectPemAsPath(kind, settings);
         ConnectionFailure failure = failure(kind, settings);
         List<String> addresses;
         try {
@@ -102,22 +102,22 @@ public final class ClientSettings {
      * @param settings as {@link #of} returns them
      * @throws KafkaException if the client uses SASL but no credentials are configured
      */
-    public static void requireLogin(PluginClient kind, Map<String, Object> settings) {
+    public static void requireCredentials(PluginClient kind, Map<String, Object> settings) {
         String protocol = ConfigText.of(settings.get(SECURITY_PROTOCOL));
-        boolean login = settings.containsKey("sasl.jaas.config")
+        boolean hasCredentials = settings.containsKey("sasl.jaas.config")
                 || settings.keySet().stream().anyMatch(key -> key.startsWith("sasl.login."))
                 || settings.containsKey("sasl.client.callback.handler.class")
                 // The JVM's JAAS configuration is enough if a mechanism is set for this client.
                 || settings.containsKey("sasl.mechanism")
                         && System.getProperty("java.security.auth.login.config") != null;
-        if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !login) {
+        if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !hasCredentials) {
             throw new KafkaException(protocol + " requires credentials. Set " + kind.prefix() + "sasl.mechanism and "
                     + kind.prefix() + "sasl.jaas.config, and restart");
         }
     }
 
     /** Rejects PEM content given in place of a file path, because Kafka's client would write it to the broker's log. */
-    private static void refusePemAsPath(PluginClient kind, Map<String, Object> settings) {
+    private static void rejectPemAsPath(PluginClient kind, Map<String, Object> settings) {
         for (String key : List.of("ssl.keystore.location", "ssl.truststore.location")) {
             if (ConfigText.of(settings.get(key)).contains("-----BEGIN")) {
                 throw new ConfigException(

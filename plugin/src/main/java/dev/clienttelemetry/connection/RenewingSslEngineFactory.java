@@ -41,7 +41,10 @@ public final class RenewingSslEngineFactory implements SslEngineFactory {
                 configure(configs);
             }
         } catch (RuntimeException e) {
-            log.warn("tls", "Cannot load the changed TLS key store or trust store, so the previous ones stay in use: " + Causes.text(e));
+            log.warn(
+                    "tls",
+                    "Cannot load the changed TLS key store or trust store, so the previous ones stay in use: "
+                            + Causes.text(e));
         }
         return current.createClientSslEngine(peerHost, peerPort, endpointIdentification);
     }

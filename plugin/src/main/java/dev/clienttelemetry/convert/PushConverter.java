@@ -78,7 +78,7 @@ public final class PushConverter {
             dropped.log(instance, client);
             return new ConvertedPush(new byte[0], 0);
         }
-        InstanceState state = InstanceState.of(instance);
+        ConversionState state = ConversionState.of(instance);
         LabelBlock labels = state.labels(settings, client);
         exclusion.apply(push, labels);
         SeriesIdentity identity = new SeriesIdentity(push, labels);
@@ -100,7 +100,7 @@ public final class PushConverter {
 
     /** Drops the state of an instance, so that its series start new sequences. */
     public void forget(ClientInstance instance) {
-        instance.drop(InstanceState.class);
+        instance.drop(ConversionState.class);
     }
 
     /** Counts the series with cumulative state of all live instances. Thread-safe. */
@@ -111,7 +111,7 @@ public final class PushConverter {
     }
 
     static int series(ClientInstance instance) {
-        InstanceState state = instance.state(InstanceState.class);
+        ConversionState state = instance.state(ConversionState.class);
         return state == null ? 0 : state.series();
     }
 

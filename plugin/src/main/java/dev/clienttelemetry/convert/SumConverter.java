@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SumConverter {
     private final TelemetryMetrics metrics;
-    private final InstanceState state;
+    private final ConversionState state;
     private final SeriesTable table;
     private final Push push;
     private final SeriesIdentity identity;
@@ -34,7 +34,7 @@ final class SumConverter {
 
     /** Creates the converter for one push. {@code minute} is never negative and never decreases. */
     SumConverter(
-            InstanceState state,
+            ConversionState state,
             Push push,
             SeriesIdentity identity,
             PushTimes times,

@@ -30,7 +30,7 @@ public record ExportResult(
         /** The endpoint closed a connection that was reused from an earlier request. The request is retried at once. */
         STALE_CONNECTION,
         /** The backend permanently rejects this content. */
-        CONTENT_REFUSED,
+        CONTENT_REJECTED,
         /** The backend permanently rejects requests of this size. */
         TOO_LARGE,
         /** The backend permanently rejects this push because it is too large. */
@@ -40,7 +40,7 @@ public record ExportResult(
          */
         OVER_LIMIT,
         /** The endpoint rejects every request, because the credentials, the address or the protocol are wrong. */
-        ENDPOINT_REFUSES,
+        ENDPOINT_REJECTS,
         /** The request was cancelled because the plugin is shutting down. */
         CANCELLED
     }

@@ -46,7 +46,7 @@ public final class Reachability {
     private boolean everAccepted;
 
     @GuardedBy("this")
-    private boolean refusesOwnMetrics;
+    private boolean rejectsOwnMetrics;
 
     @GuardedBy("this")
     private boolean pushesFail;
@@ -103,20 +103,20 @@ public final class Reachability {
      */
     public synchronized void answered(ExportResult result, long processedBefore, boolean ownMetrics) {
         switch (result.outcome()) {
-            case ACCEPTED, CONTENT_REFUSED, TOO_LARGE, RECORD_TOO_LARGE -> {
+            case ACCEPTED, CONTENT_REJECTED, TOO_LARGE, RECORD_TOO_LARGE -> {
                 processed++;
                 everAccepted |= result.outcome() == ExportResult.Outcome.ACCEPTED;
-                refusesOwnMetrics = !everAccepted && (refusesOwnMetrics || ownMetrics);
-                if (refusesOwnMetrics) {
+                rejectsOwnMetrics = !everAccepted && (rejectsOwnMetrics || ownMetrics);
+                if (rejectsOwnMetrics) {
                     // Some backends respond to a wrong path as if the content were malformed.
-                    unreachable(result.withOutcome(ExportResult.Outcome.ENDPOINT_REFUSES, NEVER_ACCEPTED));
+                    unreachable(result.withOutcome(ExportResult.Outcome.ENDPOINT_REJECTS, NEVER_ACCEPTED));
                 } else if (!ownMetrics
                         || !pushesFail
                         || nanoClock.getAsLong() - pushFailedNanos >= PUSH_GIVEN_UP_NANOS) {
                     reachable();
                 }
             }
-            case RETRY, TIMEOUT, OVER_LIMIT, ENDPOINT_REFUSES -> {
+            case RETRY, TIMEOUT, OVER_LIMIT, ENDPOINT_REJECTS -> {
                 if (processed == processedBefore) {
                     if (!ownMetrics) {
                         pushesFail = true;
@@ -150,7 +150,7 @@ public final class Reachability {
         }
         timedOut = result.errorType().equals("timeout");
         state = State.UNREACHABLE;
-        String consequence = result.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES
+        String consequence = result.outcome() == ExportResult.Outcome.ENDPOINT_REJECTS
                 ? "Pushes sent to it are dropped until this is corrected"
                 : "Pushes are kept and retried, within the limits of client.telemetry.buffer.max.bytes and"
                         + " client.telemetry.batch.max.age.ms";
@@ -164,7 +164,7 @@ public final class Reachability {
      */
     private static String kind(ExportResult result) {
         String errorType = result.errorType();
-        if (result.outcome() == ExportResult.Outcome.ENDPOINT_REFUSES) {
+        if (result.outcome() == ExportResult.Outcome.ENDPOINT_REJECTS) {
             return "refuses with " + errorType;
         }
         if (errorType.startsWith("javax.net.ssl.")) {

@@ -19,7 +19,7 @@ public final class SharesByUse {
     private final Shares applications = new Shares();
 
     /** The owner to evict from next, and the kind of state to evict. */
-    public record Victim(Owner owner, Use use) {}
+    public record EvictionTarget(Owner owner, Use use) {}
 
     /** Adds bytes to what an owner holds; a negative amount releases them. */
     public void add(Owner owner, Use use, long bytes) {
@@ -28,12 +28,12 @@ public final class SharesByUse {
     }
 
     /** Returns what to evict next. At least one owner must hold something. */
-    public Victim victim() {
+    public EvictionTarget nextToEvict() {
         Owner largest = total.largest();
         Owner ofApplications = applications.largestOfPrincipal(largest);
         return applications.held(ofApplications) > instances.heldByPrincipal(largest)
-                ? new Victim(ofApplications, Use.APPLICATIONS)
-                : new Victim(instances.largestOfPrincipal(largest), Use.INSTANCES);
+                ? new EvictionTarget(ofApplications, Use.APPLICATIONS)
+                : new EvictionTarget(instances.largestOfPrincipal(largest), Use.INSTANCES);
     }
 
     /**

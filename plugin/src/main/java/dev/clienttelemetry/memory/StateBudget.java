@@ -56,7 +56,7 @@ public final class StateBudget {
     private final SharesByUse shares = new SharesByUse();
 
     @GuardedBy("lock")
-    private @Nullable Owner unloggedLoser;
+    private @Nullable Owner ownerToLog;
 
     /** The leases of one owner for one use. An account exists only while it has a lease. */
     private static final class Account {
@@ -142,8 +142,8 @@ public final class StateBudget {
     }
 
     /**
-     * Restores the reserve by evicting the newest state of each {@linkplain SharesByUse#victim victim}. Costs one volatile
-     * read if the reserve is unused. The caller must hold no lock that an eviction takes.
+     * Restores the reserve by evicting the newest state of each {@linkplain SharesByUse#nextToEvict target}. Costs one
+     * volatile read if the reserve is unused. The caller must hold no lock that an eviction takes.
      */
     public void reclaim() {
         while (bytes() > sharedBytes) {
@@ -152,8 +152,8 @@ public final class StateBudget {
                 if (bytes() <= sharedBytes) {
                     return;
                 }
-                SharesByUse.Victim victim = shares.victim();
-                Account account = Objects.requireNonNull(accounts(victim.use()).get(victim.owner()));
+                SharesByUse.EvictionTarget target = shares.nextToEvict();
+                Account account = Objects.requireNonNull(accounts(target.use()).get(target.owner()));
                 lease = Objects.requireNonNull(account.newest);
                 lease.close();
                 countLoss(account, StateDropReason.EVICTED);
@@ -169,16 +169,16 @@ public final class StateBudget {
     public void logLosses() {
         String message;
         synchronized (lock) {
-            if (unloggedLoser == null || bytes() == 0) {
+            if (ownerToLog == null || bytes() == 0) {
                 return;
             }
-            Owner largest = shares.victim().owner();
-            message = "State of " + unloggedLoser + " is dropped, because it does not fit into"
+            Owner largest = shares.nextToEvict().owner();
+            message = "State of " + ownerToLog + " is dropped, because it does not fit into"
                     + " client.telemetry.state.max.bytes=" + maxBytes + ". The largest user is " + largest
                     + " with " + shares.held(largest) + " bytes; its fair share is "
                     + shares.fairShare(largest, sharedBytes)
                     + ". Check its clients, subscribe them to fewer metrics, or raise the limit";
-            unloggedLoser = null;
+            ownerToLog = null;
         }
         log.warn("full", message);
     }
@@ -206,7 +206,7 @@ public final class StateBudget {
     @GuardedBy("lock")
     private void countLoss(Account account, StateDropReason reason) {
         dropped.increment(reason);
-        unloggedLoser = account.owner;
+        ownerToLog = account.owner;
     }
 
     @GuardedBy("lock")

@@ -54,20 +54,20 @@ final class BrokerNetworkMetrics {
 
     private final TelemetryMetrics metrics;
     private final Redaction redaction;
-    private final boolean logRefusals;
+    private final boolean logRejections;
     private final RateLimitedLog log =
             new RateLimitedLog(LoggerFactory.getLogger(BrokerNetworkMetrics.class), System::nanoTime);
     /** Kafka's connection metrics. The broker keeps at most 100 of them per network thread. */
     private final Map<MetricName, KafkaMetric> connections = new ConcurrentHashMap<>();
 
-    private final AtomicLong loggedRefusals = new AtomicLong();
+    private final AtomicLong loggedRejections = new AtomicLong();
     /** A host without a socket server is not a broker, and may lack the Yammer classes. */
     private volatile boolean hasSocketServer;
 
-    BrokerNetworkMetrics(TelemetryMetrics metrics, Redaction redaction, boolean logRefusals) {
+    BrokerNetworkMetrics(TelemetryMetrics metrics, Redaction redaction, boolean logRejections) {
         this.metrics = metrics;
         this.redaction = redaction;
-        this.logRefusals = logRefusals;
+        this.logRejections = logRejections;
     }
 
     void changed(KafkaMetric metric) {
@@ -143,13 +143,13 @@ final class BrokerNetworkMetrics {
         }
         PUSH_ERRORS.forEach(error -> measurement.record(responses(PUSH, error), Attributes.of(ERROR, error)));
         // Pushes that the plugin rejects also count as INVALID_RECORD, but they need a different remedy.
-        long refused = responses(PUSH, "INVALID_RECORD")
+        long rejected = responses(PUSH, "INVALID_RECORD")
                 + responses(PUSH, "TELEMETRY_TOO_LARGE")
-                - metrics.refusals().total();
-        if (logRefusals && refused > loggedRefusals.getAndAccumulate(refused, Math::max)) {
+                - metrics.rejections().total();
+        if (logRejections && rejected > loggedRejections.getAndAccumulate(rejected, Math::max)) {
             log.warn(
                     "refused",
-                    "Kafka rejected pushes as too large or malformed (" + refused
+                    "Kafka rejected pushes as too large or malformed (" + rejected
                             + " since startup), so the metrics of their clients are missing. If Kafka logged 'Error"
                             + " exporting client metrics' without TelemetryTooLargeException, a push was malformed."
                             + " Otherwise the usual cause is a Java consumer with several hundred partitions: raise"

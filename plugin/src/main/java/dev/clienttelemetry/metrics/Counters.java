@@ -59,18 +59,19 @@ final class Counters {
     }
 
     /** Returns the series of all counters, grouped by instrument. */
-    List<Series> series() {
-        List<Series> series = new ArrayList<>();
-        plain.forEach((instrument, counter) -> series.add(Series.of(instrument, counter::total)));
+    List<InstrumentSeries> series() {
+        List<InstrumentSeries> series = new ArrayList<>();
+        plain.forEach((instrument, counter) -> series.add(InstrumentSeries.of(instrument, counter::total)));
         byReason.forEach((instrument, counter) -> addByReason(series, instrument, counter));
         return series;
     }
 
     private static <R extends Enum<R>> void addByReason(
-            List<Series> series, Instrument instrument, ReasonCounter<R> counter) {
-        series.add(Series.sum(instrument, counter::total));
+            List<InstrumentSeries> series, Instrument instrument, ReasonCounter<R> counter) {
+        series.add(InstrumentSeries.sum(instrument, counter::total));
         for (R reason : counter.reasons()) {
-            series.add(Series.tagged(instrument, reason.name().toLowerCase(Locale.ROOT), () -> counter.total(reason)));
+            series.add(InstrumentSeries.tagged(
+                    instrument, reason.name().toLowerCase(Locale.ROOT), () -> counter.total(reason)));
         }
     }
 }

@@ -38,7 +38,7 @@ final class DistributionProducer implements MetricProducer {
 
     /** A distribution and, for delta temporality, the part that was already exported. */
     private static final class Source {
-        private final Series series;
+        private final InstrumentSeries series;
         private final Distribution distribution;
         private final Attributes attributes;
         private final List<Double> boundsSeconds;
@@ -46,7 +46,7 @@ final class DistributionProducer implements MetricProducer {
         private long[] exportedCounts;
         private long exportedNanos;
 
-        Source(Series series, Attributes attributes, long startEpochNanos) {
+        Source(InstrumentSeries series, Attributes attributes, long startEpochNanos) {
             this.series = series;
             this.distribution = Objects.requireNonNull(series.distribution());
             this.attributes = attributes;
@@ -89,7 +89,7 @@ final class DistributionProducer implements MetricProducer {
         this.temporality = temporality;
     }
 
-    synchronized void add(Series series, Attributes attributes) {
+    synchronized void add(InstrumentSeries series, Attributes attributes) {
         sources.add(new Source(series, attributes, clock.now()));
     }
 

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
  */
 public final class ExporterMetrics {
     private final String name;
-    private final Consumer<Series> onNewSeries;
+    private final Consumer<InstrumentSeries> onNewSeries;
     private final Counters counters = new Counters(InstrumentSource.EXPORTER);
     private final ReasonCounter<PushDropReason> pushesDropped =
             counters.counter(Instrument.PUSHES_DROPPED, PushDropReason.class);
@@ -33,27 +33,28 @@ public final class ExporterMetrics {
      * @param onNewSeries called for every series, whether it exists from the start, belongs to a new error type, or is
      *     provided later
      */
-    ExporterMetrics(String name, Consumer<Series> onNewSeries) {
+    ExporterMetrics(String name, Consumer<InstrumentSeries> onNewSeries) {
         this.name = name;
         this.onNewSeries = onNewSeries;
         this.requestErrors =
                 new ByErrorType<>(ExporterMetrics::newRequestTime, Distribution::count, (errorType, times) -> {
-                    register(Series.tagged(Instrument.REQUEST_ERRORS, errorType, times::count));
-                    register(Series.of(Instrument.REQUEST_TIME, errorType, times));
+                    register(InstrumentSeries.tagged(Instrument.REQUEST_ERRORS, errorType, times::count));
+                    register(InstrumentSeries.of(Instrument.REQUEST_TIME, errorType, times));
                 });
         this.deliveryErrors = new ByErrorType<>(
                 ExporterMetrics::newDeliveryTime,
                 Distribution::count,
-                (errorType, times) -> register(Series.of(Instrument.DELIVERY_TIME, errorType, times)));
+                (errorType, times) -> register(InstrumentSeries.of(Instrument.DELIVERY_TIME, errorType, times)));
         this.pointsFailed = new ByErrorType<>(
                 Counter::new,
                 Counter::total,
-                (errorType, points) -> register(Series.tagged(Instrument.POINTS_FAILED, errorType, points::total)));
+                (errorType, points) ->
+                        register(InstrumentSeries.tagged(Instrument.POINTS_FAILED, errorType, points::total)));
         counters.series().forEach(this::register);
-        register(Series.sum(Instrument.REQUEST_ERRORS, requestErrors::total));
-        register(Series.of(Instrument.REQUEST_TIME, null, requestTime));
-        register(Series.of(Instrument.DELIVERY_TIME, null, deliveryTime));
-        register(Series.sum(Instrument.POINTS_FAILED, pointsFailed::total));
+        register(InstrumentSeries.sum(Instrument.REQUEST_ERRORS, requestErrors::total));
+        register(InstrumentSeries.of(Instrument.REQUEST_TIME, null, requestTime));
+        register(InstrumentSeries.of(Instrument.DELIVERY_TIME, null, deliveryTime));
+        register(InstrumentSeries.sum(Instrument.POINTS_FAILED, pointsFailed::total));
     }
 
     /** Returns the exporter's name. */
@@ -61,7 +62,7 @@ public final class ExporterMetrics {
         return name;
     }
 
-    private void register(Series series) {
+    private void register(InstrumentSeries series) {
         onNewSeries.accept(series.ofExporter(name));
     }
 
@@ -93,7 +94,7 @@ public final class ExporterMetrics {
         if (instrument.source() != InstrumentSource.PROVIDED_BY_EXPORTER) {
             throw new IllegalArgumentException(instrument + " is not provided by exporters");
         }
-        register(Series.of(instrument, reading));
+        register(InstrumentSeries.of(instrument, reading));
     }
 
     /**

@@ -10,8 +10,8 @@ package dev.clienttelemetry.metrics;
  */
 public interface Exposition {
     /** Starts publishing a series. */
-    void register(Series series);
+    void register(InstrumentSeries series);
 
     /** Stops publishing a registered series. It must not be read afterwards. */
-    void unregister(Series series);
+    void unregister(InstrumentSeries series);
 }

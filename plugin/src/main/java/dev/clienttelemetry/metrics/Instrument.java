@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.metrics;
 
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +80,7 @@ public enum Instrument {
             "{error}",
             "Exceptions thrown by exportMetrics because a push was not valid OTLP",
             Instrument.ERROR_TYPE,
-            RefusalReason.class),
+            RejectionReason.class),
     INSTANCES_ENDED(
             "ClientMetricsInstanceEndedCount",
             "client_telemetry.instance.ended",

@@ -37,7 +37,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     private final MetricsRegistry registry;
 
     @GuardedBy("this")
-    private final Map<Series, List<MetricName>> shown = new HashMap<>();
+    private final Map<InstrumentSeries, List<MetricName>> shown = new HashMap<>();
 
     /**
      * Publishes the metrics in the broker's registry until this object is closed.
@@ -55,7 +55,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void register(Series series) {
+    public synchronized void register(InstrumentSeries series) {
         List<MetricName> names = new ArrayList<>();
         gaugesOf(series).forEach((name, value) -> {
             Gauge<Object> gauge = new Gauge<>() {
@@ -74,7 +74,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void unregister(Series series) {
+    public synchronized void unregister(InstrumentSeries series) {
         List<MetricName> names = shown.remove(series);
         if (names != null) {
             names.forEach(registry::removeMetric);
@@ -90,7 +90,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
         }
     }
 
-    private static Map<MetricName, Supplier<@Nullable Object>> gaugesOf(Series series) {
+    private static Map<MetricName, Supplier<@Nullable Object>> gaugesOf(InstrumentSeries series) {
         Map<MetricName, Supplier<@Nullable Object>> gauges = new LinkedHashMap<>();
         Instrument instrument = series.instrument();
         MetricName name = name(instrument.jmxName(), series.exporter(), "reason", series.tag());

@@ -41,7 +41,7 @@ public final class OpenTelemetryExposition implements Exposition {
     private final DistributionProducer distributions;
 
     @GuardedBy("this")
-    private final Map<String, List<Series>> observed = new HashMap<>();
+    private final Map<String, List<InstrumentSeries>> observed = new HashMap<>();
 
     @GuardedBy("this")
     private final Map<String, AutoCloseable> instruments = new HashMap<>();
@@ -76,7 +76,7 @@ public final class OpenTelemetryExposition implements Exposition {
     }
 
     @Override
-    public synchronized void register(Series series) {
+    public synchronized void register(InstrumentSeries series) {
         Instrument instrument = series.instrument();
         String name = instrument.otelName();
         if (name == null || series.sum()) {
@@ -86,7 +86,7 @@ public final class OpenTelemetryExposition implements Exposition {
             distributions.add(series, attributesOf(series));
             return;
         }
-        List<Series> readings = observed.computeIfAbsent(name, absent -> new CopyOnWriteArrayList<>());
+        List<InstrumentSeries> readings = observed.computeIfAbsent(name, absent -> new CopyOnWriteArrayList<>());
         readings.add(series);
         if (readings.size() == 1) {
             instruments.put(name, create(instrument, readings));
@@ -94,9 +94,9 @@ public final class OpenTelemetryExposition implements Exposition {
     }
 
     @Override
-    public synchronized void unregister(Series series) {
+    public synchronized void unregister(InstrumentSeries series) {
         String name = series.instrument().otelName();
-        List<Series> readings = observed.get(name);
+        List<InstrumentSeries> readings = observed.get(name);
         if (readings != null && readings.remove(series) && readings.isEmpty()) {
             observed.remove(name);
             close(Objects.requireNonNull(instruments.remove(name)));
@@ -109,7 +109,7 @@ public final class OpenTelemetryExposition implements Exposition {
         metrics.hide(this);
     }
 
-    private AutoCloseable create(Instrument instrument, List<Series> readings) {
+    private AutoCloseable create(Instrument instrument, List<InstrumentSeries> readings) {
         String name = instrument.otelName();
         String unit = instrument.unit();
         String description = instrument.description();
@@ -139,8 +139,8 @@ public final class OpenTelemetryExposition implements Exposition {
         };
     }
 
-    private void observe(List<Series> readings, ObservableLongMeasurement measurement) {
-        for (Series series : readings) {
+    private void observe(List<InstrumentSeries> readings, ObservableLongMeasurement measurement) {
+        for (InstrumentSeries series : readings) {
             long value = series.value().getAsLong();
             if (value != Instrument.NOT_KNOWN) {
                 measurement.record(value, attributesOf(series));
@@ -148,8 +148,8 @@ public final class OpenTelemetryExposition implements Exposition {
         }
     }
 
-    private void observeSeconds(List<Series> readings, ObservableDoubleMeasurement measurement) {
-        for (Series series : readings) {
+    private void observeSeconds(List<InstrumentSeries> readings, ObservableDoubleMeasurement measurement) {
+        for (InstrumentSeries series : readings) {
             long nanos = series.value().getAsLong();
             if (nanos != Instrument.NOT_KNOWN) {
                 // A Unix timestamp in nanoseconds has more digits than a double holds, but it is a whole number of
@@ -160,7 +160,7 @@ public final class OpenTelemetryExposition implements Exposition {
         }
     }
 
-    private Attributes attributesOf(Series series) {
+    private Attributes attributesOf(InstrumentSeries series) {
         Instrument instrument = series.instrument();
         AttributesBuilder attributes = Attributes.builder();
         if (series.tag() != null) {

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.metrics;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import io.opentelemetry.api.metrics.Meter;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,8 +26,8 @@ public final class TelemetryMetrics {
     private final Counters counters = new Counters(InstrumentSource.PLUGIN);
     private final Distribution exportTime =
             Distribution.ofMicros(5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000);
-    private final ReasonCounter<RefusalReason> refusals =
-            counters.counter(Instrument.PLUGIN_ERRORS, RefusalReason.class);
+    private final ReasonCounter<RejectionReason> rejections =
+            counters.counter(Instrument.PLUGIN_ERRORS, RejectionReason.class);
     private final ReasonCounter<PointDropReason> pointsDropped =
             counters.counter(Instrument.POINTS_DROPPED, PointDropReason.class);
     private final ReasonCounter<SequenceRestart> sequenceRestarts =
@@ -43,18 +43,18 @@ public final class TelemetryMetrics {
     private final List<Consumer<Meter>> hostInstruments = new CopyOnWriteArrayList<>();
 
     @GuardedBy("this")
-    private final List<Series> series = new ArrayList<>();
+    private final List<InstrumentSeries> series = new ArrayList<>();
 
     @GuardedBy("this")
-    private final Map<Instrument, Series> provided = new EnumMap<>(Instrument.class);
+    private final Map<Instrument, InstrumentSeries> provided = new EnumMap<>(Instrument.class);
 
     @GuardedBy("this")
     private final List<Exposition> expositions = new ArrayList<>();
 
     /** Creates the instruments with all counters at zero. */
     public TelemetryMetrics() {
-        series.add(Series.of(Instrument.PLUGIN_EXPORTS, exportTime::count));
-        series.add(Series.of(Instrument.PLUGIN_EXPORT_TIME, null, exportTime));
+        series.add(InstrumentSeries.of(Instrument.PLUGIN_EXPORTS, exportTime::count));
+        series.add(InstrumentSeries.of(Instrument.PLUGIN_EXPORT_TIME, null, exportTime));
         series.addAll(counters.series());
     }
 
@@ -107,8 +107,8 @@ public final class TelemetryMetrics {
      * Returns the counter of exceptions thrown by {@code exportMetrics}, which is KIP-714's
      * ClientMetricsPluginErrorCount.
      */
-    public ReasonCounter<RefusalReason> refusals() {
-        return refusals;
+    public ReasonCounter<RejectionReason> rejections() {
+        return rejections;
     }
 
     /** Returns the counter of client instances that have ended. */
@@ -152,7 +152,7 @@ public final class TelemetryMetrics {
         if (series.stream().anyMatch(counted -> counted.instrument() == instrument)) {
             throw new IllegalArgumentException(instrument + " is counted here");
         }
-        Series added = Series.of(instrument, reading);
+        InstrumentSeries added = InstrumentSeries.of(instrument, reading);
         provided.put(instrument, added);
         add(added);
     }
@@ -161,7 +161,7 @@ public final class TelemetryMetrics {
      * Stops publishing a {@linkplain #provide provided} instrument. Does nothing if the instrument was not provided.
      */
     public synchronized void withdraw(Instrument instrument) {
-        Series removed = provided.remove(instrument);
+        InstrumentSeries removed = provided.remove(instrument);
         if (removed != null) {
             series.remove(removed);
             for (Exposition exposition : expositions) {
@@ -182,7 +182,7 @@ public final class TelemetryMetrics {
     /** Publishes all current and future series in an exposition. */
     public synchronized void show(Exposition exposition) {
         expositions.add(exposition);
-        for (Series existing : series) {
+        for (InstrumentSeries existing : series) {
             exposition.register(existing);
         }
     }
@@ -192,7 +192,7 @@ public final class TelemetryMetrics {
         expositions.remove(exposition);
     }
 
-    private synchronized void add(Series added) {
+    private synchronized void add(InstrumentSeries added) {
         series.add(added);
         for (Exposition exposition : expositions) {
             exposition.register(added);

@@ -80,7 +80,7 @@ final class Exporters {
                 () -> first.pushesDropped().total(PushDropReason.CONVERSION_BACKLOG),
                 () -> "they arrive faster than they are converted, and fill half of client.telemetry.buffer.max.bytes."
                         + " Their increments are lost. Raise the push interval, or subscribe to fewer metrics"
-                        + largestUser(intake.lastLoser()));
+                        + largestUser(intake.lastEvictedOwner()));
     }
 
     /** Creates the exporters that push data, in the configured order, without connecting them. */
@@ -132,7 +132,7 @@ final class Exporters {
                 "Pushes",
                 () -> metrics.pushesDropped().total(PushDropReason.BUFFER_FULL),
                 () -> "exporter " + name + " is slower than the clients, and the buffer"
-                        + " (client.telemetry.buffer.max.bytes) is full" + largestUser(queue.lastLoser()));
+                        + " (client.telemetry.buffer.max.bytes) is full" + largestUser(queue.lastEvictedOwner()));
         logDrops(
                 "Snapshots of application metrics or own metrics",
                 metrics.counter(Instrument.SNAPSHOTS_DROPPED)::total,

@@ -68,7 +68,7 @@ final class FirstPush {
             notEmptyNanos = now;
             // Pushes that were rejected or dropped are logged elsewhere.
             boolean none = metrics.counter(Instrument.PUSHES).total() == 0
-                    && metrics.refusals().total() == 0;
+                    && metrics.rejections().total() == 0;
             if (none && !warnedOfNone && now - startNanos >= WARN_AFTER_NANOS) {
                 warnedOfNone = true;
                 log.warn(

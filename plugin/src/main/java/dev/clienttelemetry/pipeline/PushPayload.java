@@ -7,7 +7,7 @@ package dev.clienttelemetry.pipeline;
 import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushCheck;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Locale;
@@ -58,7 +58,7 @@ final class PushPayload {
             return checked(codec.decompress(bytes, maxBytes));
         } catch (IOException undecompressable) {
             throw new MalformedPushException(
-                    RefusalReason.UNDECOMPRESSABLE,
+                    RejectionReason.UNDECOMPRESSABLE,
                     "looks like " + codec.name().toLowerCase(Locale.ROOT) + " but cannot be decompressed");
         }
     }

@@ -51,7 +51,7 @@ final class PushReceiver {
             id = push.clientInstanceId();
             receive(id.getMostSignificantBits(), id.getLeastSignificantBits(), push);
         } catch (MalformedPushException malformed) {
-            metrics.refusals().increment(malformed.reason());
+            metrics.rejections().increment(malformed.reason());
             // An ApiException has no stack trace, and the message contains no client-supplied text.
             throw new InvalidRecordException(
                     "The push of client instance " + id + " is rejected: " + malformed.getMessage());

@@ -51,7 +51,7 @@ final class WarmUp {
     static final Duration DELAY = Duration.ofSeconds(5);
 
     /** The delay between two pushes, so that the warm-up uses only part of one core. */
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long PUSH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final int MAX_PAYLOAD_BYTES = 1 << 20;
@@ -113,7 +113,7 @@ final class WarmUp {
             for (int number = 0; number < PUSHES && !stopped; number++) {
                 int client = number / PUSHES_PER_CLIENT;
                 push(client, number % PUSHES_PER_CLIENT, client % 2 == 0 ? ofJava : ofLibrdkafka);
-                LockSupport.parkNanos(this, PAUSE_NANOS);
+                LockSupport.parkNanos(this, PUSH_DELAY_NANOS);
             }
         } catch (Throwable unexpected) {
             // The only consequence is that the first pushes are slower.

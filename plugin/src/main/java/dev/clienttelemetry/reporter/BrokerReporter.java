@@ -64,8 +64,8 @@ abstract class BrokerReporter implements MetricsReporter {
      */
     @Override
     public final synchronized void configure(Map<String, ?> configs) {
-        switch (Host.of(configs)) {
-            case BROKER -> runOrTurnOff(() -> open(new ClientTelemetryConfig(configs)));
+        switch (HostKind.of(configs)) {
+            case BROKER -> runOrDisable(() -> open(new ClientTelemetryConfig(configs)));
             case CONTROLLER ->
                 LOG.info("This node is a controller and not a broker. No client pushes metrics to it, so the plugin"
                         + " does not start");
@@ -190,14 +190,14 @@ abstract class BrokerReporter implements MetricsReporter {
         String node = nodeId;
         String cluster = clusterId;
         if (starting != null) {
-            runOrTurnOff(() -> starting.start(node, cluster));
+            runOrDisable(() -> starting.start(node, cluster));
         }
     }
 
     /**
      * Runs a startup step, and disables the reporter if the step fails. Only an invalid setting may stop the broker.
      */
-    private void runOrTurnOff(Runnable step) {
+    private void runOrDisable(Runnable step) {
         try {
             step.run();
         } catch (ConfigException invalidSetting) {

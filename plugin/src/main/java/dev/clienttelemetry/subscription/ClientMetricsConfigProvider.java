@@ -72,7 +72,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      */
     @Override
     public void configure(Map<String, ?> configs) {
-        refuseUnknown(configs.keySet());
+        rejectUnknown(configs.keySet());
         ttlMs = milliseconds(configs, TTL_MS, 1);
         Long poll = milliseconds(configs, POLL_MS, 100);
         pollMs = poll == null ? DEFAULT_POLL_MS : poll;
@@ -80,7 +80,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
         allowedPaths = AllowedPaths.of(paths == null ? null : paths.toString());
     }
 
-    private static void refuseUnknown(Set<String> keys) {
+    private static void rejectUnknown(Set<String> keys) {
         for (String key : keys) {
             if (!PARAMETERS.contains(key)) {
                 String nearest = NearestName.of(key, PARAMETERS);

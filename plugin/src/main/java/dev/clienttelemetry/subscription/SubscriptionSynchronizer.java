@@ -19,7 +19,7 @@ import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
-import dev.clienttelemetry.core.subscription.Refusals;
+import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import dev.clienttelemetry.core.subscription.SubscriptionReview;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
@@ -164,7 +164,7 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
                 Map<String, Object> admin = settings.get();
                 ConnectionFailure failure = ClientSettings.failure(PluginClient.ADMIN, admin);
                 try {
-                    ClientSettings.requireLogin(PluginClient.ADMIN, admin);
+                    ClientSettings.requireCredentials(PluginClient.ADMIN, admin);
                     return new AdminClusterSubscriptions(Admin.create(admin), failure);
                 } catch (KafkaException e) {
                     throw new ClusterException(failure.text(e), e);
@@ -366,22 +366,22 @@ public final class SubscriptionSynchronizer implements AutoCloseable {
     }
 
     private boolean apply(ClusterSubscriptions cluster, List<SubscriptionChange> changes) throws ClusterException {
-        Map<String, String> refused = cluster.apply(changes);
+        Map<String, String> rejected = cluster.apply(changes);
         for (SubscriptionChange change : changes) {
-            if (!refused.containsKey(change.name())) {
+            if (!rejected.containsKey(change.name())) {
                 applied.increment();
                 LOG.info("Subscription {}: {}", Quoted.text(change.name()), described(change));
             }
         }
-        driftedCount = refused.size();
-        if (!refused.isEmpty()) {
+        driftedCount = rejected.size();
+        if (!rejected.isEmpty()) {
             failed(
                     clusterLog,
-                    "The cluster rejected " + refused.size()
-                            + (refused.size() == 1 ? " subscription, " : " subscriptions, ")
-                            + String.join("; ", Refusals.lines(refused)));
+                    "The cluster rejected " + rejected.size()
+                            + (rejected.size() == 1 ? " subscription, " : " subscriptions, ")
+                            + String.join("; ", RejectedChanges.lines(rejected)));
         }
-        return refused.isEmpty();
+        return rejected.isEmpty();
     }
 
     private static String described(SubscriptionChange change) {

@@ -100,7 +100,7 @@ class ClientSettingsTest {
         broker.put("client.telemetry.admin.sasl.mechanism", "PLAIN");
         assertLoginIsMissing(broker);
         broker.put("client.telemetry.admin.sasl.jaas.config", "c");
-        ClientSettings.requireLogin(PluginClient.ADMIN, settings(broker));
+        ClientSettings.requireCredentials(PluginClient.ADMIN, settings(broker));
         assertThat(settings(broker))
                 .containsEntry("security.protocol", "SASL_SSL")
                 .containsEntry("ssl.truststore.location", "/t")
@@ -121,7 +121,7 @@ class ClientSettingsTest {
     private static void assertLoginIsMissing(Map<String, ?> broker) {
         Map<String, Object> checkedAtTheStart = ClientSettings.check(PluginClient.ADMIN, broker, "id");
 
-        assertThatThrownBy(() -> ClientSettings.requireLogin(PluginClient.ADMIN, checkedAtTheStart))
+        assertThatThrownBy(() -> ClientSettings.requireCredentials(PluginClient.ADMIN, checkedAtTheStart))
                 .hasMessageContainingAll("SASL_SSL", "client.telemetry.admin.sasl.jaas.config");
     }
 

@@ -10,7 +10,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushCheck;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import dev.clienttelemetry.testing.junit.Generator;
 import dev.clienttelemetry.testing.junit.Property;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -123,7 +123,7 @@ class PushCheckPropertyTest {
             for (int depth = 20; depth <= 40; depth++) {
                 assertThat(refusal(place.nested(depth).toByteArray()))
                         .as("%s %d", place, depth)
-                        .isEqualTo(depth <= 32 ? Optional.empty() : Optional.of(RefusalReason.TOO_DEEP));
+                        .isEqualTo(depth <= 32 ? Optional.empty() : Optional.of(RejectionReason.TOO_DEEP));
             }
         }
     }
@@ -220,7 +220,7 @@ class PushCheckPropertyTest {
     }
 
     private static void assertJudgedRightly(byte[] bytes) {
-        Optional<RefusalReason> fault = WireRules.fault(bytes);
+        Optional<RejectionReason> fault = WireRules.fault(bytes);
         boolean parsed;
         try {
             MetricsData.parseFrom(bytes);
@@ -229,7 +229,7 @@ class PushCheckPropertyTest {
             parsed = false;
         }
         boolean wasParsed = parsed;
-        Optional<RefusalReason> refusal = refusal(bytes);
+        Optional<RejectionReason> refusal = refusal(bytes);
         assertThat(refusal.isPresent())
                 .as(() -> "refused: " + refusal + "; parsed: " + wasParsed + ", rules: " + fault + ", bytes: "
                         + hex(bytes))
@@ -265,11 +265,11 @@ class PushCheckPropertyTest {
         return longer;
     }
 
-    private static Optional<RefusalReason> refusal(byte[] bytes) {
+    private static Optional<RejectionReason> refusal(byte[] bytes) {
         return refusal(bytes, bytes.length);
     }
 
-    private static Optional<RefusalReason> refusal(byte[] bytes, int length) {
+    private static Optional<RejectionReason> refusal(byte[] bytes, int length) {
         try {
             PushCheck.check(bytes, length);
             return Optional.empty();

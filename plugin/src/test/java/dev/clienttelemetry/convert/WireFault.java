@@ -5,7 +5,7 @@
 package dev.clienttelemetry.convert;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -15,14 +15,14 @@ import java.util.Set;
 
 /** One fault put into a message that has none, and the names under which it may be refused. */
 enum WireFault {
-    TRUNCATED_LENGTH(RefusalReason.TRUNCATED) {
+    TRUNCATED_LENGTH(RejectionReason.TRUNCATED) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             message.fields().add(WireMessage.raw((byte) 0xAA, (byte) 6, (byte) (1 + random.nextInt(127))));
             return true;
         }
     },
-    TRUNCATED_NEGATIVE_LENGTH(RefusalReason.TRUNCATED) {
+    TRUNCATED_NEGATIVE_LENGTH(RejectionReason.TRUNCATED) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             byte m = (byte) 0xFF;
@@ -30,35 +30,35 @@ enum WireFault {
             return true;
         }
     },
-    TRUNCATED_FIXED64(RefusalReason.TRUNCATED) {
+    TRUNCATED_FIXED64(RejectionReason.TRUNCATED) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             message.fields().add(WireMessage.raw(concat(new byte[] {(byte) 0xA9, 6}, new byte[random.nextInt(8)])));
             return true;
         }
     },
-    TRUNCATED_FIXED32(RefusalReason.TRUNCATED) {
+    TRUNCATED_FIXED32(RejectionReason.TRUNCATED) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             message.fields().add(WireMessage.raw(concat(new byte[] {(byte) 0xAD, 6}, new byte[random.nextInt(4)])));
             return true;
         }
     },
-    TRUNCATED_TAG(RefusalReason.TRUNCATED) {
+    TRUNCATED_TAG(RejectionReason.TRUNCATED) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             message.fields().add(WireMessage.raw((byte) (0x80 | random.nextInt(128))));
             return true;
         }
     },
-    FIELD_NUMBER_ZERO(RefusalReason.INVALID_TAG) {
+    FIELD_NUMBER_ZERO(RejectionReason.INVALID_TAG) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             insert(message, random, WireMessage.raw((byte) random.nextInt(3), (byte) 0));
             return true;
         }
     },
-    RESERVED_WIRE_TYPE(RefusalReason.INVALID_TAG, RefusalReason.WRONG_WIRE_TYPE) {
+    RESERVED_WIRE_TYPE(RejectionReason.INVALID_TAG, RejectionReason.WRONG_WIRE_TYPE) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             int number = 1 + random.nextInt(15);
@@ -66,28 +66,28 @@ enum WireFault {
             return true;
         }
     },
-    LONG_VARINT(RefusalReason.INVALID_VARINT) {
+    LONG_VARINT(RejectionReason.INVALID_VARINT) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             insert(message, random, WireMessage.raw(concat(new byte[] {(byte) 0xA8, 6}, elevenBytes())));
             return true;
         }
     },
-    LONG_LENGTH(RefusalReason.INVALID_VARINT) {
+    LONG_LENGTH(RejectionReason.INVALID_VARINT) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             insert(message, random, WireMessage.raw(concat(new byte[] {(byte) 0xAA, 6}, elevenBytes())));
             return true;
         }
     },
-    LONG_TAG(RefusalReason.INVALID_VARINT, RefusalReason.INVALID_TAG) {
+    LONG_TAG(RejectionReason.INVALID_VARINT, RejectionReason.INVALID_TAG) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             insert(message, random, WireMessage.raw(elevenBytes()));
             return true;
         }
     },
-    LONG_KNOWN_VARINT(RefusalReason.INVALID_VARINT) {
+    LONG_KNOWN_VARINT(RejectionReason.INVALID_VARINT) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             FieldDescriptor schema = absentSingular(message, random, WireMessage.VARINT);
@@ -101,7 +101,7 @@ enum WireFault {
             return true;
         }
     },
-    WRONG_WIRE_TYPE(RefusalReason.WRONG_WIRE_TYPE, RefusalReason.GROUP) {
+    WRONG_WIRE_TYPE(RejectionReason.WRONG_WIRE_TYPE, RejectionReason.GROUP) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             List<FieldDescriptor> known = message.descriptor().getFields();
@@ -123,7 +123,7 @@ enum WireFault {
             return true;
         }
     },
-    INVALID_UTF8(RefusalReason.INVALID_UTF8) {
+    INVALID_UTF8(RejectionReason.INVALID_UTF8) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             WireMessage.Field string = message.find(
@@ -157,7 +157,7 @@ enum WireFault {
             return true;
         }
     },
-    REPEATED_SINGULAR(RefusalReason.REPEATED_SINGULAR, RefusalReason.ONEOF_CONFLICT) {
+    REPEATED_SINGULAR(RejectionReason.REPEATED_SINGULAR, RejectionReason.ONEOF_CONFLICT) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             WireMessage.Field field = message.find(f -> f.schema != null && !f.schema.isRepeated(), random);
@@ -168,7 +168,7 @@ enum WireFault {
             return true;
         }
     },
-    ONEOF_CONFLICT(RefusalReason.ONEOF_CONFLICT) {
+    ONEOF_CONFLICT(RejectionReason.ONEOF_CONFLICT) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             WireMessage.Field field =
@@ -190,7 +190,7 @@ enum WireFault {
             return true;
         }
     },
-    UNKNOWN_GROUP(RefusalReason.GROUP) {
+    UNKNOWN_GROUP(RejectionReason.GROUP) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             byte[] content = new byte[2 * random.nextInt(3)];
@@ -203,7 +203,7 @@ enum WireFault {
             return true;
         }
     },
-    END_GROUP(RefusalReason.GROUP, RefusalReason.INVALID_TAG) {
+    END_GROUP(RejectionReason.GROUP, RejectionReason.INVALID_TAG) {
         @Override
         boolean putInto(WireMessage message, Random random) {
             insert(message, random, WireMessage.raw((byte) 0xAC, (byte) 6));
@@ -211,16 +211,16 @@ enum WireFault {
         }
     };
 
-    private final Set<RefusalReason> names;
+    private final Set<RejectionReason> names;
 
-    WireFault(RefusalReason name, RefusalReason... others) {
+    WireFault(RejectionReason name, RejectionReason... others) {
         names = EnumSet.of(name, others);
     }
 
     /** Puts the fault into one message; returns false, and leaves the message alone, where it has no place for it. */
     abstract boolean putInto(WireMessage message, Random random);
 
-    Set<RefusalReason> names() {
+    Set<RejectionReason> names() {
         return names;
     }
 

@@ -8,7 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.util.HashSet;
 import java.util.Optional;
@@ -30,7 +30,7 @@ final class WireRules {
     }
 
     /** Returns the first fault in the order of the bytes, or nothing if the bytes are valid. */
-    static Optional<RefusalReason> fault(byte[] bytes) {
+    static Optional<RejectionReason> fault(byte[] bytes) {
         try {
             new WireRules(bytes).message(MetricsData.getDescriptor(), bytes.length, 1);
             return Optional.empty();
@@ -41,7 +41,7 @@ final class WireRules {
 
     private void message(Descriptor descriptor, int end, int depth) throws Fault {
         if (depth > MAX_DEPTH) {
-            throw new Fault(RefusalReason.TOO_DEEP);
+            throw new Fault(RejectionReason.TOO_DEEP);
         }
         Set<Integer> singularSeen = new HashSet<>();
         Set<OneofDescriptor> oneofSeen = new HashSet<>();
@@ -49,15 +49,15 @@ final class WireRules {
             long longTag = varint(end);
             int tag = (int) longTag;
             if (longTag >>> 32 != 0) {
-                throw new Fault(RefusalReason.INVALID_TAG);
+                throw new Fault(RejectionReason.INVALID_TAG);
             }
             int number = tag >>> 3;
             int wireType = tag & 7;
             if (number == 0 || wireType > 5) {
-                throw new Fault(RefusalReason.INVALID_TAG);
+                throw new Fault(RejectionReason.INVALID_TAG);
             }
             if (wireType == WireMessage.START_GROUP || wireType == WireMessage.END_GROUP) {
-                throw new Fault(RefusalReason.GROUP);
+                throw new Fault(RejectionReason.GROUP);
             }
             FieldDescriptor field = descriptor.findFieldByNumber(number);
             if (field == null) {
@@ -66,13 +66,13 @@ final class WireRules {
             }
             boolean packed = field.isPackable() && wireType == WireMessage.LENGTH_DELIMITED;
             if (!packed && wireType != WireMessage.wireType(field)) {
-                throw new Fault(RefusalReason.WRONG_WIRE_TYPE);
+                throw new Fault(RejectionReason.WRONG_WIRE_TYPE);
             }
             if (!field.isRepeated() && !singularSeen.add(number)) {
-                throw new Fault(RefusalReason.REPEATED_SINGULAR);
+                throw new Fault(RejectionReason.REPEATED_SINGULAR);
             }
             if (field.getRealContainingOneof() != null && !oneofSeen.add(field.getRealContainingOneof())) {
-                throw new Fault(RefusalReason.ONEOF_CONFLICT);
+                throw new Fault(RejectionReason.ONEOF_CONFLICT);
             }
             if (packed) {
                 int packedEnd = length(end);
@@ -86,7 +86,7 @@ final class WireRules {
                 int start = position;
                 position = stringEnd;
                 if (!ByteString.copyFrom(bytes, start, stringEnd - start).isValidUtf8()) {
-                    throw new Fault(RefusalReason.INVALID_UTF8);
+                    throw new Fault(RejectionReason.INVALID_UTF8);
                 }
             } else {
                 skip(wireType, end);
@@ -106,14 +106,14 @@ final class WireRules {
     private int length(int end) throws Fault {
         long length = varint(end);
         if (length < 0 || length > end - position) {
-            throw new Fault(RefusalReason.TRUNCATED);
+            throw new Fault(RejectionReason.TRUNCATED);
         }
         return position + (int) length;
     }
 
     private void advance(int count, int end) throws Fault {
         if (end - position < count) {
-            throw new Fault(RefusalReason.TRUNCATED);
+            throw new Fault(RejectionReason.TRUNCATED);
         }
         position += count;
     }
@@ -131,13 +131,13 @@ final class WireRules {
                 return value;
             }
         }
-        throw new Fault(RefusalReason.INVALID_VARINT);
+        throw new Fault(RejectionReason.INVALID_VARINT);
     }
 
     private static final class Fault extends Exception {
-        private final transient RefusalReason reason;
+        private final transient RejectionReason reason;
 
-        Fault(RefusalReason reason) {
+        Fault(RejectionReason reason) {
             this.reason = reason;
         }
     }

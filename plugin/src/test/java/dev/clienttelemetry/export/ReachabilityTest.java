@@ -5,8 +5,8 @@
 package dev.clienttelemetry.export;
 
 import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REFUSED;
-import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REJECTED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REJECTS;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static dev.clienttelemetry.export.ExportResult.Outcome.STALE_CONNECTION;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,7 +66,7 @@ class ReachabilityTest {
         assertThat(log.lines()).hasSize(1);
 
         answerPush(RETRY, "javax.net.ssl.SSLHandshakeException", "TLS handshake failed; does the endpoint speak TLS?");
-        answerPush(ENDPOINT_REFUSES, "401", "HTTP 401");
+        answerPush(ENDPOINT_REJECTS, "401", "HTTP 401");
 
         assertThat(log.lines()).hasSize(3);
         assertThat(log.lines().get(1)).contains("does the endpoint speak TLS? Pushes are kept");
@@ -76,7 +76,7 @@ class ReachabilityTest {
     @Test
     void aRefusedContentShowsThatTheBackendIsReachable() {
         answerPush(RETRY, "503", "HTTP 503");
-        answerPush(CONTENT_REFUSED, "400", "HTTP 400: bad");
+        answerPush(CONTENT_REJECTED, "400", "HTTP 400: bad");
 
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);
     }
@@ -111,11 +111,11 @@ class ReachabilityTest {
     /** VictoriaMetrics without /opentelemetry in the path answers 400. */
     @Test
     void anEndpointThatRefusesTheOwnMetricsTooAndNeverAcceptedAnythingIsUnreachable() {
-        answerPush(CONTENT_REFUSED, "400", "HTTP 400: unsupported path requested");
+        answerPush(CONTENT_REJECTED, "400", "HTTP 400: unsupported path requested");
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);
 
-        answerOwnMetrics(CONTENT_REFUSED, "400", "HTTP 400: unsupported path requested");
-        answerPush(CONTENT_REFUSED, "400", "HTTP 400: unsupported path requested");
+        answerOwnMetrics(CONTENT_REJECTED, "400", "HTTP 400: unsupported path requested");
+        answerPush(CONTENT_REJECTED, "400", "HTTP 400: unsupported path requested");
 
         assertThat(reachability.state()).isEqualTo(State.UNREACHABLE);
         assertThat(log.lines("WARN"))
@@ -124,7 +124,7 @@ class ReachabilityTest {
                 .contains("unsupported path requested", "check its host, port and path", "are dropped");
 
         answerPush(ACCEPTED, "", "");
-        answerOwnMetrics(CONTENT_REFUSED, "400", "HTTP 400: unsupported path requested");
+        answerOwnMetrics(CONTENT_REJECTED, "400", "HTTP 400: unsupported path requested");
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);
     }
 }

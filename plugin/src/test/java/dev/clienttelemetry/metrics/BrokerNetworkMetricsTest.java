@@ -7,7 +7,7 @@ package dev.clienttelemetry.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.label.Redaction;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
 import java.util.Map;
@@ -110,7 +110,7 @@ class BrokerNetworkMetricsTest {
         connect("kgo", 0, 1);
         RequestMetrics pushes = new RequestMetrics("PushTelemetry");
         try (CapturedLog log = new CapturedLog()) {
-            metrics.refusals().increment(RefusalReason.TRUNCATED);
+            metrics.rejections().increment(RejectionReason.TRUNCATED);
             pushes.markErrorMeter(Errors.INVALID_RECORD, 1);
             assertThat(values("push.errors")).containsEntry("INVALID_RECORD", 1L);
             assertThat(log.lines("telemetry.max.bytes")).isEmpty();

@@ -7,7 +7,7 @@ package dev.clienttelemetry.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.yammer.metrics.core.Gauge;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import java.lang.management.ManagementFactory;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +35,7 @@ class JmxExpositionTest {
     void countersHaveTheNamesOfTheKip() throws Exception {
         metrics.exportTime().record(1_500_000);
         metrics.exportTime().record(7_000);
-        metrics.refusals().increment(RefusalReason.TRUNCATED);
+        metrics.rejections().increment(RejectionReason.TRUNCATED);
 
         assertThat(value("ClientMetricsPluginExportCount")).isEqualTo(2L);
         assertThat(value("ClientMetricsPluginExportTimeMs")).isEqualTo(1.507);

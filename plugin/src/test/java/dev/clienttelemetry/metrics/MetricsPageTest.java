@@ -6,7 +6,7 @@ package dev.clienttelemetry.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -60,7 +60,7 @@ class MetricsPageTest {
 
     static Stream<Arguments> theReasonsAreThoseOfTheCode() {
         return Stream.of(
-                Arguments.of("### Errors of exportMetrics", RefusalReason.values()),
+                Arguments.of("### Errors of exportMetrics", RejectionReason.values()),
                 Arguments.of("### Pushes dropped", PushDropReason.values()),
                 Arguments.of("### Points dropped", PointDropReason.values()),
                 Arguments.of("### Points left out of applications", ApplicationDropReason.values()),

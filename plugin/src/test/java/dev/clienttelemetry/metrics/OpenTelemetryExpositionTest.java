@@ -7,7 +7,7 @@ package dev.clienttelemetry.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.common.CompletableResultCode;
@@ -143,13 +143,13 @@ class OpenTelemetryExpositionTest {
 
     @Test
     void failuresCarryTheirErrorTypeAndSumsAreNotSentBesideTheirParts() {
-        metrics.refusals().increment(RefusalReason.INVALID_UTF8);
+        metrics.rejections().increment(RejectionReason.INVALID_UTF8);
         collect();
 
         assertThat(exporter.metric("client_telemetry.plugin.errors")
                         .getLongSumData()
                         .getPoints())
-                .hasSize(RefusalReason.values().length)
+                .hasSize(RejectionReason.values().length)
                 .allSatisfy(point -> assertThat(point.getAttributes().asMap()).hasSize(1));
         assertThat(exporter.value(
                         "client_telemetry.plugin.errors",

@@ -11,24 +11,24 @@ import java.util.stream.Collectors;
 
 /** What instruments show at this moment, without their parts by tag. Thread-safe. */
 public final class ShownValues implements Exposition {
-    private final Map<Key, Series> shown = new ConcurrentHashMap<>();
+    private final Map<Key, InstrumentSeries> shown = new ConcurrentHashMap<>();
 
     /** The exporter is empty if the instrument is of none. */
     private record Key(Instrument instrument, String exporter) {
-        static Key of(Series series) {
+        static Key of(InstrumentSeries series) {
             return new Key(series.instrument(), series.exporter() == null ? "" : series.exporter());
         }
     }
 
     @Override
-    public void register(Series series) {
+    public void register(InstrumentSeries series) {
         if (series.tag() == null) {
             shown.put(Key.of(series), series);
         }
     }
 
     @Override
-    public void unregister(Series series) {
+    public void unregister(InstrumentSeries series) {
         shown.remove(Key.of(series), series);
     }
 
@@ -44,7 +44,7 @@ public final class ShownValues implements Exposition {
 
     /** Returns an instrument's value of an exporter, or of none if that is null. */
     public long value(Instrument instrument, String exporter) {
-        Series series = shown.get(new Key(instrument, exporter == null ? "" : exporter));
+        InstrumentSeries series = shown.get(new Key(instrument, exporter == null ? "" : exporter));
         return series == null ? Instrument.NOT_KNOWN : series.value().getAsLong();
     }
 }

@@ -26,19 +26,19 @@ class TelemetryMetricsTest {
     private final Recording recording = new Recording();
 
     private static final class Recording implements Exposition {
-        private final List<Series> shown = new ArrayList<>();
+        private final List<InstrumentSeries> shown = new ArrayList<>();
 
         @Override
-        public void register(Series series) {
+        public void register(InstrumentSeries series) {
             shown.add(series);
         }
 
         @Override
-        public void unregister(Series series) {
+        public void unregister(InstrumentSeries series) {
             assertThat(shown.remove(series)).isTrue();
         }
 
-        List<Series> of(Instrument instrument) {
+        List<InstrumentSeries> of(Instrument instrument) {
             return shown.stream()
                     .filter(series -> series.instrument() == instrument)
                     .toList();
@@ -150,7 +150,7 @@ class TelemetryMetricsTest {
                     .allMatch(series -> (series.exporter() != null) == instrument.isOfExporter());
         }
         assertThat(recording.of(Instrument.PUSHES_DELIVERED))
-                .extracting(Series::exporter, series -> series.value().getAsLong())
+                .extracting(InstrumentSeries::exporter, series -> series.value().getAsLong())
                 .containsExactly(tuple("otlp", 0L), tuple("topic", 1L));
     }
 
@@ -220,7 +220,7 @@ class TelemetryMetricsTest {
         assertThat(recording.value(Instrument.REQUEST_ERRORS, "timeout")).isEqualTo(1);
         assertThat(recording.of(Instrument.DELIVERY_TIME)).hasSize(1);
         assertThat(recording.of(Instrument.REQUEST_TIME))
-                .extracting(Series::tag, series -> series.distribution().totalNanos())
+                .extracting(InstrumentSeries::tag, series -> series.distribution().totalNanos())
                 .containsExactly(tuple(null, 1_000_000L), tuple("503", 5_000_000L), tuple("timeout", 4_000_000L));
     }
 
@@ -232,7 +232,7 @@ class TelemetryMetricsTest {
 
         assertThat(recording.value(Instrument.POINTS_FAILED, "503")).isZero();
         assertThat(recording.of(Instrument.DELIVERY_TIME))
-                .extracting(Series::tag, series -> series.distribution().count())
+                .extracting(InstrumentSeries::tag, series -> series.distribution().count())
                 .containsExactly(tuple(null, 0L), tuple("503", 0L));
         exporter.pointsFailed().of("503").add(7);
         exporter.deliveryErrors().of("503").record(2_000_000);

@@ -7,7 +7,7 @@ package dev.clienttelemetry.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.metrics.Instrument;
@@ -144,7 +144,7 @@ class FirstPushTest {
     @Test
     void pushesThatWereRefusedOrDroppedAreNotLoggedToBeMissing() {
         FirstPush refused = new FirstPush(LOG, nanos::get, metrics);
-        metrics.refusals().increment(RefusalReason.TRUNCATED);
+        metrics.rejections().increment(RejectionReason.TRUNCATED);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(10));
         refused.check();
 

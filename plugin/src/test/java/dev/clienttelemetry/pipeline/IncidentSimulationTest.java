@@ -293,7 +293,7 @@ class IncidentSimulationTest {
                 if (batch.itemCount() == 1) {
                     rejected(batch.first(), request, rejection.get());
                 }
-                onResult.accept(ExportResult.of(ExportResult.Outcome.CONTENT_REFUSED, "400", rejection.get()));
+                onResult.accept(ExportResult.of(ExportResult.Outcome.CONTENT_REJECTED, "400", rejection.get()));
             }
 
             private void rejected(ExportItem item, ExportMetricsServiceRequest request, String reason) {

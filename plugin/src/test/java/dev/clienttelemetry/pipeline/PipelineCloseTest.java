@@ -33,7 +33,7 @@ class PipelineCloseTest {
     private final Backend healthy = new Backend("topic");
 
     @ParameterizedTest
-    @CsvSource({"TIMEOUT, timeout, 0", "RETRY, timeout, 0", "RETRY, 503, 5000", "ENDPOINT_REFUSES, 401, 5000"})
+    @CsvSource({"TIMEOUT, timeout, 0", "RETRY, timeout, 0", "RETRY, 503, 5000", "ENDPOINT_REJECTS, 401, 5000"})
     void nothingIsSentToABackendThatIsDown(Outcome outcome, String errorType, long failingMs) {
         failing.answered(outcome, errorType);
         clock.advanceMillis(failingMs);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
-import dev.clienttelemetry.core.otlp.RefusalReason;
+import dev.clienttelemetry.core.otlp.RejectionReason;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.io.IOException;
 import java.io.InputStream;
@@ -108,7 +108,8 @@ public class PushPayloadTest {
 
     @Test
     void aRawBlockOfSnappyThatClaimsGigabytesIsRefusedWithoutAllocatingThem() {
-        assertRefused(new byte[] {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1}, RefusalReason.INVALID_TAG);
+        assertRefused(
+                new byte[] {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1}, RejectionReason.INVALID_TAG);
     }
 
     @ParameterizedTest
@@ -149,9 +150,9 @@ public class PushPayloadTest {
         byte[] hugeResult =
                 concat(header, new byte[] {0, 0, 0, 6, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1});
 
-        assertRefused(hugeChunk, RefusalReason.UNDECOMPRESSABLE);
+        assertRefused(hugeChunk, RejectionReason.UNDECOMPRESSABLE);
         assertThat(Codec.recognise(hugeResult)).isEqualTo(Codec.SNAPPY);
-        assertRefused(hugeResult, RefusalReason.UNDECOMPRESSABLE);
+        assertRefused(hugeResult, RejectionReason.UNDECOMPRESSABLE);
     }
 
     @ParameterizedTest
@@ -162,8 +163,8 @@ public class PushPayloadTest {
         new Random(1).nextBytes(garbled);
         System.arraycopy(compressed, 0, garbled, 0, 8);
 
-        assertRefused(Arrays.copyOf(compressed, compressed.length / 2), RefusalReason.UNDECOMPRESSABLE);
-        assertRefused(garbled, RefusalReason.UNDECOMPRESSABLE);
+        assertRefused(Arrays.copyOf(compressed, compressed.length / 2), RejectionReason.UNDECOMPRESSABLE);
+        assertRefused(garbled, RejectionReason.UNDECOMPRESSABLE);
     }
 
     @ParameterizedTest
@@ -189,10 +190,10 @@ public class PushPayloadTest {
     void decompressedBytesAreChecked(Codec codec) throws Exception {
         byte[] compressed = compress(codec, Arrays.copyOf(PUSH, PUSH.length - 1));
 
-        assertRefused(compressed, RefusalReason.TRUNCATED);
+        assertRefused(compressed, RejectionReason.TRUNCATED);
     }
 
-    private void assertRefused(byte[] bytes, RefusalReason reason) {
+    private void assertRefused(byte[] bytes, RejectionReason reason) {
         assertThatThrownBy(() -> payloads.read(ByteBuffer.wrap(bytes)))
                 .asInstanceOf(InstanceOfAssertFactories.type(MalformedPushException.class))
                 .extracting(MalformedPushException::reason)

@@ -37,22 +37,22 @@ class HostTest {
 
     @Test
     void aConfigurationShowsTheHost() {
-        assertThat(Host.of(Map.of("process.roles", "broker"))).isEqualTo(Host.BROKER);
-        assertThat(Host.of(Map.of("process.roles", List.of("broker", "controller"))))
-                .isEqualTo(Host.BROKER);
-        assertThat(Host.of(Map.of("process.roles", "controller"))).isEqualTo(Host.CONTROLLER);
-        assertThat(Host.of(Map.of("zookeeper.connect", "zk:2181"))).isEqualTo(Host.ZOOKEEPER_BROKER);
-        assertThat(Host.of(Map.of("process.roles", " ", "zookeeper.connect", "zk:2181")))
-                .isEqualTo(Host.ZOOKEEPER_BROKER);
-        assertThat(Host.of(Map.of("process.roles", "broker", "zookeeper.connect", "zk:2181")))
+        assertThat(HostKind.of(Map.of("process.roles", "broker"))).isEqualTo(HostKind.BROKER);
+        assertThat(HostKind.of(Map.of("process.roles", List.of("broker", "controller"))))
+                .isEqualTo(HostKind.BROKER);
+        assertThat(HostKind.of(Map.of("process.roles", "controller"))).isEqualTo(HostKind.CONTROLLER);
+        assertThat(HostKind.of(Map.of("zookeeper.connect", "zk:2181"))).isEqualTo(HostKind.ZOOKEEPER_BROKER);
+        assertThat(HostKind.of(Map.of("process.roles", " ", "zookeeper.connect", "zk:2181")))
+                .isEqualTo(HostKind.ZOOKEEPER_BROKER);
+        assertThat(HostKind.of(Map.of("process.roles", "broker", "zookeeper.connect", "zk:2181")))
                 .as("a KRaft node during the migration from ZooKeeper")
-                .isEqualTo(Host.BROKER);
-        assertThat(Host.of(Map.of("client.id", "producer-1"))).isEqualTo(Host.CLIENT);
-        assertThat(Host.of(Map.of("client.id", "stray", "process.roles", "broker")))
-                .isEqualTo(Host.BROKER);
-        assertThat(Host.of(Map.of("otel.exporter.otlp.endpoint", "http://localhost:4317")))
+                .isEqualTo(HostKind.BROKER);
+        assertThat(HostKind.of(Map.of("client.id", "producer-1"))).isEqualTo(HostKind.CLIENT);
+        assertThat(HostKind.of(Map.of("client.id", "stray", "process.roles", "broker")))
+                .isEqualTo(HostKind.BROKER);
+        assertThat(HostKind.of(Map.of("otel.exporter.otlp.endpoint", "http://localhost:4317")))
                 .as("the gateway")
-                .isEqualTo(Host.BROKER);
+                .isEqualTo(HostKind.BROKER);
     }
 
     @ParameterizedTest
@@ -127,7 +127,7 @@ class HostTest {
         assertThat(log.lines())
                 .singleElement()
                 .asString()
-                .startsWith("ERROR Client telemetry is off")
+                .startsWith("ERROR Client telemetry is disabled")
                 .contains("java/util/logging/Handler");
     }
 

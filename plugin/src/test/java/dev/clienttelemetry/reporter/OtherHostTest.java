@@ -18,7 +18,7 @@ class OtherHostTest {
     private static final String JMX = "dev.clienttelemetry.metrics.JmxExposition";
     private static final String OPEN_TELEMETRY = "dev.clienttelemetry.metrics.OpenTelemetryExposition";
 
-    static final class Host {
+    static final class HostKind {
         public static void main(String[] args) {
             try (ClientTelemetryReceiverReporter reporter = new ClientTelemetryReceiverReporter()) {
                 reporter.configure(Map.of("otel.exporter.otlp.endpoint", "http://127.0.0.1:1"));
@@ -31,7 +31,7 @@ class OtherHostTest {
     void thePipelineRunsAndNothingThatNeedsABrokerIsLoaded(@TempDir Path directory) throws Exception {
         List<Path> classPath = JavaProcess.classPathWithout("kafka-server-common", "metrics-core");
 
-        String loaded = JavaProcess.run(directory, classPath, Host.class, "-verbose:class");
+        String loaded = JavaProcess.run(directory, classPath, HostKind.class, "-verbose:class");
 
         assertThat(loaded.lines().filter(line -> line.contains("dev.clienttelemetry.metrics.")))
                 .anyMatch(line -> line.contains(OPEN_TELEMETRY))

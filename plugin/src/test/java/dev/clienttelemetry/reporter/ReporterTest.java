@@ -160,7 +160,7 @@ class ReporterTest {
             assertThatThrownBy(() -> kafkas.exportMetrics(
                             CONTEXT, Push.of(Uuid.randomUuid(), Arrays.copyOf(PAYLOAD, PAYLOAD.length - 1))))
                     .isInstanceOf(InvalidRecordException.class)
-                    .hasMessageContaining("is refused: Malformed OTLP at byte ")
+                    .hasMessageContaining("is rejected: Malformed OTLP at byte ")
                     .satisfies(thrown -> {
                         assertThat(thrown.getStackTrace()).isEmpty();
                         assertThat(thrown.getCause()).isNull();

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.connection.ClientSettings;
 import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
-import dev.clienttelemetry.core.subscription.Refusals;
+import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
@@ -68,7 +68,7 @@ class AdminClusterSubscriptionsTest {
 
     @Test
     void aReasonIsShownOnceForAllSubscriptions() {
-        assertThat(Refusals.lines(new TreeMap<>(Map.of("a", "not allowed", "b", "not allowed", "c", "invalid"))))
+        assertThat(RejectedChanges.lines(new TreeMap<>(Map.of("a", "not allowed", "b", "not allowed", "c", "invalid"))))
                 .containsExactly("c: invalid", "a, b: not allowed");
     }
 

@@ -228,17 +228,17 @@ class SubscriptionSynchronizerTest {
     void connectsWhenAListenerAcceptsConnections() throws Exception {
         write("{name: a, metrics: [x]}");
         synchronizer.close();
-        Queue<String> refusals = new ConcurrentLinkedQueue<>(List.of("localhost:9092: connection refused"));
+        Queue<String> rejections = new ConcurrentLinkedQueue<>(List.of("localhost:9092: connection refused"));
         synchronizer = synchronizer(false, new SubscriptionSynchronizer.ClusterConnection() {
             @Override
             public ClusterSubscriptions open() {
-                assertThat(refusals).as("opened too early").isEmpty();
+                assertThat(rejections).as("opened too early").isEmpty();
                 return cluster;
             }
 
             @Override
             public String refusal() {
-                return refusals.poll();
+                return rejections.poll();
             }
         });
         synchronizer.start("1", metrics, () -> 0);

@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
-import dev.clienttelemetry.core.subscription.Refusals;
+import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class ApplyCommand implements Callable<Integer> {
             out.println(Json.indented(json));
         } else {
             report.print(out);
-            Refusals.lines(refused).forEach(line -> out.println("ERROR " + line));
+            RejectedChanges.lines(refused).forEach(line -> out.println("ERROR " + line));
             if (blocked) {
                 out.println("Nothing was changed: --strict treats warnings as errors");
             } else if (dryRun) {

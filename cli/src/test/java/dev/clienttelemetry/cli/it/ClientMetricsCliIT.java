@@ -175,14 +175,14 @@ class ClientMetricsCliIT {
             assertThat(failure(sasl, "default.api.timeout.ms=3000\nrequest.timeout.ms=3000"))
                     .contains("The security protocol is PLAINTEXT. Check that");
             assertThat(failure(sasl, guest.replace("guest-secret", "wrong")))
-                    .isEqualTo("Cannot log in at " + sasl
+                    .isEqualTo("Cannot authenticate to " + sasl
                             + ": Authentication failed: Invalid username or password. Check sasl.jaas.config in"
                             + " --command-config.\n");
             assertThat(failure(
                             sasl,
                             guest.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-256")
                                     .replace("plain.PlainLogin", "scram.ScramLogin")))
-                    .contains("Cannot log in at " + sasl + ": ", "SCRAM-SHA-256");
+                    .contains("Cannot authenticate to " + sasl + ": ", "SCRAM-SHA-256");
             assertThat(failure(sasl, guest)).contains("Access is denied", "DESCRIBE_CONFIGS", "ALTER_CONFIGS");
             Files.writeString(
                     dir.resolve("right"),

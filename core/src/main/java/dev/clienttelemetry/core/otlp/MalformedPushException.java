@@ -9,7 +9,7 @@ package dev.clienttelemetry.core.otlp;
  * has a bounded length and contains no client-supplied text.
  */
 public final class MalformedPushException extends Exception {
-    private final transient RefusalReason reason;
+    private final transient RejectionReason reason;
 
     /**
      * Creates the exception.
@@ -17,13 +17,13 @@ public final class MalformedPushException extends Exception {
      * @param reason the kind of fault
      * @param message the error and its position
      */
-    public MalformedPushException(RefusalReason reason, String message) {
+    public MalformedPushException(RejectionReason reason, String message) {
         super(message, null, false, false);
         this.reason = reason;
     }
 
     /** Returns the kind of fault, for the error metric. */
-    public RefusalReason reason() {
+    public RejectionReason reason() {
         return reason;
     }
 }

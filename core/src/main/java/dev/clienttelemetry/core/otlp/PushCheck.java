@@ -254,7 +254,7 @@ public final class PushCheck {
     private void utf8(int start, int end) throws MalformedPushException {
         int valid = Wire.validUtf8(bytes, start, end);
         if (valid < end) {
-            throw refusal(RefusalReason.INVALID_UTF8, valid, "a string that is not UTF-8");
+            throw rejection(RejectionReason.INVALID_UTF8, valid, "a string that is not UTF-8");
         }
     }
 
@@ -301,7 +301,8 @@ public final class PushCheck {
     private void contents(int field, int kind, int start, int end, int depth) throws MalformedPushException {
         if (kind == Schema.MESSAGE) {
             if (depth == MAX_DEPTH) {
-                throw refusal(RefusalReason.TOO_DEEP, start, "more than " + MAX_DEPTH + " levels of nested messages");
+                throw rejection(
+                        RejectionReason.TOO_DEEP, start, "more than " + MAX_DEPTH + " levels of nested messages");
             }
             message(Schema.child(field), start, end, depth + 1, 0);
         } else if (kind == Schema.STRING) {
@@ -323,20 +324,20 @@ public final class PushCheck {
         int number = tag >>> 3;
         int wire = tag & 7;
         if (number == 0) {
-            throw refusal(RefusalReason.INVALID_TAG, tagAt, "field number 0");
+            throw rejection(RejectionReason.INVALID_TAG, tagAt, "field number 0");
         }
         if (wire > Schema.WIRE_FIXED32) {
-            throw refusal(RefusalReason.INVALID_TAG, tagAt, "wire type " + wire + ", which does not exist");
+            throw rejection(RejectionReason.INVALID_TAG, tagAt, "wire type " + wire + ", which does not exist");
         }
         if (wire == Schema.WIRE_GROUP_START || wire == Schema.WIRE_GROUP_END) {
-            throw refusal(RefusalReason.GROUP, tagAt, "a group, which no OTLP message has");
+            throw rejection(RejectionReason.GROUP, tagAt, "a group, which no OTLP message has");
         }
         int kind = number < 16 ? Schema.kind(type + number) : Schema.UNKNOWN;
         boolean unpacked = (kind == Schema.REPEATED_FIXED64 && wire == Schema.WIRE_FIXED64)
                 || (kind == Schema.REPEATED_VARINT && wire == Schema.WIRE_VARINT);
         if (kind != Schema.UNKNOWN && !unpacked) {
-            throw refusal(
-                    RefusalReason.WRONG_WIRE_TYPE,
+            throw rejection(
+                    RejectionReason.WRONG_WIRE_TYPE,
                     tagAt,
                     "field " + number + " with wire type " + wire + " instead of " + Schema.wire(type + number));
         }
@@ -371,7 +372,7 @@ public final class PushCheck {
     private int longTag(int at, int end) throws MalformedPushException {
         long tag = longVarint(at, end);
         if (tag >>> 32 != 0) {
-            throw refusal(RefusalReason.INVALID_TAG, at, "a field number above 536870911");
+            throw rejection(RejectionReason.INVALID_TAG, at, "a field number above 536870911");
         }
         return (int) tag;
     }
@@ -402,21 +403,22 @@ public final class PushCheck {
                 return value;
             }
         }
-        throw refusal(RefusalReason.INVALID_VARINT, start, "a varint of more than 64 bits");
+        throw rejection(RejectionReason.INVALID_VARINT, start, "a varint of more than 64 bits");
     }
 
     private static MalformedPushException duplicate(int seen, int number, int at) {
         return (seen >>> number & 1) != 0
-                ? refusal(RefusalReason.REPEATED_SINGULAR, at, "field " + number + " a second time in its message")
-                : refusal(RefusalReason.ONEOF_CONFLICT, at, "field " + number + " after another member of its oneof");
+                ? rejection(RejectionReason.REPEATED_SINGULAR, at, "field " + number + " a second time in its message")
+                : rejection(
+                        RejectionReason.ONEOF_CONFLICT, at, "field " + number + " after another member of its oneof");
     }
 
     private static MalformedPushException truncated(int at) {
-        return refusal(RefusalReason.TRUNCATED, at, "a field that is longer than the rest of its message");
+        return rejection(RejectionReason.TRUNCATED, at, "a field that is longer than the rest of its message");
     }
 
     /** Creates the exception. Its text contains only field numbers and positions, and no client-supplied text. */
-    private static MalformedPushException refusal(RefusalReason reason, int at, String found) {
+    private static MalformedPushException rejection(RejectionReason reason, int at, String found) {
         return new MalformedPushException(reason, "Malformed OTLP at byte " + at + ": " + found);
     }
 }

@@ -93,15 +93,15 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
 
     @Override
     public Map<String, String> apply(List<SubscriptionChange> changes) throws ClusterException {
-        Map<String, String> refused = new TreeMap<>();
+        Map<String, String> rejected = new TreeMap<>();
         for (int from = 0; from < changes.size(); from += MAX_CHANGES_AT_ONCE) {
             int to = Math.min(from + MAX_CHANGES_AT_ONCE, changes.size());
-            applyAtOnce(changes.subList(from, to), refused);
+            applyAtOnce(changes.subList(from, to), rejected);
         }
-        return refused;
+        return rejected;
     }
 
-    private void applyAtOnce(List<SubscriptionChange> changes, Map<String, String> refused) throws ClusterException {
+    private void applyAtOnce(List<SubscriptionChange> changes, Map<String, String> rejected) throws ClusterException {
         Map<ConfigResource, Collection<AlterConfigOp>> operations = new LinkedHashMap<>();
         for (SubscriptionChange change : changes) {
             List<AlterConfigOp> ops = new ArrayList<>();
@@ -121,7 +121,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
                 if (e.getCause() instanceof RetriableException || e.getCause() instanceof InterruptedException) {
                     throw e;
                 }
-                refused.put(answer.getKey().name(), e.getMessage());
+                rejected.put(answer.getKey().name(), e.getMessage());
             }
         }
     }

@@ -55,11 +55,11 @@ public final class SubscriptionReview {
      * The librdkafka versions that fail if a subscription requests only metrics that they do not have, or several
      * prefixes.
      */
-    private static final List<String> LIBRDKAFKA_VERSIONS = harmedReleases(Software.LIBRDKAFKA)
+    private static final List<String> LIBRDKAFKA_VERSIONS = affectedReleases(Software.LIBRDKAFKA)
             .flatMap(release -> Stream.of(release.toString(), "1.0.0-librdkafka-" + release))
             .toList();
     /** The Java client versions, including vendor builds, that fail if they cannot load zstd. */
-    private static final List<String> ZSTD_VERSIONS = harmedReleases(Software.JAVA)
+    private static final List<String> ZSTD_VERSIONS = affectedReleases(Software.JAVA)
             .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
             .toList();
 
@@ -258,7 +258,7 @@ public final class SubscriptionReview {
      * Returns the releases that a subscription can break, considering the first four patch releases of each minor
      * version.
      */
-    private static Stream<Release> harmedReleases(String software) {
+    private static Stream<Release> affectedReleases(String software) {
         return HarmfulVersions.all().stream()
                 .filter(harm -> harm.software().equals(software) && harm.trigger() == Trigger.SUBSCRIPTION)
                 .flatMap(harm -> IntStream.range(0, 4 * (Release.of(harm.last()).minor() + 1))

@@ -65,11 +65,11 @@ class ConnectionFailureTest {
                                 + " check that too."),
                 Arguments.of(
                         new SaslAuthenticationException("Authentication failed: Invalid username or password"),
-                        "Cannot log in at b1: Authentication failed: Invalid username or password. Check"
+                        "Cannot authenticate to b1: Authentication failed: Invalid username or password. Check"
                                 + " my.sasl.jaas.config."),
                 Arguments.of(
                         new UnsupportedSaslMechanismException("SCRAM-SHA-256 is not enabled"),
-                        "Cannot log in at b1: SCRAM-SHA-256 is not enabled. Check my.sasl.mechanism."),
+                        "Cannot authenticate to b1: SCRAM-SHA-256 is not enabled. Check my.sasl.mechanism."),
                 Arguments.of(new TimeoutException("No node"), CANNOT_REACH + "No node"),
                 Arguments.of(new java.util.concurrent.TimeoutException("too late"), CANNOT_REACH + "too late"),
                 Arguments.of(new DisconnectException("gone"), CANNOT_REACH + "gone"),

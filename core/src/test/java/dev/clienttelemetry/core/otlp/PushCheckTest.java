@@ -121,19 +121,19 @@ class PushCheckTest {
         "ONEOF_CONFLICT, 0a08 1206 1204 2a00 3a00",
         "REPEATED_SINGULAR, 0a08 1206 1204 2a00 2a00",
     })
-    void refusesAndNamesTheFault(RefusalReason reason, String hex) {
+    void refusesAndNamesTheFault(RejectionReason reason, String hex) {
         assertRefused(bytes(hex), reason);
     }
 
     @Test
     void refusesTwoValuesOfAPointInEitherOrder() {
         byte[] two = {0x21, 1, 2, 3, 4, 5, 6, 7, 8, 0x31, 1, 2, 3, 4, 5, 6, 7, 8};
-        assertRefused(gaugePoint(two), RefusalReason.ONEOF_CONFLICT);
+        assertRefused(gaugePoint(two), RejectionReason.ONEOF_CONFLICT);
         two[0] = 0x31;
         two[9] = 0x21;
-        assertRefused(gaugePoint(two), RefusalReason.ONEOF_CONFLICT);
+        assertRefused(gaugePoint(two), RejectionReason.ONEOF_CONFLICT);
         two[9] = 0x31;
-        assertRefused(gaugePoint(two), RefusalReason.REPEATED_SINGULAR);
+        assertRefused(gaugePoint(two), RejectionReason.REPEATED_SINGULAR);
     }
 
     @Test
@@ -144,12 +144,12 @@ class PushCheckTest {
         assertAccepted(payload);
         // Buckets.bucket_counts (2) of an exponential histogram, varints.
         assertAccepted(within(10, bytes("4209 1203 01ff01 1005 1200")));
-        assertRefused(within(10, bytes("4204 1202 01ff")), RefusalReason.TRUNCATED);
-        assertRefused(within(9, bytes("3207 01000000000000")), RefusalReason.TRUNCATED);
-        assertRefused(within(9, bytes("3004")), RefusalReason.WRONG_WIRE_TYPE);
-        assertRefused(within(9, bytes("3501000000")), RefusalReason.WRONG_WIRE_TYPE);
-        assertRefused(within(10, bytes("4209 110100000000000000")), RefusalReason.WRONG_WIRE_TYPE);
-        assertRefused(within(10, bytes("4205 1501000000")), RefusalReason.WRONG_WIRE_TYPE);
+        assertRefused(within(10, bytes("4204 1202 01ff")), RejectionReason.TRUNCATED);
+        assertRefused(within(9, bytes("3207 01000000000000")), RejectionReason.TRUNCATED);
+        assertRefused(within(9, bytes("3004")), RejectionReason.WRONG_WIRE_TYPE);
+        assertRefused(within(9, bytes("3501000000")), RejectionReason.WRONG_WIRE_TYPE);
+        assertRefused(within(10, bytes("4209 110100000000000000")), RejectionReason.WRONG_WIRE_TYPE);
+        assertRefused(within(10, bytes("4205 1501000000")), RejectionReason.WRONG_WIRE_TYPE);
     }
 
     @Test
@@ -179,14 +179,14 @@ class PushCheckTest {
                 AnyValue.newBuilder()
                         .setKvlistValue(KeyValueList.getDefaultInstance())
                         .build())));
-        assertRefused(resourceAttribute(nestedArrays(14)), RefusalReason.TOO_DEEP);
+        assertRefused(resourceAttribute(nestedArrays(14)), RejectionReason.TOO_DEEP);
         assertRefused(
                 resourceAttribute(nestedArrays(
                         13,
                         AnyValue.newBuilder()
                                 .setKvlistValue(KeyValueList.newBuilder().addValues(KeyValue.getDefaultInstance()))
                                 .build())),
-                RefusalReason.TOO_DEEP);
+                RejectionReason.TOO_DEEP);
     }
 
     @Test
@@ -196,7 +196,7 @@ class PushCheckTest {
             byte[] array = field(1, value);
             value = field(5, array);
         }
-        assertRefused(resourceAttribute(value), RefusalReason.TOO_DEEP);
+        assertRefused(resourceAttribute(value), RejectionReason.TOO_DEEP);
     }
 
     @ParameterizedTest
@@ -209,7 +209,7 @@ class PushCheckTest {
     void refusesStringsThatTheOfficialParserRefuses(String hex) {
         byte[] payload = schemaUrl(bytes(hex));
         assertThat(officiallyParsed(payload)).isFalse();
-        assertRefused(payload, RefusalReason.INVALID_UTF8);
+        assertRefused(payload, RejectionReason.INVALID_UTF8);
     }
 
     @ParameterizedTest
@@ -251,12 +251,12 @@ class PushCheckTest {
         byte[] bad = field(1, bytes("0a00 0a00"));
         byte[] badAfterResource = field(1, bytes("0a00 1a01ff"));
         assertAccepted(concat(good, good));
-        assertRefused(concat(good, bad), RefusalReason.REPEATED_SINGULAR);
-        assertRefused(concat(good, badAfterResource), RefusalReason.INVALID_UTF8);
+        assertRefused(concat(good, bad), RejectionReason.REPEATED_SINGULAR);
+        assertRefused(concat(good, badAfterResource), RejectionReason.INVALID_UTF8);
         // A resource that is a prefix of the previous one, and the other way round.
         byte[] longer = field(1, field(1, bytes("1001")));
         byte[] cut = field(1, field(1, bytes("10")));
-        assertRefused(concat(longer, cut), RefusalReason.TRUNCATED);
+        assertRefused(concat(longer, cut), RejectionReason.TRUNCATED);
     }
 
     @Test
@@ -345,7 +345,7 @@ class PushCheckTest {
         assertThatCode(() -> PushCheck.check(payload, payload.length)).doesNotThrowAnyException();
     }
 
-    private static void assertRefused(byte[] payload, RefusalReason reason) {
+    private static void assertRefused(byte[] payload, RejectionReason reason) {
         MalformedPushException refused =
                 catchThrowableOfType(MalformedPushException.class, () -> PushCheck.check(payload, payload.length));
         assertThat(refused).as("refused").isNotNull();

@@ -182,7 +182,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
             GetTelemetrySubscriptionsRequestData request,
             Client client,
             FilterContext context) {
-        return answerIfServed(
+        return respondIfServed(
                 version,
                 request.clientInstanceId(),
                 NO_PAYLOAD,
@@ -199,7 +199,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         boolean tooLarge = payload.remaining() > gateway.settings().telemetryMaxBytes();
         // The request must not retain the payload during the authentication probe; see PendingPayloads.
         request.setMetrics(null);
-        return answerIfServed(
+        return respondIfServed(
                 version,
                 request.clientInstanceId(),
                 tooLarge ? NO_PAYLOAD : payload,
@@ -214,19 +214,19 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
      * otherwise.
      *
      * @param answer creates the response from the payload; called on a worker
-     * @param refusal creates an error response
+     * @param errorResponse creates an error response
      */
-    private CompletionStage<RequestFilterResult> answerIfServed(
+    private CompletionStage<RequestFilterResult> respondIfServed(
             short version,
             Uuid instanceId,
             ByteBuffer payload,
             Function<ByteBuffer, ApiMessage> answer,
-            Function<Errors, ApiMessage> refusal,
+            Function<Errors, ApiMessage> errorResponse,
             FilterContext context) {
         long start = System.nanoTime();
         if (!instances.admits(instanceId)) {
-            meters.instanceRefused();
-            return respond(refusal.apply(Errors.THROTTLING_QUOTA_EXCEEDED), context);
+            meters.instanceRejected();
+            return respond(errorResponse.apply(Errors.THROTTLING_QUOTA_EXCEEDED), context);
         }
         PendingPayloads.Pending pending = gateway.pendingPayloads().add(payload);
         CompletionStage<RequestFilterResult> result = eventLoop
@@ -238,11 +238,11 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
                     if (!served) {
                         next = notServed(context);
                     } else if (version != 0) {
-                        next = respond(refusal.apply(Errors.UNSUPPORTED_VERSION), context);
+                        next = respond(errorResponse.apply(Errors.UNSUPPORTED_VERSION), context);
                     } else if (kept.isEmpty()) {
-                        next = respond(refusal.apply(Errors.THROTTLING_QUOTA_EXCEEDED), context);
+                        next = respond(errorResponse.apply(Errors.THROTTLING_QUOTA_EXCEEDED), context);
                     } else {
-                        next = work(kept.get(), answer, refusal, context);
+                        next = work(kept.get(), answer, errorResponse, context);
                     }
                     meters.eventLoopTime(System.nanoTime() - back);
                     return next;
@@ -254,10 +254,10 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
     private CompletionStage<RequestFilterResult> work(
             ByteBuffer payload,
             Function<ByteBuffer, ApiMessage> answer,
-            Function<Errors, ApiMessage> refusal,
+            Function<Errors, ApiMessage> errorResponse,
             FilterContext context) {
         // Throttled clients retry after a push interval. After any other error they stop or retry at once.
-        Supplier<ApiMessage> throttled = () -> refusal.apply(Errors.THROTTLING_QUOTA_EXCEEDED);
+        Supplier<ApiMessage> throttled = () -> errorResponse.apply(Errors.THROTTLING_QUOTA_EXCEEDED);
         Optional<CompletionStage<ApiMessage>> working =
                 gateway.workers().submit(lane, payload.remaining(), () -> answer.apply(payload), throttled);
         if (working.isEmpty()) {

@@ -39,7 +39,7 @@ final class GatewayMeters implements AutoCloseable {
     private final Timer eventLoopTime;
     private final Counter violations;
     private final Counter notServed;
-    private final Counter instancesRefused;
+    private final Counter instancesRejected;
 
     /** Registers all metrics of a gateway, or none if that fails. */
     GatewayMeters(MeterRegistry registry, Gateway gateway) {
@@ -58,14 +58,14 @@ final class GatewayMeters implements AutoCloseable {
             this.notServed =
                     counter("not_served.connections", "Connections closed because the upstream broker did not confirm"
                             + " that they are authenticated");
-            this.instancesRefused =
+            this.instancesRejected =
                     counter("refused.instances", "Telemetry requests throttled because their connection had too many"
                             + " client instances");
             registerWorkers(gateway.workers());
             TelemetryRequestMetrics metrics = gateway.metrics();
-            registerRefusedPushes("unsupported_compression", metrics.unsupportedCompressions());
-            registerRefusedPushes("too_large", metrics.tooLarge());
-            registerRefusedPushes("undecompressable", metrics.undecompressable());
+            registerRejectedPushes("unsupported_compression", metrics.unsupportedCompressions());
+            registerRejectedPushes("too_large", metrics.tooLarge());
+            registerRejectedPushes("undecompressable", metrics.undecompressable());
             readings(gateway).forEach(pluginMetrics::provide);
             pluginMetrics.show(exposition);
         } catch (RuntimeException | Error e) {
@@ -92,7 +92,7 @@ final class GatewayMeters implements AutoCloseable {
         gauge("waiting.requests", null, workers::waitingRequests, "Telemetry requests that are queued or in progress");
         total("late.answers", workers, Workers::late, "Telemetry requests throttled because they took too long to"
                 + " process");
-        total("refused.requests", workers, Workers::refused, "Telemetry requests throttled because too many were queued");
+        total("refused.requests", workers, Workers::rejected, "Telemetry requests throttled because the queue was full");
     }
 
     private void gauge(String name, @Nullable String unit, Supplier<Number> value, String description) {
@@ -110,7 +110,7 @@ final class GatewayMeters implements AutoCloseable {
                 .register(registry));
     }
 
-    private void registerRefusedPushes(String reason, dev.clienttelemetry.metrics.Counter pushes) {
+    private void registerRejectedPushes(String reason, dev.clienttelemetry.metrics.Counter pushes) {
         total(
                 "refused.pushes",
                 pushes,
@@ -144,8 +144,8 @@ final class GatewayMeters implements AutoCloseable {
         notServed.increment();
     }
 
-    void instanceRefused() {
-        instancesRefused.increment();
+    void instanceRejected() {
+        instancesRejected.increment();
     }
 
     @Override

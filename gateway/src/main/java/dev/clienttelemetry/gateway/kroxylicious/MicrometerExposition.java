@@ -9,7 +9,7 @@ import dev.clienttelemetry.metrics.Distribution;
 import dev.clienttelemetry.metrics.Exposition;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.InstrumentKind;
-import dev.clienttelemetry.metrics.Series;
+import dev.clienttelemetry.metrics.InstrumentSeries;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Gauge;
@@ -42,7 +42,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     private final String gateway;
     // This map keeps the sources alive, because Micrometer holds only weak references to them.
     @GuardedBy("this")
-    private final Map<Series, Meter> meters = new HashMap<>();
+    private final Map<InstrumentSeries, Meter> meters = new HashMap<>();
 
     MicrometerExposition(MeterRegistry registry, String gateway) {
         this.registry = registry;
@@ -50,7 +50,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void register(Series series) {
+    public synchronized void register(InstrumentSeries series) {
         if (series.sum() || series.instrument().otelName() == null) {
             // Skip sums, which Prometheus can compute from their parts, and instruments without a name, which are part
             // of another instrument.
@@ -60,14 +60,14 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
     }
 
     @Override
-    public synchronized void unregister(Series series) {
+    public synchronized void unregister(InstrumentSeries series) {
         Meter meter = meters.remove(series);
         if (meter != null) {
             registry.remove(meter);
         }
     }
 
-    private Meter meter(Series series) {
+    private Meter meter(InstrumentSeries series) {
         Instrument instrument = series.instrument();
         String name = instrument.otelName();
         Distribution distribution = series.distribution();
@@ -109,7 +109,7 @@ final class MicrometerExposition implements Exposition, AutoCloseable {
         return reading == Instrument.NOT_KNOWN ? Double.NaN : reading;
     }
 
-    private Tags tags(Series series) {
+    private Tags tags(InstrumentSeries series) {
         Tags tags = Tags.of(Tag.of(GATEWAY_TAG, gateway));
         Instrument instrument = series.instrument();
         if (series.exporter() != null) {

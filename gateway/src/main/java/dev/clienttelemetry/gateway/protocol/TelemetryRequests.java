@@ -82,7 +82,7 @@ public final class TelemetryRequests {
     public GetTelemetrySubscriptionsResponseData subscribe(
             GetTelemetrySubscriptionsRequestData request, Uuid headerId, Client client) {
         if (contradict(headerId, request.clientInstanceId())) {
-            return refused(Errors.INVALID_REQUEST);
+            return rejected(Errors.INVALID_REQUEST);
         }
         long nowMs = clockMs.getAsLong();
         Uuid id = request.clientInstanceId();
@@ -94,10 +94,10 @@ public final class TelemetryRequests {
         }
         InstanceState instance = instances.seen(id, client, nowMs);
         if (instance.terminated()) {
-            return refused(Errors.INVALID_REQUEST);
+            return rejected(Errors.INVALID_REQUEST);
         }
         if (!instance.admitsSubscribing(nowMs)) {
-            return refused(Errors.THROTTLING_QUOTA_EXCEEDED);
+            return rejected(Errors.THROTTLING_QUOTA_EXCEEDED);
         }
         instance.lastError(Errors.NONE);
         CompiledSubscription subscription = instance.subscription();
@@ -220,7 +220,7 @@ public final class TelemetryRequests {
         return instances.activeCount(clockMs.getAsLong());
     }
 
-    private static GetTelemetrySubscriptionsResponseData refused(Errors error) {
+    private static GetTelemetrySubscriptionsResponseData rejected(Errors error) {
         return new GetTelemetrySubscriptionsResponseData().setErrorCode(error.code());
     }
 

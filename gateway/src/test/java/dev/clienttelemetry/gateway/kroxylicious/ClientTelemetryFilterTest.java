@@ -170,10 +170,10 @@ class ClientTelemetryFilterTest {
 
             CompletableFuture<RequestFilterResult> pending =
                     host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push);
-            PushTelemetryResponseData refused = (PushTelemetryResponseData)
+            PushTelemetryResponseData rejected = (PushTelemetryResponseData)
                     answer(host.request(host.connection(), FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push));
 
-            assertThat(refused.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
+            assertThat(rejected.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
             assertThat(count(host, "client_telemetry.gateway.refused.requests")).isEqualTo(1);
             assertThat(gauge(host, "client_telemetry.gateway.waiting.requests")).isEqualTo(2);
             assertThat(gauge(host, "client_telemetry.gateway.waiting"))
@@ -289,15 +289,15 @@ class ClientTelemetryFilterTest {
 
             CompletableFuture<RequestFilterResult> pending =
                     host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push);
-            PushTelemetryResponseData refused = (PushTelemetryResponseData)
+            PushTelemetryResponseData rejected = (PushTelemetryResponseData)
                     answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push));
 
-            assertThat(refused.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
+            assertThat(rejected.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
             held.countDown();
             assertThat(((PushTelemetryResponseData) answer(pending)).errorCode())
                     .isZero();
             assertThat(host.pushes()).isEqualTo(1);
-            assertThat(host.gateway.workers().refused()).isEqualTo(1);
+            assertThat(host.gateway.workers().rejected()).isEqualTo(1);
         }
     }
 
@@ -460,14 +460,15 @@ class ClientTelemetryFilterTest {
             }
             host.upstream = new CompletableFuture<>();
 
-            GetTelemetrySubscriptionsResponseData refused = (GetTelemetrySubscriptionsResponseData) answer(host.request(
+            GetTelemetrySubscriptionsResponseData rejected =
+                    (GetTelemetrySubscriptionsResponseData) answer(host.request(
                     FilterHost.header(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0),
                     new GetTelemetrySubscriptionsRequestData()));
             PushTelemetryResponseData unknown = (PushTelemetryResponseData) answer(host.request(
                     FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0),
                     new PushTelemetryRequestData().setClientInstanceId(Uuid.randomUuid())));
 
-            assertThat(refused.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
+            assertThat(rejected.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
             assertThat(unknown.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
             assertThat(host.registry
                             .get("client_telemetry.gateway.refused.instances")
@@ -635,9 +636,9 @@ class ClientTelemetryFilterTest {
             // An id that is not known here.
             PushTelemetryRequestData unknown = push.duplicate().setClientInstanceId(Uuid.randomUuid());
             answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), unknown));
-            PushTelemetryRequestData refused = subscribed(host).setMetrics(ByteBuffer.wrap(new byte[] {1, 2, 3}));
+            PushTelemetryRequestData rejected = subscribed(host).setMetrics(ByteBuffer.wrap(new byte[] {1, 2, 3}));
             assertThat(((PushTelemetryResponseData)
-                                    answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), refused)))
+                                    answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), rejected)))
                             .errorCode())
                     .isEqualTo(Errors.INVALID_RECORD.code());
 

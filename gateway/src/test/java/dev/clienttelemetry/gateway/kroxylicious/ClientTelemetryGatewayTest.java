@@ -108,15 +108,15 @@ class ClientTelemetryGatewayTest {
 
     /** As a registry is that finds fault with a meter, for example one of other tags than an earlier one of its name. */
     private static final class RefusingRegistry extends SimpleMeterRegistry {
-        private final String refused;
+        private final String rejected;
 
-        RefusingRegistry(String refused) {
-            this.refused = refused;
+        RefusingRegistry(String rejected) {
+            this.rejected = rejected;
         }
 
         private void check(Meter.Id id) {
-            if (id.getName().equals(refused)) {
-                throw new IllegalArgumentException("no " + refused);
+            if (id.getName().equals(rejected)) {
+                throw new IllegalArgumentException("no " + rejected);
             }
         }
 

@@ -85,7 +85,7 @@ class DecompressionCost {
             try {
                 byte[] output = compression.decompress(input, BYTES);
                 length = output == null ? -1 : output.length;
-            } catch (IOException refused) {
+            } catch (IOException rejected) {
                 length = -1;
             }
             least = Math.min(least, threads.getCurrentThreadCpuTime() - start);

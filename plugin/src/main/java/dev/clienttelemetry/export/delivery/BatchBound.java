@@ -42,7 +42,7 @@ final class BatchBound {
      * @param size the request's size in bytes
      * @return whether the limit was lowered
      */
-    boolean refused(long size, long now) {
+    boolean rejected(long size, long now) {
         if (size > bytes(now) && bytes < configured) {
             return false;
         }

@@ -70,12 +70,12 @@ public final class DeliveryLoop {
 
     /** One request. Only its first result counts, because a second one would complete the batch twice. */
     private final class Attempt implements Consumer<ExportResult> {
-        private final Delivery delivery;
+        private final BatchDelivery delivery;
         private final long startNanos;
         private final long oldestCreatedNanos;
         private final AtomicReference<@Nullable ExportResult> result = new AtomicReference<>();
 
-        Attempt(Delivery delivery, long startNanos) {
+        Attempt(BatchDelivery delivery, long startNanos) {
             this.delivery = delivery;
             this.startNanos = startNanos;
             this.oldestCreatedNanos = delivery.batch.oldestCreatedNanos();
@@ -170,8 +170,8 @@ public final class DeliveryLoop {
                     if (isFinished()) {
                         return;
                     }
-                    Pause pause = pause();
-                    queue.await(pause.readyBytes(), pause.nanos());
+                    Wait nextWait = nextWait();
+                    queue.await(nextWait.readyBytes(), nextWait.nanos());
                 } catch (RuntimeException | Error unexpected) {
                     limitedLog.error("Unexpected error while sending; the sender continues", unexpected);
                     queue.await(SendQueue.NEVER, TICK_NANOS);
@@ -211,7 +211,7 @@ public final class DeliveryLoop {
             policy.retryAllNow(now);
         }
         while (!isSaturated() && policy.throttledUntilNanos() - now <= 0 && !isFinished()) {
-            Delivery next = nextDelivery(now);
+            BatchDelivery next = nextDelivery(now);
             if (next == null) {
                 break;
             }
@@ -231,15 +231,15 @@ public final class DeliveryLoop {
                         && queue.inFlightBytes() >= queue.buffer().inFlightMaxBytes());
     }
 
-    private @Nullable Delivery nextDelivery(long now) {
-        Delivery next = now - lastNewBatchNanos >= NEW_BATCH_NANOS ? newDelivery(now) : null;
+    private @Nullable BatchDelivery nextDelivery(long now) {
+        BatchDelivery next = now - lastNewBatchNanos >= NEW_BATCH_NANOS ? newDelivery(now) : null;
         if (next == null) {
             next = policy.pollDue(now);
         }
         return next == null && policy.allowsNewBatches() ? newDelivery(now) : next;
     }
 
-    private @Nullable Delivery newDelivery(long now) {
+    private @Nullable BatchDelivery newDelivery(long now) {
         long memoryBytes = queue.buffer().inFlightMaxBytes() / settings.requestsInFlightMax();
         BatchLimit limit = new BatchLimit(batchMaxItems, bound.bytes(now), memoryBytes);
         Batch batch = new Batch();
@@ -248,7 +248,7 @@ public final class DeliveryLoop {
             return null;
         }
         lastNewBatchNanos = now;
-        return new Delivery(batch);
+        return new BatchDelivery(batch);
     }
 
     /**
@@ -259,7 +259,7 @@ public final class DeliveryLoop {
         return flushRequested ? 0 : TimeUnit.MILLISECONDS.toNanos(settings.batchLingerMs()) * (1 + inFlight.size());
     }
 
-    private void send(Delivery delivery, long now) {
+    private void send(BatchDelivery delivery, long now) {
         currentBatch = delivery.batch;
         Attempt attempt = new Attempt(delivery, now);
         policy.begin(delivery, now);
@@ -277,24 +277,24 @@ public final class DeliveryLoop {
     }
 
     /** The arguments of {@link SendQueue#await}. */
-    record Pause(long readyBytes, long nanos) {}
+    record Wait(long readyBytes, long nanos) {}
 
     /** Returns what the thread waits for after a step. */
-    Pause pause() {
+    Wait nextWait() {
         long now = nanoClock.getAsLong();
         long wait = closing ? Math.min(TICK_NANOS, Math.max(0, deadlineNanos - now)) : TICK_NANOS;
         if (isSaturated()) {
-            return new Pause(SendQueue.NEVER, wait);
+            return new Wait(SendQueue.NEVER, wait);
         }
         if (policy.throttledUntilNanos() - now > 0) {
-            return new Pause(SendQueue.NEVER, Math.min(wait, policy.throttledUntilNanos() - now));
+            return new Wait(SendQueue.NEVER, Math.min(wait, policy.throttledUntilNanos() - now));
         }
         wait = Math.min(wait, policy.untilDue(now));
         if (!policy.allowsNewBatches()) {
-            return new Pause(SendQueue.NEVER, wait);
+            return new Wait(SendQueue.NEVER, wait);
         }
         long due = queue.untilDue(lingerNanos(), now);
-        return new Pause(due == Long.MAX_VALUE ? 0 : bound.bytes(now), Math.min(wait, due));
+        return new Wait(due == Long.MAX_VALUE ? 0 : bound.bytes(now), Math.min(wait, due));
     }
 
     private void applyResults(long now) {

@@ -42,7 +42,7 @@ final class ResultPolicy {
     private static final RetryPolicy BACK_OFF = RetryPolicy.getDefault();
 
     private static final double JITTER = 0.2;
-    private static final Comparator<Delivery> BY_DUE_TIME = (a, b) -> Long.signum(a.dueNanos - b.dueNanos);
+    private static final Comparator<BatchDelivery> BY_DUE_TIME = (a, b) -> Long.signum(a.dueNanos - b.dueNanos);
 
     private final DeliverySettings settings;
     private final Exporter exporter;
@@ -56,13 +56,13 @@ final class ResultPolicy {
      * The pending retries, sorted by due time. The list stays short, because few new batches are started while it is
      * long.
      */
-    private final List<Delivery> retries = new ArrayList<>();
+    private final List<BatchDelivery> retries = new ArrayList<>();
 
     /**
      * Single items that time out while other requests succeed. They are kept apart so that they do not delay new
      * batches.
      */
-    private final Queue<Delivery> postponed = new PriorityQueue<>(BY_DUE_TIME);
+    private final Queue<BatchDelivery> postponed = new PriorityQueue<>(BY_DUE_TIME);
 
     private long accepted;
     private long throttledUntilNanos;
@@ -97,9 +97,9 @@ final class ResultPolicy {
 
     /** Removes the delivery that has been due longest. */
     @Nullable
-    Delivery pollDue(long now) {
+    BatchDelivery pollDue(long now) {
         while (untilDue(now) == 0) {
-            Delivery due =
+            BatchDelivery due =
                     !retries.isEmpty() && retries.get(0).dueNanos - now <= 0 ? retries.remove(0) : postponed.remove();
             if (queue.unpark(due.batch)) {
                 return due;
@@ -120,7 +120,7 @@ final class ResultPolicy {
         postponed.forEach(delivery -> delivery.dueNanos = now);
     }
 
-    void begin(Delivery delivery, long now) {
+    void begin(BatchDelivery delivery, long now) {
         delivery.acceptedAtStart = accepted;
         queue.begin(delivery.batch, now);
     }
@@ -131,17 +131,17 @@ final class ResultPolicy {
      *
      * @param inFlight how many other requests are in flight
      */
-    void apply(Delivery delivery, ExportResult result, int inFlight, long now) {
+    void apply(BatchDelivery delivery, ExportResult result, int inFlight, long now) {
         Batch batch = delivery.batch;
         delivery.reconnected = result.outcome() == Outcome.STALE_CONNECTION && !delivery.reconnected;
         switch (result.outcome()) {
             case ACCEPTED -> accepted(batch, result, now);
             case RETRY, STALE_CONNECTION -> retry(delivery, result, now);
             case TIMEOUT, OVER_LIMIT -> timedOut(delivery, result, inFlight, now);
-            case CONTENT_REFUSED -> refused(batch, result, now);
+            case CONTENT_REJECTED -> rejected(batch, result, now);
             case TOO_LARGE -> tooLarge(batch, result, now);
             case RECORD_TOO_LARGE -> dropTooLarge(batch, PushDropReason.RECORD_TOO_LARGE, result.detail(), now);
-            case ENDPOINT_REFUSES -> {
+            case ENDPOINT_REJECTS -> {
                 queue.done(batch, PushDropReason.REFUSED_BY_BACKEND, now);
                 log.warn(
                         "endpoint",
@@ -176,7 +176,7 @@ final class ResultPolicy {
         }
     }
 
-    private void retry(Delivery delivery, ExportResult result, long now) {
+    private void retry(BatchDelivery delivery, ExportResult result, long now) {
         if (delivery.reconnected) {
             retryAt(delivery, now);
             return;
@@ -215,7 +215,7 @@ final class ResultPolicy {
      * accepted in the meantime, the endpoint may be down, so splitting stops at as many parts as there may be
      * concurrent requests. A backend that reports exceeding an unknown limit is treated in the same way.
      */
-    private void timedOut(Delivery delivery, ExportResult result, int inFlight, long now) {
+    private void timedOut(BatchDelivery delivery, ExportResult result, int inFlight, long now) {
         Batch batch = delivery.batch;
         boolean again = delivery.timedOut;
         boolean othersAccepted = again && accepted > delivery.acceptedAtTimeout;
@@ -246,7 +246,7 @@ final class ResultPolicy {
         }
     }
 
-    private void refused(Batch batch, ExportResult result, long now) {
+    private void rejected(Batch batch, ExportResult result, long now) {
         if (batch.itemCount() > 1) {
             narrowDown(batch, false, now);
             return;
@@ -281,7 +281,7 @@ final class ResultPolicy {
         } else {
             queue.requeue(batch, now);
         }
-        if (bound.refused(size, now)) {
+        if (bound.rejected(size, now)) {
             log.warn(
                     "too large",
                     () -> "The backend rejected a request of " + size + " bytes as too large: " + result.detail()
@@ -300,7 +300,7 @@ final class ResultPolicy {
 
     private void split(Batch batch, boolean timedOut, int attempts, long dueNanos) {
         for (Batch half : batch.halves()) {
-            Delivery delivery = new Delivery(half);
+            BatchDelivery delivery = new BatchDelivery(half);
             delivery.attempts = attempts;
             // The halves inherit the timeout, but a half with a single source gets two attempts of its own.
             delivery.timedOut = timedOut && half.sources() > 1;
@@ -309,7 +309,7 @@ final class ResultPolicy {
         }
     }
 
-    private void retryAt(Delivery delivery, long dueNanos) {
+    private void retryAt(BatchDelivery delivery, long dueNanos) {
         delivery.dueNanos = dueNanos;
         queue.park(delivery.batch);
         retries.add(delivery);

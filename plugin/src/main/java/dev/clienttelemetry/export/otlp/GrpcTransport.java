@@ -88,7 +88,7 @@ final class GrpcTransport extends OtlpTransport {
             return isGrpc(response)
                     ? ExportResult.of(ExportResult.Outcome.RETRY, "UNKNOWN", "the response has no grpc-status")
                     : ExportResult.of(
-                            ExportResult.Outcome.ENDPOINT_REFUSES,
+                            ExportResult.Outcome.ENDPOINT_REJECTS,
                             "UNKNOWN",
                             "the endpoint answered in " + response.protocol() + " with content type "
                                     + Quoted.line(response.header("content-type")) + ", not in gRPC. If it speaks "
@@ -110,10 +110,10 @@ final class GrpcTransport extends OtlpTransport {
 
     private ExportResult notGrpc(Response response) {
         ExportResult answer = OtlpResponses.http(response.code(), response.header("retry-after"), "", clock.instant());
-        if (answer.outcome() == ExportResult.Outcome.CONTENT_REFUSED) {
+        if (answer.outcome() == ExportResult.Outcome.CONTENT_REJECTED) {
             // An endpoint that speaks gRPC would have responded with a gRPC status.
             return answer.withOutcome(
-                    ExportResult.Outcome.ENDPOINT_REFUSES,
+                    ExportResult.Outcome.ENDPOINT_REJECTS,
                     "; does the endpoint speak " + OtlpProtocol.GRPC.description() + "?");
         }
         return answer;

@@ -72,7 +72,7 @@ final class HttpTransport extends OtlpTransport {
         if (response.isRedirect()) {
             HttpUrl target = settings().url().resolve(response.header("location", ""));
             return ExportResult.of(
-                    ExportResult.Outcome.ENDPOINT_REFUSES,
+                    ExportResult.Outcome.ENDPOINT_REJECTS,
                     Integer.toString(response.code()),
                     "HTTP " + response.code() + ": redirected to "
                             + (target == null ? "an invalid URL" : Quoted.line(OtlpSettings.shown(target)))
@@ -102,7 +102,7 @@ final class HttpTransport extends OtlpTransport {
             return PartialSuccess.parse(body).answer();
         }
         return ExportResult.of(
-                ExportResult.Outcome.ENDPOINT_REFUSES,
+                ExportResult.Outcome.ENDPOINT_REJECTS,
                 ExportResult.INVALID_RESPONSE,
                 "HTTP " + response.code() + " with " + (lower.isEmpty() ? "no content type" : Quoted.line(type))
                         + " and a body that is not an OTLP response" + OtlpResponses.CHECK_ADDRESS);

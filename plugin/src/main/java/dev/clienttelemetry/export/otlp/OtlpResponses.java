@@ -92,14 +92,14 @@ final class OtlpResponses {
                 outcome = ExportResult.Outcome.TIMEOUT;
                 retryAfterNanos = retryAfterNanos(retryAfter, now);
             }
-            case 400, 422 -> outcome = ExportResult.Outcome.CONTENT_REFUSED;
+            case 400, 422 -> outcome = ExportResult.Outcome.CONTENT_REJECTED;
             case 413 -> outcome = ExportResult.Outcome.TOO_LARGE;
             case 401, 403, 407 -> {
-                outcome = ExportResult.Outcome.ENDPOINT_REFUSES;
+                outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = CHECK_CREDENTIALS;
             }
             default -> {
-                outcome = ExportResult.Outcome.ENDPOINT_REFUSES;
+                outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = status < 500 ? CHECK_ADDRESS : CHECK_BACKEND;
             }
         }
@@ -140,17 +140,17 @@ final class OtlpResponses {
                     outcome = ExportResult.Outcome.OVER_LIMIT;
                 }
             }
-            case INVALID_ARGUMENT -> outcome = ExportResult.Outcome.CONTENT_REFUSED;
+            case INVALID_ARGUMENT -> outcome = ExportResult.Outcome.CONTENT_REJECTED;
             case PERMISSION_DENIED, UNAUTHENTICATED -> {
-                outcome = ExportResult.Outcome.ENDPOINT_REFUSES;
+                outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = CHECK_CREDENTIALS;
             }
             case NOT_FOUND, UNIMPLEMENTED -> {
-                outcome = ExportResult.Outcome.ENDPOINT_REFUSES;
+                outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = CHECK_ADDRESS;
             }
             default -> {
-                outcome = ExportResult.Outcome.ENDPOINT_REFUSES;
+                outcome = ExportResult.Outcome.ENDPOINT_REJECTS;
                 remedy = CHECK_BACKEND;
             }
         }

@@ -51,7 +51,7 @@ public final class Intake {
     @GuardedBy("lock")
     private final Shares waitingBytes = new Shares();
 
-    private volatile @Nullable Owner lastLoser;
+    private volatile @Nullable Owner lastEvictedOwner;
     private volatile boolean closed;
 
     /** Creates an intake with one backlog for each worker. */
@@ -127,7 +127,7 @@ public final class Intake {
             waitingBytes.add(owner, cost);
             Owner largest = waitingBytes.largest();
             waitingBytes.add(owner, -cost);
-            lastLoser = largest;
+            lastEvictedOwner = largest;
             for (int worker = 0; worker < workers && evicted == null && !largest.equals(owner); worker++) {
                 evicted = stopWaiting(backlogs.get(worker).removeNewest(largest));
             }
@@ -144,8 +144,8 @@ public final class Intake {
     }
 
     /** Returns the owner whose push was most recently dropped because the intake was full. */
-    public @Nullable Owner lastLoser() {
-        return lastLoser;
+    public @Nullable Owner lastEvictedOwner() {
+        return lastEvictedOwner;
     }
 
     /**

@@ -120,7 +120,7 @@ final class PendingItems {
      * push.
      */
     Entry nextToEvict() {
-        return Objects.requireNonNull(byOwner.get(shares.victim().owner())).first();
+        return Objects.requireNonNull(byOwner.get(shares.nextToEvict().owner())).first();
     }
 
     /** Returns whether an isolated item is ready, or other items of at least {@code bytes} in total. */

@@ -47,7 +47,7 @@ public final class SendQueue {
     @GuardedBy("lock")
     private long latestNanos;
 
-    private volatile @Nullable Owner lastLoser;
+    private volatile @Nullable Owner lastEvictedOwner;
 
     SendQueue(ExportBuffer buffer, ExporterMetrics metrics, Predicate<ExportItem.Kind> accepts) {
         this.buffer = buffer;
@@ -166,7 +166,7 @@ public final class SendQueue {
     }
 
     /**
-     * Waits until enough items are ready, {@link #wake} is called, or the time is up.
+     * Waits until enough items are ready, {@link #wake} is called, or the timeout expires.
      *
      * @param readyBytes their total size; 0 for any item, or {@link #NEVER}
      */
@@ -268,14 +268,14 @@ public final class SendQueue {
     void evictFromLargestOwner() {
         synchronized (lock) {
             Entry entry = pending.nextToEvict();
-            lastLoser = entry.item.owner();
+            lastEvictedOwner = entry.item.owner();
             evict(entry, PushDropReason.BUFFER_FULL);
         }
     }
 
     /** Returns the owner whose item was most recently evicted because the buffer was full. */
-    public @Nullable Owner lastLoser() {
-        return lastLoser;
+    public @Nullable Owner lastEvictedOwner() {
+        return lastEvictedOwner;
     }
 
     @GuardedBy("lock")

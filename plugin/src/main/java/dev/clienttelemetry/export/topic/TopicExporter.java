@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class TopicExporter implements Exporter {
     private static final Logger LOG = LoggerFactory.getLogger(TopicExporter.class);
 
-    private static final long MIN_PAUSE_MS = 1_000;
-    private static final long MAX_PAUSE_MS = 10_000;
+    private static final long MIN_BACKOFF_MS = 1_000;
+    private static final long MAX_BACKOFF_MS = 10_000;
 
     private final TopicSettings settings;
 
@@ -97,7 +97,7 @@ public final class TopicExporter implements Exporter {
             TopicProducer.Preparation preparation,
             Supplier<Producer<byte[], byte[]>> factory,
             Logger log,
-            long minPauseMs) {
+            long minBackoffMs) {
         this.settings = settings;
 
         this.reachability = new Reachability("Topic " + settings.name(), log, System::nanoTime);
@@ -107,8 +107,8 @@ public final class TopicExporter implements Exporter {
                 preparation,
                 factory,
                 failure -> reachability.answered(failure, reachability.processed(), false),
-                minPauseMs,
-                Math.max(minPauseMs, MAX_PAUSE_MS));
+                minBackoffMs,
+                Math.max(minBackoffMs, MAX_BACKOFF_MS));
     }
 
     /**
@@ -125,11 +125,11 @@ public final class TopicExporter implements Exporter {
                 new TopicPreparation(settings, () -> createAdmin(settings), LOG),
                 () -> new KafkaProducer<>(settings.producer(), new ByteArraySerializer(), new ByteArraySerializer()),
                 LOG,
-                MIN_PAUSE_MS);
+                MIN_BACKOFF_MS);
     }
 
     private static Admin createAdmin(TopicSettings settings) {
-        ClientSettings.requireLogin(PluginClient.PRODUCER, settings.producer());
+        ClientSettings.requireCredentials(PluginClient.PRODUCER, settings.producer());
         return Admin.create(settings.admin());
     }
 

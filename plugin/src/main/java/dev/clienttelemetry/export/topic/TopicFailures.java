@@ -46,7 +46,7 @@ final class TopicFailures {
         if (failure instanceof InvalidTimestampException
                 || failure instanceof InvalidRecordException
                 || failure instanceof PolicyViolationException) {
-            return ExportResult.of(Outcome.CONTENT_REFUSED, type(failure), type(failure) + ": " + text(failure));
+            return ExportResult.of(Outcome.CONTENT_REJECTED, type(failure), type(failure) + ": " + text(failure));
         }
         String advice = failure instanceof AuthorizationException
                 ? ". The principal of the plugin's producer needs " + PluginClient.PRODUCER.permission()

@@ -36,8 +36,8 @@ final class TopicProducer implements AutoCloseable {
     private final Preparation preparation;
     private final Supplier<Producer<byte[], byte[]>> factory;
     private final Consumer<ExportResult> onFailure;
-    private final long minPauseMs;
-    private final long maxPauseMs;
+    private final long minBackoffMs;
+    private final long maxBackoffMs;
     private final Thread thread;
 
     private volatile @Nullable Producer<byte[], byte[]> current;
@@ -60,8 +60,8 @@ final class TopicProducer implements AutoCloseable {
      *
      * @param refusal returns why no bootstrap server accepts connections, or null if one does
      * @param onFailure called when the topic cannot be prepared or the producer cannot be created
-     * @param minPauseMs the shortest time between two attempts
-     * @param maxPauseMs the longest time between two attempts while they fail
+     * @param minBackoffMs the shortest time between two attempts
+     * @param maxBackoffMs the longest time between two attempts while they fail
      */
     TopicProducer(
             String topic,
@@ -69,15 +69,15 @@ final class TopicProducer implements AutoCloseable {
             Preparation preparation,
             Supplier<Producer<byte[], byte[]>> factory,
             Consumer<ExportResult> onFailure,
-            long minPauseMs,
-            long maxPauseMs) {
+            long minBackoffMs,
+            long maxBackoffMs) {
         this.topic = topic;
         this.refusal = refusal;
         this.preparation = preparation;
         this.factory = factory;
         this.onFailure = onFailure;
-        this.minPauseMs = minPauseMs;
-        this.maxPauseMs = maxPauseMs;
+        this.minBackoffMs = minBackoffMs;
+        this.maxBackoffMs = maxBackoffMs;
         this.thread = new Thread(this::run, "client-telemetry-topic");
         thread.setDaemon(true);
     }
@@ -137,7 +137,7 @@ final class TopicProducer implements AutoCloseable {
 
     private void run() {
         long startNanos = System.nanoTime();
-        long pauseMs = minPauseMs;
+        long backoffMs = minBackoffMs;
         while (true) {
             boolean succeeded = false;
             try {
@@ -149,8 +149,8 @@ final class TopicProducer implements AutoCloseable {
             } catch (Exception | LinkageError failure) {
                 failed(failure, System.nanoTime() - startNanos < STARTING_NANOS);
             }
-            pauseMs = succeeded ? minPauseMs : Math.min(2 * pauseMs, maxPauseMs);
-            if (!await(succeeded, pauseMs)) {
+            backoffMs = succeeded ? minBackoffMs : Math.min(2 * backoffMs, maxBackoffMs);
+            if (!await(succeeded, backoffMs)) {
                 return;
             }
         }
@@ -185,12 +185,12 @@ final class TopicProducer implements AutoCloseable {
                 if (System.nanoTime() - deadline > 0) {
                     throw notYet;
                 }
-                pause();
+                waitBeforeNextPoll();
             }
         }
     }
 
-    private synchronized void pause() throws InterruptedException {
+    private synchronized void waitBeforeNextPoll() throws InterruptedException {
         wait(METADATA_POLL_MS);
     }
 
@@ -223,9 +223,9 @@ final class TopicProducer implements AutoCloseable {
      * Waits for the back-off time and, after a success, also until a check is requested. Returns false once this object
      * is closed.
      */
-    private synchronized boolean await(boolean untilRequested, long pauseMs) {
-        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
-        long leftMs = pauseMs;
+    private synchronized boolean await(boolean untilRequested, long backoffMs) {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
+        long leftMs = backoffMs;
         while (!closed && (leftMs > 0 || untilRequested && !checkRequested)) {
             try {
                 if (leftMs > 0) {

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.delivery;
 
 import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REFUSED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REJECTED;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RECORD_TOO_LARGE;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -35,11 +35,11 @@ class BlameTest extends DeliveryFixture {
         try (CapturedLog log = new CapturedLog()) {
             while (!requests.open.isEmpty()) {
                 HeldRequests.Held held = requests.next();
-                held.answer(held.pushes().contains("f1") ? CONTENT_REFUSED : ACCEPTED);
+                held.answer(held.pushes().contains("f1") ? CONTENT_REJECTED : ACCEPTED);
                 exporter.step();
             }
-            assertThat(log.lines("which the backend refuses").size()).isEqualTo(1);
-            assertThat(log.lines("which the backend refuses").get(0))
+            assertThat(log.lines("which the backend rejected").size()).isEqualTo(1);
+            assertThat(log.lines("which the backend rejected").get(0))
                     .contains("client-" + (int) 'f', "For 30 minutes, data from this source");
         }
 
@@ -61,7 +61,7 @@ class BlameTest extends DeliveryFixture {
     void aClientWithARefusedPushIsIsolatedFor30Minutes() {
         push("a1");
         stepAfter(LINGER_MS);
-        requests.next().answer(CONTENT_REFUSED);
+        requests.next().answer(CONTENT_REJECTED);
         push("a2", "b1", "c1", "a3");
         stepAfter(2 * LINGER_MS);
         assertThat(requests.sent).containsExactlyInAnyOrder("a1", "a2", "b1 c1");
@@ -89,7 +89,7 @@ class BlameTest extends DeliveryFixture {
         stepAfter(LINGER_MS);
         for (int i = 0; !requests.open.isEmpty() && i < 20; i++) {
             HeldRequests.Held held = requests.next();
-            held.answer(held.pushes().contains("a2") ? CONTENT_REFUSED : ACCEPTED);
+            held.answer(held.pushes().contains("a2") ? CONTENT_REJECTED : ACCEPTED);
             exporter.step();
         }
 
@@ -158,7 +158,7 @@ class BlameTest extends DeliveryFixture {
     void halvesOfABatchThatWasRefusedMayTimeOutOnceAsAnyBatch() {
         push("a1", "b1", "c1", "d1");
         stepAfter(LINGER_MS);
-        requests.next().answer(CONTENT_REFUSED);
+        requests.next().answer(CONTENT_REJECTED);
         exporter.step();
         requests.of("c1").answer(ACCEPTED);
         requests.of("a1").answer(TIMEOUT);
@@ -277,7 +277,7 @@ class BlameTest extends DeliveryFixture {
         push("b12345", "a1", "a2");
         exporter.step();
         requests.of("b12345").retryAfter(TimeUnit.SECONDS.toNanos(20));
-        requests.of("a1").answer(CONTENT_REFUSED);
+        requests.of("a1").answer(CONTENT_REJECTED);
         exporter.step();
         exporter.step();
         stepAfter(20_000);
@@ -291,7 +291,7 @@ class BlameTest extends DeliveryFixture {
         buffer.converted(take(), Pushes.of(instance, "a1 ".getBytes(US_ASCII), 1, clock.getAsLong()));
         stepAfter(LINGER_MS);
         try (CapturedLog log = new CapturedLog()) {
-            requests.next().answer(CONTENT_REFUSED);
+            requests.next().answer(CONTENT_REJECTED);
             exporter.step();
 
             assertThat(log.lines("client instance AAAAAAAAAAEAAAAAAAAAAg, which the backend"))

@@ -115,7 +115,7 @@ abstract class DeliveryFixture {
     }
 
     void assertPause(long readyBytes, long millis) {
-        assertThat(exporter.pause())
-                .isEqualTo(new DeliveryLoop.Pause(readyBytes, TimeUnit.MILLISECONDS.toNanos(millis)));
+        assertThat(exporter.nextWait())
+                .isEqualTo(new DeliveryLoop.Wait(readyBytes, TimeUnit.MILLISECONDS.toNanos(millis)));
     }
 }

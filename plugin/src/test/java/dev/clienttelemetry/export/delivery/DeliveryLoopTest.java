@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.delivery;
 
 import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REJECTS;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -148,7 +148,7 @@ class DeliveryLoopTest extends DeliveryFixture {
         exporter = exporter(
                 requests.behind((payload, onResult) -> {
                     onResult.accept(ExportResult.of(ACCEPTED, "", ""));
-                    onResult.accept(ExportResult.of(ENDPOINT_REFUSES, "401", "no"));
+                    onResult.accept(ExportResult.of(ENDPOINT_REJECTS, "401", "no"));
                     throw new IllegalStateException("after all");
                 }),
                 LoggerFactory.getLogger("test"));
@@ -214,7 +214,7 @@ class DeliveryLoopTest extends DeliveryFixture {
 
     @Test
     void theEndOfAnInstanceWakesAnIdleSender() {
-        long readyBytes = exporter.pause().readyBytes();
+        long readyBytes = exporter.nextWait().readyBytes();
         Thread sender = new Thread(() -> {
             try {
                 buffer.queue.await(readyBytes, Long.MAX_VALUE);

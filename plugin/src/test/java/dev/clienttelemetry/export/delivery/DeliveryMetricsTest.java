@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.delivery;
 
 import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REFUSED;
+import static dev.clienttelemetry.export.ExportResult.Outcome.CONTENT_REJECTED;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -184,7 +184,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
                     .isEqualTo(12);
             clock.advanceMillis(1);
             HeldRequests.Held held = requests.next();
-            held.answer(held.pushes().contains("a2") ? CONTENT_REFUSED : ACCEPTED);
+            held.answer(held.pushes().contains("a2") ? CONTENT_REJECTED : ACCEPTED);
             exporter.step();
         }
 

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.delivery;
 
 import static dev.clienttelemetry.export.ExportResult.Outcome.ACCEPTED;
-import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REJECTS;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static dev.clienttelemetry.export.ExportResult.Outcome.STALE_CONNECTION;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
@@ -136,7 +136,7 @@ class RetryTest extends DeliveryFixture {
             requests.next().retryAfter(TimeUnit.SECONDS.toNanos(20));
             exporter.step();
 
-            assertThat(log.lines("WARN Sending pauses for 20000 ms, because the endpoint asks for it: HTTP 503"))
+            assertThat(log.lines("WARN Sending is suspended for 20000 ms at the endpoint's request: HTTP 503"))
                     .hasSize(1);
         }
     }
@@ -254,7 +254,7 @@ class RetryTest extends DeliveryFixture {
         push("a1", "b1");
         stepAfter(LINGER_MS);
 
-        requests.next().answer(ENDPOINT_REFUSES);
+        requests.next().answer(ENDPOINT_REJECTS);
         stepAfter(100_000);
 
         assertThat(requests.sent).hasSize(1);

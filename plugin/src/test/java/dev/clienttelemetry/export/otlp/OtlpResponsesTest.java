@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import static dev.clienttelemetry.export.ExportResult.NO_RETRY_AFTER;
-import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REFUSES;
+import static dev.clienttelemetry.export.ExportResult.Outcome.ENDPOINT_REJECTS;
 import static dev.clienttelemetry.export.ExportResult.Outcome.OVER_LIMIT;
 import static dev.clienttelemetry.export.ExportResult.Outcome.RETRY;
 import static dev.clienttelemetry.export.ExportResult.Outcome.TIMEOUT;
@@ -46,26 +46,26 @@ class OtlpResponsesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "400, CONTENT_REFUSED,",
-        "401, ENDPOINT_REFUSES, headers",
-        "402, ENDPOINT_REFUSES, endpoint",
-        "403, ENDPOINT_REFUSES, headers",
-        "404, ENDPOINT_REFUSES, endpoint",
-        "405, ENDPOINT_REFUSES, endpoint",
-        "406, ENDPOINT_REFUSES, endpoint",
-        "407, ENDPOINT_REFUSES, headers",
-        "408, ENDPOINT_REFUSES, endpoint",
+        "400, CONTENT_REJECTED,",
+        "401, ENDPOINT_REJECTS, headers",
+        "402, ENDPOINT_REJECTS, endpoint",
+        "403, ENDPOINT_REJECTS, headers",
+        "404, ENDPOINT_REJECTS, endpoint",
+        "405, ENDPOINT_REJECTS, endpoint",
+        "406, ENDPOINT_REJECTS, endpoint",
+        "407, ENDPOINT_REJECTS, headers",
+        "408, ENDPOINT_REJECTS, endpoint",
         "413, TOO_LARGE,",
-        "415, ENDPOINT_REFUSES, endpoint",
-        "422, CONTENT_REFUSED,",
+        "415, ENDPOINT_REJECTS, endpoint",
+        "422, CONTENT_REJECTED,",
         "429, RETRY,",
-        "499, ENDPOINT_REFUSES, endpoint",
-        "500, ENDPOINT_REFUSES, log",
-        "501, ENDPOINT_REFUSES, log",
+        "499, ENDPOINT_REJECTS, endpoint",
+        "500, ENDPOINT_REJECTS, log",
+        "501, ENDPOINT_REJECTS, log",
         "502, RETRY,",
         "503, RETRY,",
         "504, TIMEOUT,",
-        "505, ENDPOINT_REFUSES, log"
+        "505, ENDPOINT_REJECTS, log"
     })
     void httpStatus(int status, ExportResult.Outcome outcome, String remedy) {
         assertThat(OtlpResponses.http(status, null, "words", NOW))
@@ -75,25 +75,25 @@ class OtlpResponsesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "-1, code -1, ENDPOINT_REFUSES, log",
-        "0, OK, ENDPOINT_REFUSES, log",
+        "-1, code -1, ENDPOINT_REJECTS, log",
+        "0, OK, ENDPOINT_REJECTS, log",
         "1, CANCELLED, RETRY,",
-        "2, UNKNOWN, ENDPOINT_REFUSES, log",
-        "3, INVALID_ARGUMENT, CONTENT_REFUSED,",
+        "2, UNKNOWN, ENDPOINT_REJECTS, log",
+        "3, INVALID_ARGUMENT, CONTENT_REJECTED,",
         "4, DEADLINE_EXCEEDED, TIMEOUT,",
-        "5, NOT_FOUND, ENDPOINT_REFUSES, endpoint",
-        "6, ALREADY_EXISTS, ENDPOINT_REFUSES, log",
-        "7, PERMISSION_DENIED, ENDPOINT_REFUSES, headers",
+        "5, NOT_FOUND, ENDPOINT_REJECTS, endpoint",
+        "6, ALREADY_EXISTS, ENDPOINT_REJECTS, log",
+        "7, PERMISSION_DENIED, ENDPOINT_REJECTS, headers",
         "8, RESOURCE_EXHAUSTED, OVER_LIMIT,",
-        "9, FAILED_PRECONDITION, ENDPOINT_REFUSES, log",
+        "9, FAILED_PRECONDITION, ENDPOINT_REJECTS, log",
         "10, ABORTED, RETRY,",
         "11, OUT_OF_RANGE, RETRY,",
-        "12, UNIMPLEMENTED, ENDPOINT_REFUSES, endpoint",
-        "13, INTERNAL, ENDPOINT_REFUSES, log",
+        "12, UNIMPLEMENTED, ENDPOINT_REJECTS, endpoint",
+        "13, INTERNAL, ENDPOINT_REJECTS, log",
         "14, UNAVAILABLE, RETRY,",
         "15, DATA_LOSS, RETRY,",
-        "16, UNAUTHENTICATED, ENDPOINT_REFUSES, headers",
-        "17, code 17, ENDPOINT_REFUSES, log"
+        "16, UNAUTHENTICATED, ENDPOINT_REJECTS, headers",
+        "17, code 17, ENDPOINT_REJECTS, log"
     })
     void grpcStatus(int code, String name, ExportResult.Outcome outcome, String remedy) {
         assertThat(OtlpResponses.grpc(code, "words", null))
@@ -194,7 +194,7 @@ class OtlpResponsesTest {
 
         assertThat(OtlpResponses.grpc(14, "", info).retryAfterNanos()).isEqualTo(3_000_000_000L);
         assertThat(OtlpResponses.grpc(4, "", info).outcome()).isEqualTo(TIMEOUT);
-        assertThat(OtlpResponses.grpc(16, "", info).outcome()).isEqualTo(ENDPOINT_REFUSES);
+        assertThat(OtlpResponses.grpc(16, "", info).outcome()).isEqualTo(ENDPOINT_REJECTS);
     }
 
     @Test

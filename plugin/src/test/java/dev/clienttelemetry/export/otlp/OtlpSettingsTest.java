@@ -242,7 +242,7 @@ class OtlpSettingsTest {
 
             connection
                     .reachability()
-                    .answered(ExportResult.of(ExportResult.Outcome.ENDPOINT_REFUSES, "404", "HTTP 404"), 0, false);
+                    .answered(ExportResult.of(ExportResult.Outcome.ENDPOINT_REJECTS, "404", "HTTP 404"), 0, false);
 
             assertThat(log.lines()).singleElement().asString().contains("OTLP endpoint " + url + ": HTTP 404");
         }

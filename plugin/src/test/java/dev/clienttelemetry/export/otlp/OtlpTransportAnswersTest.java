@@ -86,17 +86,17 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "200 | text/html | <html>log in</html> | ENDPOINT_REFUSES",
+                "200 | text/html | <html>log in</html> | ENDPOINT_REJECTS",
                 "200 | text/html | '' | ACCEPTED",
-                "200 | text/plain | ok | ENDPOINT_REFUSES",
-                "200 | application/x-protobuf | <html>log in</html> | ENDPOINT_REFUSES",
+                "200 | text/plain | ok | ENDPOINT_REJECTS",
+                "200 | application/x-protobuf | <html>log in</html> | ENDPOINT_REJECTS",
                 "200 | application/x-protobuf | '' | ACCEPTED",
-                "200 | '' | <html>log in</html> | ENDPOINT_REFUSES",
+                "200 | '' | <html>log in</html> | ENDPOINT_REJECTS",
                 "200 | '' | '' | ACCEPTED",
                 "202 | application/json; charset=utf-8 | {} | ACCEPTED",
                 "200 | application/json | {\"partialSuccess\":{}} | ACCEPTED",
-                "200 | application/json | 7 | ENDPOINT_REFUSES",
-                "200 | application/json | {not json | ENDPOINT_REFUSES"
+                "200 | application/json | 7 | ENDPOINT_REJECTS",
+                "200 | application/json | {not json | ENDPOINT_REJECTS"
             })
     void aSuccessIsOneOnlyWithAnAnswerOfOtlp(int status, String type, String body, ExportResult.Outcome outcome)
             throws IOException {
@@ -113,7 +113,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                 ExportResult answer = send(connection, payload());
 
                 assertThat(answer.outcome()).as(answer.detail()).isEqualTo(outcome);
-                if (outcome == ExportResult.Outcome.ENDPOINT_REFUSES) {
+                if (outcome == ExportResult.Outcome.ENDPOINT_REJECTS) {
                     assertThat(answer.errorType()).isEqualTo("invalid_response");
                     assertThat(answer.detail())
                             .contains(
@@ -156,7 +156,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
 
         ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
 
-        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ENDPOINT_REFUSES);
+        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ENDPOINT_REJECTS);
         assertThat(answer.detail()).contains("/elsewhere", "otel.exporter.otlp.endpoint");
         assertThat(received).hasSize(1);
     }

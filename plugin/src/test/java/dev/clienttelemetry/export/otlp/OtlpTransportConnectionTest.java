@@ -90,7 +90,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
                     assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                     assertThat(answer.detail())
-                            .startsWith("the connection broke before an answer")
+                            .startsWith("the connection broke before a response arrived")
                             .contains("the endpoint speaks " + protocol.description());
                 }
             }

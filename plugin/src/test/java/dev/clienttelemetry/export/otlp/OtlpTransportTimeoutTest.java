@@ -58,7 +58,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
             assertThat(send(connection, payload()))
                     .isEqualTo(ExportResult.of(
-                            ExportResult.Outcome.TIMEOUT, "timeout", "the answer was incomplete within 2000 ms"));
+                            ExportResult.Outcome.TIMEOUT, "timeout", "the response was incomplete within 2000 ms"));
         }
     }
 
@@ -145,7 +145,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
                 assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.RETRY);
                 assertThat(answer.errorType()).isEqualTo("timeout");
-                assertThat(answer.detail()).contains("the TLS handshake got no answer within 2000 ms");
+                assertThat(answer.detail()).contains("no response to the TLS handshake within 2000 ms");
             }
         }
     }

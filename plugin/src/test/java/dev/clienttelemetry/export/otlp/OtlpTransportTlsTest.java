@@ -34,7 +34,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
 
         ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
 
-        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ENDPOINT_REFUSES);
+        assertThat(answer.outcome()).isEqualTo(ExportResult.Outcome.ENDPOINT_REJECTS);
         assertThat(answer.errorType()).isEqualTo("407");
         assertThat(answer.detail()).startsWith("HTTP 407");
     }

@@ -7,7 +7,7 @@ package dev.clienttelemetry.reporter;
 import java.util.Map;
 
 /** The kind of process that configures a reporter. Clients push metrics only to brokers and the gateway. */
-enum Host {
+enum HostKind {
     /** A broker in KRaft mode, or the gateway. Client telemetry works. */
     BROKER,
     /** A controller-only node. Clients do not push to it. */
@@ -25,7 +25,7 @@ enum Host {
      * @param configs what Kafka passes to {@code configure}. Clients and Connect workers add {@code client.id} to it,
      *     but brokers do not
      */
-    static Host of(Map<String, ?> configs) {
+    static HostKind of(Map<String, ?> configs) {
         String roles = text(configs, "process.roles");
         if (roles.contains("controller") && !roles.contains("broker")) {
             return CONTROLLER;

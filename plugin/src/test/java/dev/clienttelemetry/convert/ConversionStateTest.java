@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Which pushes share cumulative state, and when it ends. Times are milliseconds. */
-final class InstanceStateTest {
+final class ConversionStateTest {
     private final ConverterFixture fixture = new ConverterFixture();
 
     private List<String> pushed(NumberDataPoint... points) {

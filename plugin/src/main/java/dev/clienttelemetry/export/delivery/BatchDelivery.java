@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.delivery;
 import dev.clienttelemetry.export.queue.Batch;
 
 /** The delivery state of one batch across all its attempts. Not thread-safe. */
-final class Delivery {
+final class BatchDelivery {
     final Batch batch;
 
     /** The number of failed attempts, for the back-off. */
@@ -23,7 +23,7 @@ final class Delivery {
     /** Whether the previous attempt failed on a stale connection and was repeated at once. */
     boolean reconnected;
 
-    Delivery(Batch batch) {
+    BatchDelivery(Batch batch) {
         this.batch = batch;
     }
 }

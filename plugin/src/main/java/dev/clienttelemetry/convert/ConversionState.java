@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the encoded labels and the series of one client instance, and charges them to the state budget. Used only by
  * the instance's worker.
  */
-final class InstanceState {
+final class ConversionState {
     /** The heap size of this object, the label block and its array header. */
     private static final int OBJECT_BYTES = 128;
 
@@ -31,15 +31,15 @@ final class InstanceState {
     private long lastExpiryMinute;
     private volatile int series;
 
-    private InstanceState(ClientInstance instance) {
+    private ConversionState(ClientInstance instance) {
         this.instance = instance;
     }
 
     /** Returns the state of an instance. If the state budget has no room for it, the state lasts for only one push. */
-    static InstanceState of(ClientInstance instance) {
-        InstanceState state = instance.state(InstanceState.class);
+    static ConversionState of(ClientInstance instance) {
+        ConversionState state = instance.state(ConversionState.class);
         if (state == null) {
-            state = new InstanceState(instance);
+            state = new ConversionState(instance);
             state.kept = instance.keep(state, OBJECT_BYTES + state.table.bytes());
         }
         return state;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param byMetric for each metric, its series in all applications
  */
-record Snapshot(Interval interval, List<List<ApplicationSeries.Cell>> byMetric) implements ApplicationSnapshot {
+record IntervalSnapshot(Interval interval, List<List<ApplicationSeries.Cell>> byMetric) implements ApplicationSnapshot {
     @Override
     public Iterable<Family> families() {
         return () -> byMetric.stream().flatMap(this::families).iterator();

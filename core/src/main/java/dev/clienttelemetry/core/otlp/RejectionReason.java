@@ -8,7 +8,7 @@ package dev.clienttelemetry.core.otlp;
  * The ways in which a push can be malformed OTLP, for which it is rejected with INVALID_RECORD. That error makes the
  * client stop pushing permanently, so it must only ever be caused by the payload itself.
  */
-public enum RefusalReason {
+public enum RejectionReason {
     /** A length or a field runs past the end of its message. */
     TRUNCATED,
     /** A tag with field number 0, a field number above 536870911, or a reserved wire type. */

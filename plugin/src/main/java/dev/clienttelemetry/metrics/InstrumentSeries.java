@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     distribution it returns the count. It may be called on any thread
  * @param distribution present if the instrument is a distribution
  */
-public record Series(
+public record InstrumentSeries(
         @Nullable String exporter,
         Instrument instrument,
         @Nullable String tag,
@@ -26,24 +26,24 @@ public record Series(
         LongSupplier value,
         @Nullable Distribution distribution) {
 
-    static Series of(Instrument instrument, LongSupplier value) {
-        return new Series(null, instrument, null, false, value, null);
+    static InstrumentSeries of(Instrument instrument, LongSupplier value) {
+        return new InstrumentSeries(null, instrument, null, false, value, null);
     }
 
-    static Series sum(Instrument instrument, LongSupplier value) {
-        return new Series(null, instrument, null, true, value, null);
+    static InstrumentSeries sum(Instrument instrument, LongSupplier value) {
+        return new InstrumentSeries(null, instrument, null, true, value, null);
     }
 
-    static Series tagged(Instrument instrument, String tag, LongSupplier value) {
-        return new Series(null, instrument, tag, false, value, null);
+    static InstrumentSeries tagged(Instrument instrument, String tag, LongSupplier value) {
+        return new InstrumentSeries(null, instrument, tag, false, value, null);
     }
 
-    static Series of(Instrument instrument, @Nullable String tag, Distribution distribution) {
-        return new Series(null, instrument, tag, false, distribution::count, distribution);
+    static InstrumentSeries of(Instrument instrument, @Nullable String tag, Distribution distribution) {
+        return new InstrumentSeries(null, instrument, tag, false, distribution::count, distribution);
     }
 
     /** Returns a copy that belongs to an exporter. */
-    Series ofExporter(String name) {
-        return new Series(name, instrument, tag, sum, value, distribution);
+    InstrumentSeries ofExporter(String name) {
+        return new InstrumentSeries(name, instrument, tag, sum, value, distribution);
     }
 }

@@ -10,17 +10,17 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Formats the changes that a cluster rejected. Changes with the same reason, such as a missing ACL, share one line. */
-public final class Refusals {
-    private Refusals() {}
+public final class RejectedChanges {
+    private RejectedChanges() {}
 
     /**
      * Returns a line for each reason, with the names of the subscriptions.
      *
-     * @param refused the reasons by name, as {@link ClusterSubscriptions#apply} returns them
+     * @param rejected the reasons by name, as {@link ClusterSubscriptions#apply} returns them
      */
-    public static List<String> lines(Map<String, String> refused) {
+    public static List<String> lines(Map<String, String> rejected) {
         Map<String, String> namesByReason = new TreeMap<>();
-        refused.forEach((name, reason) -> namesByReason.merge(reason, Quoted.text(name), (a, b) -> a + ", " + b));
+        rejected.forEach((name, reason) -> namesByReason.merge(reason, Quoted.text(name), (a, b) -> a + ", " + b));
         return namesByReason.entrySet().stream()
                 .map(reason -> reason.getValue() + ": " + reason.getKey())
                 .toList();
