@@ -21,6 +21,12 @@ import org.junit.jupiter.api.Test;
  */
 class KafkaInternalsTest {
     private static final List<String> ACCEPTED = List.of(
+            // These are deprecated, and their replacements do not exist before Kafka 4.1.
+            "org.apache.kafka.clients.admin.ClientMetricsResourceListing",
+            "org.apache.kafka.clients.admin.ListClientMetricsResourcesResult",
+            // These are deprecated, and their replacements do not exist before Kafka 4.2.
+            "org.apache.kafka.server.telemetry.ClientTelemetry",
+            "org.apache.kafka.server.telemetry.ClientTelemetryReceiver",
             // Its absence identifies Kafka 3.7. It is only looked up by name.
             "org.apache.kafka.common.compress.Compression",
             // ListenerProbe takes the key of ApiVersions from it.

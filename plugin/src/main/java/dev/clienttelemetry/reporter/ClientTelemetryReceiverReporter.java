@@ -11,7 +11,7 @@ import org.apache.kafka.server.telemetry.ClientTelemetryReceiver;
  * The reporter for Kafka 3.7 to 4.1 (KIP-714), to be listed in {@code metric.reporters}. On later versions
  * {@link ClientTelemetryReporter} is the better choice, because the broker passes the push interval to it.
  */
-@SuppressWarnings({"deprecation", "removal"}) // ClientTelemetryReporter implements the interface that replaces this one.
+@SuppressWarnings({"deprecation", "removal"}) // The other reporter implements the interface that replaces this one.
 public final class ClientTelemetryReceiverReporter extends BrokerReporter implements ClientTelemetry {
     /** Creates an unconfigured reporter. */
     public ClientTelemetryReceiverReporter() {

@@ -50,7 +50,7 @@ class MetricSelectionTest {
         List<String> expected = new ArrayList<>();
         for (String line : resource(MetricSelection.class, "default-metrics.txt")
                 .lines()
-                .skip(1)
+                .filter(entry -> !entry.startsWith("#"))
                 .toList()) {
             String[] words = line.split(" ", 2);
             String name = KAFKA + words[0];

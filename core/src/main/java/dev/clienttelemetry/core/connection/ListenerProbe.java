@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -135,7 +136,8 @@ public final class ListenerProbe {
     }
 
     private Found look(String address, byte[] greeting) {
-        try (Socket socket = connected(BootstrapAddress.host(address), port(address))) {
+        String host = Objects.requireNonNull(BootstrapAddress.host(address));
+        try (Socket socket = connected(host, port(address))) {
             socket.setSoTimeout((int) timeout.toMillis());
             return new Found(address, greeting.length == 0 ? Listener.SILENT : answer(socket, greeting), "");
         } catch (UnknownHostException e) {

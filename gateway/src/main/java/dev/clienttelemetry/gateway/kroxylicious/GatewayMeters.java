@@ -92,7 +92,7 @@ final class GatewayMeters implements AutoCloseable {
         gauge("waiting.requests", null, workers::waitingRequests, "Telemetry requests that are queued or in progress");
         total("late.answers", workers, Workers::late, "Telemetry requests throttled because they took too long to"
                 + " process");
-        total("refused.requests", workers, Workers::rejected, "Telemetry requests throttled because the queue was full");
+        total("refused.requests", workers, Workers::rejected, "Telemetry requests throttled due to a full queue");
     }
 
     private void gauge(String name, @Nullable String unit, Supplier<Number> value, String description) {

@@ -95,7 +95,7 @@ class OtlpSettingsTest {
                 "otel.exporter.otlp.timeout | 99999999999999999999 | must be a duration",
                 "otel.exporter.otlp.compression | zstd | must be gzip or none",
                 "otel.exporter.otlp.certificate | /does/not/exist.pem | a readable file",
-                "otel.exporter.otlp.client.key | /does/not/exist.pem | client.certificate must have",
+                "otel.exporter.otlp.client.key | /does/not/exist.pem | client.certificate must contain",
                 "otel.exporter.otlp.client.certificate | /a.pem | needs otel.exporter.otlp.client.key",
                 "otel.exporter.otlp.metrics.temporality.preference | up | must be cumulative, delta or lowmemory",
                 "otel.metric.export.interval | never | must be a duration",
