@@ -143,11 +143,7 @@ class AllowListTest {
 
     private MetricsData export(MetricsData push) {
         MetricsData exported = fixture.convert(push);
-        ExportMetricsServiceRequest request = ExportMetricsServiceRequest.newBuilder()
-                .addAllResourceMetrics(exported.getResourceMetricsList())
-                .setUnknownFields(exported.getUnknownFields())
-                .build();
-        assertThat(backend.refusal(request, fixture.nanos)).isEmpty();
+        assertThat(backend.refusal(exported, fixture.nanos)).isEmpty();
         return exported;
     }
 

@@ -380,10 +380,7 @@ class TimestampsTest {
 
     private MetricsData export(MetricsData push) {
         MetricsData exported = fixture.convert(push);
-        ExportMetricsServiceRequest request = ExportMetricsServiceRequest.newBuilder()
-                .addAllResourceMetrics(exported.getResourceMetricsList())
-                .build();
-        assertThat(backend.refusal(request, fixture.nanos)).isEmpty();
+        assertThat(backend.refusal(exported, fixture.nanos)).isEmpty();
         increase.add(exported);
         return exported;
     }

@@ -61,27 +61,11 @@ class GrpcBackendIT {
     }
 
     @Test
-    void anExhaustedBackendThatSaysWhenToComeAgainGetsAllOfIt() {
-        try (KafkaProducer<String, String> producer = broker.producer("patient")) {
-            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
-            broker.awaitNextPush(id);
-            AtomicInteger refused = new AtomicInteger();
-            broker.receiver()
-                    .answerWith(request -> refused.incrementAndGet() <= 3
-                            ? new Answer.Grpc(
-                                    Status.RESOURCE_EXHAUSTED.withDescription("slow down"), Duration.ofMillis(300))
-                            : Answer.ACCEPT);
-            for (int i = 0; i < 50; i++) {
-                producer.send(new ProducerRecord<>("patient", "value"));
-            }
-            producer.flush();
+    void retriesARateLimitWithRetryInfoAndLosesNothing() {
+        ReceivedPoint sent = broker.sendDuringTemporaryErrors("patient", new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("slow down"), Duration.ofMillis(300)));
 
-            await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> refused.get() > 3);
-            ReceivedPoint sent = broker.awaitRecordsSent(producer, id);
-
-            assertThat(sent.resource()).containsEntry("client_id", "patient");
-            assertThat(broker.node().log()).contains("slow down");
-        }
+        assertThat(sent.resource()).containsEntry("client_id", "patient");
+        assertThat(broker.node().log()).contains("slow down");
     }
 
     @Test

@@ -53,25 +53,10 @@ class HttpBackendIT {
     }
 
     @Test
-    void whatIsRefusedForNowComesLaterAndComplete() {
-        try (KafkaProducer<String, String> producer = broker.producer("later")) {
-            Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
-            broker.awaitNextPush(id);
-            AtomicInteger refused = new AtomicInteger();
-            broker.receiver()
-                    .answerWith(request -> refused.incrementAndGet() <= 3
-                            ? new Answer.Http(503, Map.of("Retry-After", "1"), "starting up")
-                            : Answer.ACCEPT);
-            for (int i = 0; i < 50; i++) {
-                producer.send(new ProducerRecord<>("later", "value"));
-            }
-            producer.flush();
+    void retriesATemporaryErrorAndLosesNothing() {
+        ReceivedPoint sent = broker.sendDuringTemporaryErrors("later", new Answer.Http(503, Map.of("Retry-After", "1"), "starting up"));
 
-            await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> refused.get() > 3);
-            ReceivedPoint sent = broker.awaitRecordsSent(producer, id);
-
-            assertThat(sent.resource()).containsEntry("client_id", "later");
-        }
+        assertThat(sent.resource()).containsEntry("client_id", "later");
     }
 
     @Test

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.export.delivery.TestExporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.convert.Temporality;
@@ -220,9 +221,8 @@ class IncidentSimulationTest {
         }
 
         /** A broker across its restarts, and its connection to the backend. It has one incident at a time. */
-        private final class Broker implements Exporter {
+        private final class Broker extends TestExporter {
             private final String nodeId;
-            private final Reachability reachability = new Reachability("backend", NOPLogger.NOP_LOGGER, this::nanos);
             /** The seconds in which its clock was wrong by hours. */
             private final BitSet wrongClock = new BitSet();
 
@@ -231,6 +231,7 @@ class IncidentSimulationTest {
             private int incidentEnd;
 
             Broker(String nodeId) {
+                super(new Descriptor("otlp", "backend", null, true, 0), new Reachability("backend", NOPLogger.NOP_LOGGER, () -> TimeUnit.SECONDS.toNanos(now)));
                 this.nodeId = nodeId;
                 tick();
             }
@@ -319,24 +320,6 @@ class IncidentSimulationTest {
                         stored.computeIfAbsent(series(point), absent -> new TreeMap<>());
                 points.put(temporality == Temporality.DELTA ? points.size() : point.timeUnixNano(), point);
             }
-
-            @Override
-            public Descriptor descriptor() {
-                return new Descriptor("otlp", "backend", null, true, 0);
-            }
-
-            @Override
-            public boolean accepts(ExportItem.Kind kind) {
-                return true;
-            }
-
-            @Override
-            public Reachability reachability() {
-                return reachability;
-            }
-
-            @Override
-            public void close() {}
         }
     }
 

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.export.delivery.TestExporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
@@ -73,22 +74,15 @@ class PipelineCloseTest {
     }
 
     /** Accepts every request, whatever its earlier answers were. */
-    private final class Backend implements Exporter {
-        private final String name;
-        private final Reachability reachability = new Reachability("backend", LoggerFactory.getLogger("test"), clock);
+    private final class Backend extends TestExporter {
         private final List<ExportItem.Kind> sent = new CopyOnWriteArrayList<>();
 
         Backend(String name) {
-            this.name = name;
+            super(new Descriptor(name, name, null, true, 0), new Reachability("backend", LoggerFactory.getLogger("test"), clock));
         }
 
         void answered(Outcome outcome, String errorType) {
             reachability.answered(ExportResult.of(outcome, errorType, ""), reachability.processed(), false);
-        }
-
-        @Override
-        public Descriptor descriptor() {
-            return new Descriptor(name, name, null, true, 0);
         }
 
         @Override
@@ -101,13 +95,5 @@ class PipelineCloseTest {
             sent.add(batch.first().kind());
             onResult.accept(ExportResult.accepted(0, ""));
         }
-
-        @Override
-        public Reachability reachability() {
-            return reachability;
-        }
-
-        @Override
-        public void close() {}
     }
 }

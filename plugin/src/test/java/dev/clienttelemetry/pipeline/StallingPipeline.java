@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.pipeline;
 
+import dev.clienttelemetry.export.delivery.TestExporter;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
@@ -88,18 +89,12 @@ final class StallingPipeline implements AutoCloseable {
         pipeline.close();
     }
 
-    private final class Backend implements Exporter {
+    private final class Backend extends TestExporter {
         private final Consumer<OutgoingPush> delivered;
-        private final Reachability reachability =
-                new Reachability("test", LoggerFactory.getLogger("test"), System::nanoTime);
 
         Backend(Consumer<OutgoingPush> delivered) {
+            super(new Descriptor(EXPORTER, "a test", null, false, 0), new Reachability("test", LoggerFactory.getLogger("test"), System::nanoTime));
             this.delivered = delivered;
-        }
-
-        @Override
-        public Descriptor descriptor() {
-            return new Descriptor(EXPORTER, "a test", null, false, 0);
         }
 
         /** A worker asks this before it converts a push, and holds no lock then. */
@@ -125,13 +120,5 @@ final class StallingPipeline implements AutoCloseable {
                 onResult.accept(ExportResult.accepted(0, ""));
             });
         }
-
-        @Override
-        public Reachability reachability() {
-            return reachability;
-        }
-
-        @Override
-        public void close() {}
     }
 }

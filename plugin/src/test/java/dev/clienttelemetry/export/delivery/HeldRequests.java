@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Records requests and answers them when the test says so. For pushes whose bytes are words that end with a blank. */
-class HeldRequests implements Exporter {
+class HeldRequests extends TestExporter {
     final Deque<Held> open = new ConcurrentLinkedDeque<>();
     /** All requests so far, each as its pushes with blanks between them. */
     final List<String> sent = new CopyOnWriteArrayList<>();
@@ -45,10 +45,8 @@ class HeldRequests implements Exporter {
         }
     }
 
-    private final Reachability reachability;
-
     HeldRequests(Reachability reachability) {
-        this.reachability = reachability;
+        super(new Descriptor("test", "requests of a test", null, true, 0), reachability);
     }
 
     @Override
@@ -75,21 +73,6 @@ class HeldRequests implements Exporter {
                 send.accept(batch, onResult);
             }
         };
-    }
-
-    @Override
-    public Descriptor descriptor() {
-        return new Descriptor("test", "requests of a test", null, true, 0);
-    }
-
-    @Override
-    public boolean accepts(ExportItem.Kind kind) {
-        return true;
-    }
-
-    @Override
-    public Reachability reachability() {
-        return reachability;
     }
 
     Held next() {

@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.testing.product;
 
+import dev.clienttelemetry.testing.receiver.Answer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -142,6 +145,25 @@ public final class BrokerWithPlugin implements AutoCloseable {
                 .untilAsserted(
                         () -> assertThat(points(sent)).map(ReceivedPoint::value).contains(counted));
         return points(sent.and(point -> point.value() == counted)).get(0);
+    }
+
+    /**
+     * Sends records while the receiver gives a temporary error three times, and waits until the producer's count of these records has
+     * arrived. Returns the point with that count.
+     */
+    public ReceivedPoint sendDuringTemporaryErrors(String clientId, Answer error) {
+        try (KafkaProducer<String, String> producer = producer(clientId)) {
+            Uuid id = producer.clientInstanceId(ARRIVAL);
+            awaitNextPush(id);
+            AtomicInteger requests = new AtomicInteger();
+            receiver().answerWith(request -> requests.incrementAndGet() <= 3 ? error : Answer.ACCEPT);
+            for (int i = 0; i < 50; i++) {
+                producer.send(new ProducerRecord<>(clientId, "value"));
+            }
+            producer.flush();
+            await().atMost(ARRIVAL).until(() -> requests.get() > 3);
+            return awaitRecordsSent(producer, id);
+        }
     }
 
     /** Waits for points of a client instance that are later than all that came so far. */

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.testing.receiver;
 
+import io.opentelemetry.proto.metrics.v1.MetricsData;
 import com.google.protobuf.Message;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -78,6 +79,14 @@ public final class StrictBackend {
         } catch (Refusal refusal) {
             return Optional.of(refusal.getMessage());
         }
+    }
+
+    /** Returns why the backend would reject a request that consists of these metrics, including their unknown fields. */
+    public Optional<String> refusal(MetricsData metrics, long nowEpochNanos) {
+        return refusal(ExportMetricsServiceRequest.newBuilder()
+                .addAllResourceMetrics(metrics.getResourceMetricsList())
+                .setUnknownFields(metrics.getUnknownFields())
+                .build(), nowEpochNanos);
     }
 
     private static void checkFields(Message message) {
