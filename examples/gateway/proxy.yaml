@@ -26,7 +26,7 @@ filterDefinitions:
     exporterConfig:
       otel.exporter.otlp.endpoint: http://localhost:4317
     subscriptions:
-      # Relative paths start at the directory that the proxy was started in.
+      # Relative paths are resolved against the directory that the proxy was started in.
       path: client-metrics.yaml
     clusterId: example
 defaultFilters:

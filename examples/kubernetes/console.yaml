@@ -30,7 +30,7 @@ spec:
         app.kubernetes.io/name: client-metrics-console
     spec:
       automountServiceAccountToken: false
-      # Lets the image's user write to the volume. A repeated change of ownership would widen the file's permissions.
+      # Lets the image's user write to the volume. Changing the ownership on every start would widen the file's permissions.
       securityContext: {fsGroup: 65532, fsGroupChangePolicy: OnRootMismatch}
       containers:
         - name: console
@@ -55,7 +55,7 @@ spec:
             httpGet: {path: /readyz, port: http}
             timeoutSeconds: 5
           resources:
-            # For the default heap of 1 GiB.
+            # This is sized for the default heap of 1 GiB.
             requests: {cpu: 250m, memory: 1400Mi}
             limits: {memory: 1400Mi}
           securityContext:

@@ -38,7 +38,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} cannot deliver metrics of clients to a backend'
+          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} cannot deliver client metrics to a backend'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybackendunreachable
       - alert: ClientTelemetryBrokerSilent
         expr: |-
@@ -56,7 +56,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} refused pushes as too large or malformed: {{ index $labels "error.type" }}'
+          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} rejected pushes as too large or malformed: {{ index $labels "error.type" }}'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
       - alert: ClientTelemetryBufferFull
         expr: |-
@@ -83,7 +83,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} has no memory for the series of some clients'
+          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} has no memory left for the series of some clients'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrystatedropped
       - alert: ClientTelemetrySubscriptionsDrifted
         expr: |-
@@ -101,7 +101,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} cannot read its subscriptions, or compare them with the cluster'
+          summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} cannot read its subscriptions or cannot compare them with the cluster'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrysubscriptionsourcefailing
       - alert: ClientTelemetryClientsSilent
         expr: |-
@@ -110,7 +110,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Only {{ $value | humanizePercentage }} of the clients of cluster {{ index $labels "kafka.cluster.id" }} push'
+          summary: 'Only {{ $value | humanizePercentage }} of the clients of cluster {{ index $labels "kafka.cluster.id" }} are pushing metrics'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetryclientssilent
   - name: client_telemetry_clients
     rules:
@@ -121,7 +121,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'The highest pushed lag of a partition of group {{ $labels.group_id }} grew by {{ $value | humanize }} records in 10 minutes'
+          summary: 'The highest reported partition lag of group {{ $labels.group_id }} grew by {{ $value | humanize }} records in 10 minutes'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaconsumerlaggrowing
       - alert: KafkaProducerRecordErrors
         expr: |-
@@ -139,7 +139,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Quotas delay {{ $labels.client_application }} of {{ $labels.principal }} by {{ $value | humanize }} ms'
+          summary: 'Quotas are throttling {{ $labels.client_application }} of {{ $labels.principal }} by {{ $value | humanize }} ms'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
       - alert: KafkaConsumerRebalanceStorm
         expr: |-
@@ -157,7 +157,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.client_application }} of {{ $labels.principal }} refused {{ $value | humanize }} records in 10 minutes because its buffer was full'
+          summary: '{{ $labels.client_application }} of {{ $labels.principal }} rejected {{ $value | humanize }} records in 10 minutes because its buffer was full'
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerbufferexhausted
       - alert: KafkaClientHarmfulVersion
         expr: |-

@@ -1,4 +1,4 @@
-# For a Prometheus that scrapes /metrics of client-metrics console. The label url is the console's --external-url.
+# Alerts for a Prometheus that scrapes /metrics of client-metrics console. The label url is the console's --external-url.
 groups:
   - name: client-metrics-console
     rules:
@@ -9,7 +9,7 @@ groups:
             client_metrics_findings{severity="critical"}
             * on (job, instance) group_left (url) client_metrics_console_ready
           )
-        # Bridges a failed scrape or a restart of the console.
+        # Keeps the alert firing across a failed scrape or a restart of the console.
         keep_firing_for: 3m
         annotations:
           summary: >-
@@ -18,7 +18,7 @@ groups:
             {{ .Labels.rule }}{{ end }}
           runbook_url: '{{ $labels.url }}findings?subject={{ urlquery $labels.subject }}'
 
-      # Needs no job name, and also fires if the target disappears. It ends a day after the last scrape.
+      # This alert needs no job name, and also fires if the target disappears. It resolves a day after the last scrape.
       - alert: KafkaClientConsoleDown
         expr: |
           group by (job, url) (last_over_time(client_metrics_console_ready[1d]))
@@ -50,7 +50,8 @@ groups:
           summary: The console cannot read or examine a part of the cluster. See "Not checked" and its log.
           runbook_url: '{{ $labels.url }}findings'
 
-      # Kafka omits what a principal may not describe, so only pushes show a lost permission. Any client can invent such a name.
+      # Kafka omits what a principal may not describe, so a lost permission only shows in the names that clients push.
+      # Any client can make up such a name.
       - alert: KafkaClientConsoleHiddenResources
         expr: group by (job, url) (client_metrics_console_gaps{kind="hidden"})
         for: 5m

@@ -29,14 +29,14 @@ find_tools() {
     if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then
         java=$JAVA_HOME/bin/java
     else
-        java=$(command -v java) || fail "there is no java on the PATH and no JAVA_HOME; JDK 17 or later is needed"
+        java=$(command -v java) || fail "there is no java on the PATH and JAVA_HOME is not set; JDK 17 or later is needed"
     fi
     # The first line may be a note on JAVA_TOOL_OPTIONS; before 9, versions began with "1.".
     java_version=$("$java" -version 2>&1 | sed -n 's/.* version "\([0-9]*\).*/\1/p' | head -n 1)
     [ "${java_version:-0}" -ge 17 ] 2>/dev/null \
         || fail "$java is version ${java_version:-unknown}; JDK 17 or later is needed (set JAVA_HOME)"
     command -v mvn >/dev/null \
-        || fail "there is no mvn on the PATH; Maven 3.8 or later builds the $module and fetches Kafka"
+        || fail "there is no mvn on the PATH; Maven 3.8 or later is needed to build the $module and fetch Kafka"
 }
 
 newest_jar() {
@@ -80,9 +80,9 @@ build() {
     echo "Building with Maven; log: $build_log"
     mkdir -p "$examples/target"
     rm -f "$built"
-    # A file that changes during the build is newer than this mark.
+    # A file that changes during the build is newer than this marker.
     touch "$built.started"
-    # In a process group of its own it would survive Ctrl-C; so it stays in this one.
+    # Maven stays in this process group, because it would survive Ctrl-C in a group of its own.
     (cd "$root" && IFS=, && exec mvn -B -pl "${modules[*]}" -am package -Dmaven.test.skip -Dcyclonedx.skip) \
         >"$build_log" 2>&1 &
     local maven=$! seconds=0

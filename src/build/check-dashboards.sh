@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks the dashboards in examples/grafana against Grafana's types, as grafana-foundation-sdk has them: the dashboard, its
-# panels with the options of their kind, and the queries. Needs Node.js and npm's registry, so it is not a part of the build.
+# Checks the dashboards in examples/grafana against Grafana's types from grafana-foundation-sdk: each dashboard, its panels
+# with their options, and the queries. It needs Node.js and the npm registry, so it is not part of the build.
 #
 # usage: check-dashboards.sh [WORK_DIRECTORY]
 set -euo pipefail
@@ -11,4 +11,4 @@ cp src/build/grafana-schema/* "$work"
 (cd "$work" && npm install --silent --no-audit --no-fund --no-package-lock)
 node "$work/dashboards-as-typescript.mjs" examples/grafana "$work/dashboards"
 (cd "$work" && npx --no-install tsc -p .)
-echo "$(find examples/grafana -name '*.json' | wc -l) dashboards have Grafana's types"
+echo "$(find examples/grafana -name '*.json' | wc -l) dashboards match Grafana's types"

@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN"
         "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- What the formatter cannot see. Form itself is the formatter's business (Spotless, in pom-lint.xml). -->
+<!-- Checks that the formatter cannot make. Formatting itself is left to Spotless, in pom-lint.xml. -->
 <module name="Checker">
     <property name="severity" value="error"/>
     <module name="SuppressWarningsFilter"/>
@@ -40,7 +40,7 @@
         <module name="TypeName">
             <property name="format" value="^(?!.*(Manager|Helper|Util|Utils|Impl|Common)$)[A-Z][A-Za-z0-9]*$"/>
             <message key="name.invalidPattern"
-                     value="Name the class after the concept it is: ''{0}'' says nothing of the domain."/>
+                     value="Name the class after the concept that it represents: ''{0}'' says nothing about the domain."/>
         </module>
     </module>
 </module>

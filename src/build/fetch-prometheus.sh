@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Unpacks Debian's prometheus and promtool into a scratch directory, without installing them, and prints the directory
-# with both binaries. From sid, because Debian's stable releases have Prometheus 2. The binaries need libc6 2.34 only.
+# with both binaries. They come from sid, because Debian's stable releases have Prometheus 2. They only need libc6 2.34.
 #
 # usage: fetch-prometheus.sh DIRECTORY
 set -euo pipefail

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Has Jazzer look for bytes that the check or the conversion of pushes cannot stand (PushFuzz in the plugin's tests),
-# starting from the corpus in the test resources and the recorded payloads; or, with "sequences", for pushes one after the
-# other that break a rule of sequences (SequenceFuzz).
+# Runs Jazzer to find payloads that break the validation or conversion of pushes (PushFuzz in the plugin's tests). It
+# starts from the corpus in the test resources and the recorded payloads. With "sequences", it instead looks for
+# consecutive pushes that violate an invariant of cumulative series (SequenceFuzz).
 #
 # usage: fuzz.sh [sequences] SECONDS [WORK_DIRECTORY]
 #        fuzz.sh [sequences] minimise [WORK_DIRECTORY]
 #
-# What it finds on the way is collected in WORK_DIRECTORY/corpus. "minimise" brings what of that reaches new code back
-# into the test resources: one input a line, in hexadecimal, none of more than 512 bytes.
+# New inputs are collected in WORK_DIRECTORY/corpus. "minimise" copies those that reach new code into the test
+# resources, one per line in hexadecimal. Inputs of more than 512 bytes are omitted.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Debian's chromium if there is none, for ConsoleIT and PagesIT. Prints nothing unless it fails.
+# Installs Debian's chromium for ConsoleIT and PagesIT, unless it is installed already. Prints nothing unless it fails.
 set -euo pipefail
 
 command -v chromium >/dev/null && exit

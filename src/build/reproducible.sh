@@ -33,7 +33,7 @@ mkdir -p "$root/target"
 same=true
 for jar in "${jars[@]}"; do
     if cmp "$jar" "$copy/$jar"; then
-        echo "$(basename "$jar"): the second build gives the same bytes"
+        echo "$(basename "$jar"): the second build is byte-for-byte identical"
     else
         same=false
     fi

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Unpacks Debian packages into DIRECTORY/root, without their dependencies unless told otherwise. Takes them with apt from the mirror that the
-# system's own Debian sources name, with an apt state of its own: neither the system's sources nor its package lists are
-# touched, nothing is installed, no rights are needed.
+# Unpacks Debian packages into DIRECTORY/root, by default without their dependencies. It downloads them with apt
+# from the mirror in the system's Debian sources, and keeps a separate apt state. It therefore needs no privileges,
+# installs nothing, and does not touch the system's sources or package lists.
 #
 # usage: unpack-debian.sh DIRECTORY SUITE [--with-dependencies] PACKAGE...
 set -euo pipefail
@@ -15,12 +15,12 @@ if [ "$1" = --with-dependencies ]; then
     shift
 fi
 
-# The mirror of the installed release: sources of other makers have other suites or components.
+# Finds the mirror of the installed release. Third-party sources have other suites or components.
 release=$(. /etc/os-release && echo "${ID:-unknown} ${VERSION_CODENAME:-unknown}")
 mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI) debian $(RELEASE) $(COMPONENT)' |
     awk -v main="$release main" '$2 " " $3 " " $4 == main { print $1; exit }')
 if [ -z "$mirror" ]; then
-    echo "No mirror of main for the installed release ($release; must be a Debian) among this system's apt sources." >&2
+    echo "This system's apt sources have no mirror of main for the installed release ($release), which must be Debian." >&2
     exit 1
 fi
 

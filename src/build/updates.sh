@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Lists the shipped libraries that have a newer release. It reads the bills of materials of the last build, because they
-# also have the transitive dependencies.
+# also list the transitive dependencies.
 #
 # usage: src/build/updates.sh
 set -euo pipefail

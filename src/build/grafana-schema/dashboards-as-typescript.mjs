@@ -1,8 +1,8 @@
 // Copyright Kafka Client Telemetry authors.
 // SPDX-License-Identifier: Apache-2.0
 //
-// Writes each dashboard as constants of Grafana's types, for the TypeScript compiler: it refuses unknown properties and
-// values. Json<T> is what a value of T is in JSON, where a member of an enum is its text.
+// Writes each dashboard as constants of Grafana's types, so that the TypeScript compiler rejects unknown properties and
+// values. Json<T> is the JSON form of T, in which an enum member is a string.
 //
 // usage: dashboards-as-typescript.mjs DIRECTORY_OF_DASHBOARDS OUTPUT_DIRECTORY
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -38,7 +38,7 @@ for (const naming of readdirSync(dashboards)) {
       panel.targets.forEach((target, i) =>
         lines.push(`export const query${panel.id}_${i}: Query = ${JSON.stringify(target)};`));
       panel.targets = [];
-      // The SDK has the type of a dashboard's links here; Grafana reads data links.
+      // The SDK declares dashboard links here, but Grafana expects data links.
       delete panel.fieldConfig.defaults.links;
     }
     lines.push(`export const dashboard: Whole = ${JSON.stringify(dashboard)};`);

@@ -1,7 +1,7 @@
 # Copyright Kafka Client Telemetry authors.
 # SPDX-License-Identifier: Apache-2.0
 #
-# For each alert: series for which it fires, and series for which it does not. src/build/check-rules.sh runs it.
+# Tests each alert with series for which it must fire and series for which it must not. Run by src/build/check-rules.sh.
 rule_files:
   - rules.yaml
 evaluation_interval: 1m
@@ -47,7 +47,7 @@ tests:
       - series: 'client_telemetry_snapshot_dropped_total{kafka_cluster_id="c",kafka_node_id="1",client_telemetry_exporter="otlp"}'
         values: '0x20 3x40'
       - series: 'client_telemetry_snapshot_dropped_total{kafka_cluster_id="c",kafka_node_id="2",client_telemetry_exporter="otlp"}'
-        # The first exports were the lost ones.
+        # This broker lost its very first exports.
         values: '2x60'
     alert_rule_test:
       - eval_time: 5m
@@ -85,7 +85,7 @@ tests:
               kafka_node_id: '1'
               client_telemetry_exporter: 'otlp'
             exp_annotations:
-              summary: 'Broker 1 of cluster c cannot deliver metrics of clients to a backend'
+              summary: 'Broker 1 of cluster c cannot deliver client metrics to a backend'
   - name: ClientTelemetryBrokerSilent
     interval: 1m
     input_series:
@@ -162,7 +162,7 @@ tests:
       - series: 'client_telemetry_subscription_last_success_time_seconds{kafka_cluster_id="c",kafka_node_id="2"}'
         values: '1100x30'
       - series: 'client_telemetry_subscription_last_error_time_seconds{kafka_cluster_id="c",kafka_node_id="3"}'
-        # With a wrong path there never is a success, so that series is absent.
+        # With a wrong path no read ever succeeds, so the series of the last success is absent.
         values: '1000+60x30'
     alert_rule_test:
       - eval_time: 9m
@@ -176,10 +176,10 @@ tests:
               kafka_cluster_id: 'c'
               kafka_node_id: '1'
             exp_annotations:
-              summary: 'Broker 1 of cluster c cannot read its subscriptions, or compare them with the cluster'
+              summary: 'Broker 1 of cluster c cannot read its subscriptions or cannot compare them with the cluster'
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '3'}
             exp_annotations:
-              summary: 'Broker 3 of cluster c cannot read its subscriptions, or compare them with the cluster'
+              summary: 'Broker 3 of cluster c cannot read its subscriptions or cannot compare them with the cluster'
   - name: ClientTelemetryClientsSilent
     interval: 1m
     input_series:
@@ -194,7 +194,7 @@ tests:
       - series: 'client_telemetry_instances{kafka_cluster_id="e",kafka_node_id="1"}'
         values: '100x200'
       - series: 'client_telemetry_active_instances{kafka_cluster_id="e",kafka_node_id="1"}'
-        # A deployment. Producers that close while idle stay active for three push intervals.
+        # This simulates a deployment. Producers that close while idle stay active for three push intervals.
         values: '90x19 160x19 90x160'
     alert_rule_test:
       - eval_time: 94m
@@ -207,7 +207,7 @@ tests:
               severity: warning
               kafka_cluster_id: 'c'
             exp_annotations:
-              summary: 'Only 50% of the clients of cluster c push'
+              summary: 'Only 50% of the clients of cluster c are pushing metrics'
   - name: ClientTelemetryPushesRefused
     interval: 1m
     input_series:
@@ -227,16 +227,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'INVALID_RECORD'}
             exp_annotations:
-              summary: 'Broker 2 of cluster c refused pushes as too large or malformed: INVALID_RECORD'
+              summary: 'Broker 2 of cluster c rejected pushes as too large or malformed: INVALID_RECORD'
       - eval_time: 25m
         alertname: ClientTelemetryPushesRefused
         exp_alerts:
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1', error_type: 'INVALID_RECORD'}
             exp_annotations:
-              summary: 'Broker 1 of cluster c refused pushes as too large or malformed: INVALID_RECORD'
+              summary: 'Broker 1 of cluster c rejected pushes as too large or malformed: INVALID_RECORD'
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: 'gateway', error_type: 'truncated'}
             exp_annotations:
-              summary: 'Broker gateway of cluster c refused pushes as too large or malformed: truncated'
+              summary: 'Broker gateway of cluster c rejected pushes as too large or malformed: truncated'
       - eval_time: 50m
         alertname: ClientTelemetryPushesRefused
         exp_alerts: []
@@ -249,7 +249,7 @@ tests:
       - series: 'client_telemetry_state_limit_bytes{kafka_cluster_id="c",kafka_node_id="1"}'
         values: '1000x30'
       - series: 'client_telemetry_state_usage_bytes{kafka_cluster_id="c",kafka_node_id="2"}'
-        # The usage that operations.md tells to plan for.
+        # This is the usage that operations.md recommends planning for.
         values: '750x30'
       - series: 'client_telemetry_state_limit_bytes{kafka_cluster_id="c",kafka_node_id="2"}'
         values: '1000x30'
@@ -277,7 +277,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1'}
             exp_annotations:
-              summary: 'Broker 1 of cluster c has no memory for the series of some clients'
+              summary: 'Broker 1 of cluster c has no memory left for the series of some clients'
       - eval_time: 50m
         alertname: ClientTelemetryStateDropped
         exp_alerts: []
@@ -301,7 +301,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'slow', group_id: 'slow'}
             exp_annotations:
-              summary: 'The highest pushed lag of a partition of group slow grew by 5k records in 10 minutes'
+              summary: 'The highest reported partition lag of group slow grew by 5k records in 10 minutes'
     promql_expr_test:
       # Two brokers report the same partition after a member has moved.
       - expr: max(client_telemetry:partition_lag:max{group_id="moved"})
@@ -344,7 +344,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, cluster_id: 'c', principal: 'User:a', client_application: 'billing'}
             exp_annotations:
-              summary: 'billing of User:a refused 30 records in 10 minutes because its buffer was full'
+              summary: 'billing of User:a rejected 30 records in 10 minutes because its buffer was full'
   - name: KafkaClientThrottled
     interval: 1m
     input_series:
@@ -365,10 +365,10 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'writer'}
             exp_annotations:
-              summary: 'Quotas delay writer of User:a by 200 ms'
+              summary: 'Quotas are throttling writer of User:a by 200 ms'
           - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'reader'}
             exp_annotations:
-              summary: 'Quotas delay reader of User:a by 300 ms'
+              summary: 'Quotas are throttling reader of User:a by 300 ms'
   - name: KafkaConsumerRebalanceStorm
     interval: 1m
     input_series:

@@ -82,7 +82,7 @@ class LayersTest {
     }
 
     @Test
-    void onlyExportMetricsAndApplicationKnowOpenTelemetryAndOnlyExportItsTransport() {
+    void openTelemetryAndItsTransportAreUsedOnlyInThePermittedPackages() {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(within("export"), within("metrics"), within("application"))
@@ -100,7 +100,7 @@ class LayersTest {
     }
 
     @Test
-    void thePayloadAndTheInstancesKnowNothingOfKafka() {
+    void thePayloadAndInstancePackagesDoNotDependOnKafka() {
         noClasses()
                 .that()
                 .resideInAnyPackage(within("core.otlp"), within("instance"))
@@ -112,7 +112,7 @@ class LayersTest {
 
     /** Kafka before 4.2 does not have KIP-1217's types, and some later one will not have KIP-714's. */
     @Test
-    void eachReportersInterfaceIsKnownToItAlone() {
+    void eachKafkaInterfaceIsUsedOnlyByItsReporter() {
         String reporter = ROOT + ".reporter.ClientTelemetryReporter";
         String receiver = ROOT + ".reporter.ClientTelemetryReceiverReporter";
         noClasses()

@@ -18,26 +18,26 @@ final class GatewayDashboard {
         return new Dashboard(
                 "gateway",
                 "Client telemetry: gateway",
-                "Does the gateway answer in time, and which requests does it refuse? Uses the proxy's Prometheus metrics, which have the same names in every backend.",
+                "Shows whether the gateway responds in time and which requests it rejects. It uses the proxy's Prometheus metrics, which have the same names in every backend.",
                 Variables.GATEWAYS,
                 List.of(
                         row(
-                                "Does it work?",
+                                "Summary",
                                 stat("Known instances", "none", "Client instances that the gateway manages.")
                                         .query("", "sum(client_telemetry_instances{gateway=~\"$gateway\"})"),
-                                stat("Pushing", "none", "Client instances that push.")
+                                stat("Active instances", "none", "Client instances that are pushing metrics.")
                                         .query("", "sum(client_telemetry_active_instances{gateway=~\"$gateway\"})"),
                                 stat(
-                                                "Late answers",
+                                                "Late responses",
                                                 "none",
                                                 "Requests within the window that were answered after 5 seconds.")
                                         .query(
                                                 "",
                                                 "sum(increase(client_telemetry_gateway_late_answers_total{gateway=~\"$gateway\"}[$window]))"),
                                 stat(
-                                                "Refused",
+                                                "Rejected requests",
                                                 "none",
-                                                "Requests within the window that were refused because a limit was reached.")
+                                                "Requests within the window that were rejected because a limit was reached.")
                                         .query(
                                                 "",
                                                 "sum(increase(client_telemetry_gateway_refused_requests_total{gateway=~\"$gateway\"}[$window]))")),
@@ -46,7 +46,7 @@ final class GatewayDashboard {
                                 graph(
                                                 "New and unknown instances",
                                                 "ops",
-                                                "GetTelemetrySubscriptions per second without an instance id, and requests with an unknown one.")
+                                                "GetTelemetrySubscriptions requests per second without a client instance id, and requests with an unknown id.")
                                         .query(
                                                 "new",
                                                 "sum by (gateway) (rate(client_telemetry_new_instance_requests_total{gateway=~\"$gateway\"}[$window]))")
@@ -54,18 +54,18 @@ final class GatewayDashboard {
                                                 "unknown",
                                                 "sum by (gateway) (rate(client_telemetry_unknown_instance_requests_total{gateway=~\"$gateway\"}[$window]))"),
                                 graph(
-                                                "Pushes refused",
+                                                "Rejected pushes",
                                                 "ops",
-                                                "Pushes per second that were refused for their payload, by reason.")
+                                                "Pushes per second that were rejected because of their payload, by reason.")
                                         .query(
                                                 "{{reason}}",
                                                 "sum by (reason) (rate(client_telemetry_gateway_refused_pushes_total{gateway=~\"$gateway\"}[$window]))"),
-                                graph("Throttled", "ops", "Pushes per second that came before their interval was over.")
+                                graph("Throttled pushes", "ops", "Pushes per second that arrived before the push interval had elapsed.")
                                         .query(
                                                 "{{gateway}}",
                                                 "sum by (gateway) (rate(client_telemetry_throttled_requests_total{gateway=~\"$gateway\"}[$window]))"),
                                 graph(
-                                                "Instances refused",
+                                                "Rejected instances",
                                                 "ops",
                                                 "Requests per second from connections that exceeded the limit of ten new client instances.")
                                         .query(
@@ -74,16 +74,16 @@ final class GatewayDashboard {
                         row(
                                 "Load",
                                 graph(
-                                                "Bytes waiting",
+                                                "Queued bytes",
                                                 "bytes",
-                                                "Memory of requests that wait for a worker; waitingMaxBytes is the limit.")
+                                                "Memory used by requests that are waiting for a worker. It is limited by waitingMaxBytes.")
                                         .query(
                                                 "{{gateway}}",
                                                 "max by (gateway) (client_telemetry_gateway_waiting_bytes{gateway=~\"$gateway\"})"),
                                 graph(
-                                                "Requests waiting",
+                                                "Pending requests",
                                                 "none",
-                                                "Requests that are waiting or in progress. If this never falls to 0, raise workers.")
+                                                "Requests that are waiting or in progress. If this never falls to 0, increase the workers setting.")
                                         .query(
                                                 "{{gateway}}",
                                                 "max by (gateway) (client_telemetry_gateway_waiting_requests{gateway=~\"$gateway\"})"),
@@ -95,9 +95,9 @@ final class GatewayDashboard {
                                                 "{{gateway}}",
                                                 "sum by (gateway) (rate(client_telemetry_gateway_event_loop_duration_seconds_sum{gateway=~\"$gateway\"}[$window])) / sum by (gateway) (rate(client_telemetry_gateway_event_loop_duration_seconds_count{gateway=~\"$gateway\"}[$window]))"),
                                 graph(
-                                                "Connections closed",
+                                                "Closed connections",
                                                 "ops",
-                                                "Connections per second that the gateway closed: violations of the header rule, and connections whose upstream did not answer.")
+                                                "Connections per second that the gateway closed, either because they violated the header rule or because the upstream broker did not respond.")
                                         .query(
                                                 "header rule",
                                                 "sum by (gateway) (rate(client_telemetry_gateway_header_violations_total{gateway=~\"$gateway\"}[$window]))")

@@ -18,8 +18,8 @@ final class InstancesDashboard {
         return new Dashboard(
                 "instances",
                 "Kafka clients: instances",
-                "Which instance of an application has the problem. Needs the series of instances, which"
-                        + " only OTLP exports.",
+                "Shows which instance of an application has a problem. It needs the per-instance series,"
+                        + " which are only exported over OTLP.",
                 Variables.APPLICATIONS,
                 List.of(inventory(), lag(), consumers(), producers(), latency(), streams()));
     }
@@ -40,15 +40,15 @@ final class InstancesDashboard {
         return row(
                 "Lag",
                 graph(
-                                "Pushed lag of the group",
+                                "Reported lag by group",
                                 "none",
-                                "In records. Each partition counts once, even while the series of its previous owner is"
-                                        + " visible.")
+                                "The lag in records, as consumers report it. Each partition is counted once, even while"
+                                        + " the series of its previous owner is still visible.")
                         .query(
                                 "{{group_id}}",
                                 "sum by (cluster_id, group_id) (max by (cluster_id, group_id, topic, partition)"
                                         + " (@consumer.fetch.manager.records.lag{APPLICATION}))"),
-                graph("Pushed lag by partition", "none", "If only one partition lags, look for a hot key.")
+                graph("Reported lag by partition", "none", "If only one partition lags, look for a hot key.")
                         .query(
                                 "{{group_id}} {{topic}} {{partition}}",
                                 "topk(20, max by (cluster_id, group_id, topic, partition)"
@@ -70,9 +70,9 @@ final class InstancesDashboard {
                 graph(
                                 "Idle time",
                                 "percentunit",
-                                "The share of time spent in poll(). Near 0, processing is the bottleneck.")
+                                "The fraction of time spent in poll(). A value near 0 means that processing is the bottleneck.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("consumer.poll.idle.ratio.avg")),
-                graph("Time since the last poll", "s", "Rises steadily if the application hangs.")
+                graph("Time since the last poll", "s", "This value rises steadily if the application hangs.")
                         .query("{{client_id}} {{client_instance_id}}", highest("consumer.last.poll.seconds.ago")),
                 graph("Commit latency", "ms", "The average duration of an offset commit.")
                         .query(
@@ -93,9 +93,9 @@ final class InstancesDashboard {
                                 "{{topic}} {{client_id}} {{client_instance_id}}",
                                 "topk(20, sum by (topic, client_id, client_instance_id)"
                                         + " (rate(@producer.topic.record.error.total{APPLICATION}[$window])))"),
-                graph("Free buffer", "bytes", "The unused part of buffer.memory. At 0, send() blocks.")
+                graph("Free buffer", "bytes", "The unused part of buffer.memory. When it reaches 0, send() blocks.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("producer.buffer.available.bytes")),
-                graph("Records per request", "none", "If a busy producer is near 1, raise linger.ms and batch.size.")
+                graph("Records per request", "none", "If this is near 1 for a busy producer, increase linger.ms and batch.size.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("producer.records.per.request.avg")));
     }
 
@@ -104,7 +104,7 @@ final class InstancesDashboard {
                 "Latency",
                 graph("Produce latency by instance", "ms", "If only one instance is slow, check its host and network.")
                         .query("{{client_id}} {{client_instance_id}}", highest("producer.request.latency.avg")),
-                graph("Produce latency by broker", "ms", "Java names a broker node-1, and librdkafka names it 1.")
+                graph("Produce latency by broker", "ms", "Java clients label broker 1 as node-1, and librdkafka labels it as 1.")
                         .query("__auto", "max by (node_id, node.id) (@producer.node.request.latency.avg{APPLICATION})"),
                 graph("Throttling", "ms", "The average delay that quotas impose.")
                         .query("{{client_id}} {{client_instance_id}}", highest("producer.produce.throttle.time.avg"))
@@ -116,9 +116,9 @@ final class InstancesDashboard {
     private static Dashboard.Row streams() {
         return row(
                 "Kafka Streams 4.0 and later",
-                graph("Thread state", "none", "4 is running. 2 and 3 are rebalancing and restoring.")
+                graph("Thread state", "none", "State 4 means running. States 2 and 3 mean that the thread is rebalancing or restoring.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("stream.thread.thread.state")),
-                graph("Processing time", "percentunit", "The share of time that a thread processes records.")
+                graph("Processing time", "percentunit", "The fraction of time that a thread spends processing records.")
                         .query("{{client_id}} {{client_instance_id}}", highest("stream.thread.process.ratio")),
                 graph(
                                 "Dropped records",

@@ -22,8 +22,8 @@ final class OverviewDashboard {
         return new Dashboard(
                 "overview",
                 "Kafka clients: overview",
-                "Which application has a problem, and which loads the cluster. Click an application to see"
-                        + " its instances.",
+                "Shows which applications have problems and which put the most load on the cluster. Click an"
+                        + " application to see its instances.",
                 Variables.APPLICATIONS,
                 List.of(
                         summary(),
@@ -39,7 +39,7 @@ final class OverviewDashboard {
     private static Dashboard.Row summary() {
         return row(
                 "Summary",
-                stat("Applications", "none", "Applications with a client instance that pushes.")
+                stat("Applications", "none", "Applications with at least one client instance that is pushing metrics.")
                         .query(
                                 "applications",
                                 "count(sum by (cluster_id, client_application, principal)"
@@ -47,24 +47,24 @@ final class OverviewDashboard {
                 stat(
                                 "Client instances",
                                 "none",
-                                "An instance that has ended counts for up to three push intervals. One that moves to"
-                                        + " another broker counts twice for that time.")
+                                "An instance that has stopped is still counted for up to three push intervals. An"
+                                        + " instance that moves to another broker is counted twice during that time.")
                         .query("instances", "sum(@application.instances{APPLICATION})"),
                 stat("Failed records", "none", "Records that Java producers failed to send within the window.")
                         .query(
                                 "records",
                                 "sum(increase(@application.producer.record.error.total{APPLICATION}[$window]))"),
                 stat(
-                                "Highest pushed lag of a partition",
+                                "Highest reported partition lag",
                                 "none",
-                                "In records, as Java consumers report it. client-metrics console shows the total lag.")
+                                "The lag in records, as Java consumers report it. For the total lag, use client-metrics console.")
                         .query("records", "max(@application.consumer.fetch.manager.records.lag.max{APPLICATION})"));
     }
 
     private static Dashboard.Row console() {
         return row(
-                "Findings, true lag and traffic, from client-metrics console",
-                table("Open findings", "none", "Warnings and critical findings. The console has evidence and remedy.")
+                "Findings, committed offset lag and traffic, from client-metrics console",
+                table("Open findings", "none", "Warnings and critical findings. The console shows the evidence and the remedy for each.")
                         .query(
                                 "findings",
                                 "max by (severity, rule, subject, client_application)"
@@ -105,10 +105,10 @@ final class OverviewDashboard {
         return row(
                 "Consumers",
                 graph(
-                                "Highest pushed lag of a partition",
+                                "Highest reported partition lag",
                                 "none",
-                                "In records. A stuck consumer repeats its last value, and librdkafka pushes none."
-                                        + " client-metrics console shows the total lag.")
+                                "The lag in records. A stuck consumer keeps reporting its last value, and librdkafka does"
+                                        + " not report lag. For the total lag, use client-metrics console.")
                         .query(
                                 "{{client_application}} {{group_id}} {{topic}}",
                                 "topk(10, max by (client_application, principal, group_id, topic)"
@@ -116,12 +116,12 @@ final class OverviewDashboard {
                 graph(
                                 "Idle time of the busiest consumer",
                                 "percentunit",
-                                "The share of time spent in poll(). Near 0, processing is the bottleneck.")
+                                "The fraction of time spent in poll(). A value near 0 means that processing is the bottleneck.")
                         .query("{{client_application}}", lowest("consumer.poll.idle.ratio.avg")),
                 graph(
                                 "Longest time between polls",
                                 "ms",
-                                "The group removes a member that exceeds max.poll.interval.ms.")
+                                "A member that exceeds max.poll.interval.ms is removed from its group.")
                         .query("{{client_application}}", highest("consumer.time.between.poll.max")),
                 graph("Rebalances", "none", "Rebalances within the window, summed over the members.")
                         .query(
@@ -149,7 +149,7 @@ final class OverviewDashboard {
                                 "ms",
                                 "The average time that a batch waits in the producer, including linger.ms.")
                         .query("{{client_application}}", highest("producer.record.queue.time.avg")),
-                graph("Least free buffer", "bytes", "The unused part of buffer.memory. At 0, send() blocks.")
+                graph("Lowest free buffer", "bytes", "The unused part of buffer.memory. When it reaches 0, send() blocks.")
                         .query("{{client_application}}", lowest("producer.buffer.available.bytes")));
     }
 
@@ -190,7 +190,7 @@ final class OverviewDashboard {
                                 "ops",
                                 "Late records, records without a key, and records that cannot be deserialized.")
                         .query("{{client_application}}", rate("stream.task.dropped.records.total")),
-                graph("Processing time of the busiest thread", "percentunit", "Near 100 %, add threads or instances.")
+                graph("Processing time of the busiest thread", "percentunit", "If this is near 100%, add threads or instances.")
                         .query("{{client_application}}", highest("stream.thread.process.ratio")),
                 graph("Failed threads", "none", "Stream threads that failed within the window.")
                         .query(

@@ -19,7 +19,7 @@ final class PluginDashboard {
         return new Dashboard(
                 "plugin",
                 "Client telemetry: plugin",
-                "Do the metrics of all clients arrive, and what do they cost the brokers?",
+                "Shows whether the metrics of all clients are arriving, and how much load they put on the brokers.",
                 Variables.BROKERS,
                 List.of(summary(), missingClients(), delivery(), cost()));
     }
@@ -35,14 +35,14 @@ final class PluginDashboard {
                 stat(
                                 "Instances that can push",
                                 "none",
-                                "Client instances that asked for a subscription. Needs Kafka 3.8 or later.")
+                                "Client instances that requested a subscription. This panel needs Kafka 3.8 or later.")
                         .query("instances", "sum(@client_telemetry.instances{PLUGIN})"),
-                stat("Instances that push", "none", "Client instances that pushed within three push intervals.")
+                stat("Active instances", "none", "Client instances that have pushed within the last three push intervals.")
                         .query("instances", "sum(@client_telemetry.active_instances{PLUGIN})"),
                 stat(
                                 "Backends reachable",
                                 "bool_yes_no",
-                                "Whether the exporters otlp and topic of all brokers reach their backends.")
+                                "Whether the otlp and topic exporters of all brokers can reach their backends.")
                         .query("reachable", "min(@client_telemetry.backend.reachable{PLUGIN})"));
     }
 
@@ -52,23 +52,24 @@ final class PluginDashboard {
                 table(
                                 "Connected software",
                                 "none",
-                                "Includes brokers and clients that cannot push. Compare it with the inventory in the"
-                                        + " overview dashboard.")
+                                "Connections by client software, including brokers and clients that cannot push. Compare"
+                                        + " this table with the inventory in the overview dashboard.")
                         .query(
                                 "connections",
                                 "sum by (client_software_name, client_software_version)"
                                         + " (@client_telemetry.broker.connections{PLUGIN}) > 0"),
                 graph(
-                                "Pushes that Kafka refused",
+                                "Pushes rejected by Kafka",
                                 "none",
-                                "Within the window. INVALID_RECORD means too large or malformed; that client stops pushing.")
+                                "Rejections within the window. INVALID_RECORD means that a push was too large or"
+                                        + " malformed, and the client then stops pushing.")
                         .query(
                                 "{{error.type}}",
                                 "sum by (error.type) (increase(@client_telemetry.broker.push.errors{PLUGIN}[$window]))"),
                 graph(
-                                "Requests of new clients",
+                                "Requests from new clients",
                                 "reqps",
-                                "A high rate reveals clients that end before their first push.")
+                                "A high rate indicates short-lived clients that exit before their first push.")
                         .query("{{client_telemetry.request}}", rate("broker.requests", "client_telemetry.request")));
     }
 
@@ -84,7 +85,7 @@ final class PluginDashboard {
                         .query(
                                 "{{client_telemetry.exporter}} {{error.type}}",
                                 rate("push.dropped", "client_telemetry.exporter, error.type")),
-                graph("Dropped data points", "ops", "By reason. nan_gauge and topic_twin are normal.")
+                graph("Dropped data points", "ops", "Dropped data points per second, by reason. The reasons nan_gauge and topic_twin are normal.")
                         .query("{{client_telemetry.reason}}", rate("data_point.dropped", "client_telemetry.reason")),
                 graph(
                                 "Oldest pending push",
@@ -99,24 +100,25 @@ final class PluginDashboard {
         return row(
                 "Cost",
                 graph(
-                                "Buffer",
+                                "Buffer usage",
                                 "percentunit",
-                                "The used share of client.telemetry.buffer.max.bytes. At 7/8, the oldest pushes are"
-                                        + " dropped.")
+                                "The fraction of client.telemetry.buffer.max.bytes in use. When it reaches 7/8, the"
+                                        + " oldest pushes are dropped.")
                         .query(
                                 "{{kafka.node.id}}",
                                 "@client_telemetry.buffer.usage{PLUGIN} / @client_telemetry.buffer.limit{PLUGIN}"),
                 graph(
-                                "State",
+                                "State usage",
                                 "percentunit",
-                                "The used share of client.telemetry.state.max.bytes. At 7/8, new series are refused.")
+                                "The fraction of client.telemetry.state.max.bytes in use. When it reaches 7/8, new series"
+                                        + " are dropped.")
                         .query(
                                 "{{kafka.node.id}}",
                                 "@client_telemetry.state.usage{PLUGIN} / @client_telemetry.state.limit{PLUGIN}"),
                 graph(
                                 "Time on request threads",
                                 "percentunit",
-                                "The time that a broker spends in the plugin, as a share of one thread.")
+                                "The time that a broker spends in the plugin, as a fraction of one thread.")
                         .query(
                                 "{{kafka.node.id}}",
                                 "rate(@client_telemetry.plugin.export.duration#sum{PLUGIN}[$window])"),

@@ -59,7 +59,7 @@ final class Rules {
                     "critical",
                     "5m",
                     "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} cannot"
-                            + " deliver metrics of clients to a backend",
+                            + " deliver client metrics to a backend",
                     "min by (kafka.cluster.id, kafka.node.id, client_telemetry.exporter)"
                             + " (@client_telemetry.backend.reachable) == 0"),
             Rule.alert(
@@ -75,7 +75,7 @@ final class Rules {
                     "ClientTelemetryPushesRefused",
                     "warning",
                     "0m",
-                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} refused"
+                    "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} rejected"
                             + " pushes as too large or malformed: {{ $labels.error.type }}",
                     "sum by (kafka.cluster.id, kafka.node.id, error.type) ("
                             + newErrors(
@@ -103,7 +103,7 @@ final class Rules {
                     "warning",
                     "0m",
                     "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} has no memory"
-                            + " for the series of some clients",
+                            + " left for the series of some clients",
                     "sum by (kafka.cluster.id, kafka.node.id) " + newErrors("@client_telemetry.state.dropped")),
             Rule.alert(
                     "ClientTelemetrySubscriptionsDrifted",
@@ -116,7 +116,7 @@ final class Rules {
                     "warning",
                     "10m",
                     "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} cannot read"
-                            + " its subscriptions, or compare them with the cluster",
+                            + " its subscriptions or cannot compare them with the cluster",
                     "max by (kafka.cluster.id, kafka.node.id) (@client_telemetry.subscription.last_error.time"
                             + " unless @client_telemetry.subscription.last_success.time"
                             + " >= @client_telemetry.subscription.last_error.time)"),
@@ -125,7 +125,7 @@ final class Rules {
                     "warning",
                     "15m",
                     "Only {{ $value | humanizePercentage }} of the clients of cluster"
-                            + " {{ $labels.kafka.cluster.id }} push",
+                            + " {{ $labels.kafka.cluster.id }} are pushing metrics",
                     "client_telemetry:pushing_share:ratio < 0.8 * quantile_over_time(0.5,"
                             + " client_telemetry:pushing_share:ratio[1h] offset 1h)"));
 
@@ -135,7 +135,7 @@ final class Rules {
                     "KafkaConsumerLagGrowing",
                     "warning",
                     "10m",
-                    "The highest pushed lag of a partition of group {{ $labels.group_id }} grew by {{ $value |"
+                    "The highest reported partition lag of group {{ $labels.group_id }} grew by {{ $value |"
                             + " humanize }} records in 10 minutes",
                     "(client_telemetry:partition_lag:max - client_telemetry:partition_lag:max offset 10m >"
                             + " 1000) and (client_telemetry:partition_lag:max > 1.1 * (client_telemetry:partition_lag:max"
@@ -152,7 +152,7 @@ final class Rules {
                     "KafkaClientThrottled",
                     "warning",
                     "10m",
-                    "Quotas delay {{ $labels.client_application }} of {{ $labels.principal }} by {{ $value |"
+                    "Quotas are throttling {{ $labels.client_application }} of {{ $labels.principal }} by {{ $value |"
                             + " humanize }} ms",
                     "max by (cluster_id, principal, client_application)"
                             + " (max_over_time(@application.producer.produce.throttle.time.avg.max[3m]) > 0 or"
@@ -168,7 +168,7 @@ final class Rules {
                     "KafkaProducerBufferExhausted",
                     "critical",
                     "0m",
-                    "{{ $labels.client_application }} of {{ $labels.principal }} refused {{ $value | humanize"
+                    "{{ $labels.client_application }} of {{ $labels.principal }} rejected {{ $value | humanize"
                             + " }} records in 10 minutes because its buffer was full",
                     "sum by (cluster_id, principal, client_application)"
                             + " (increase(@application.producer.buffer.exhausted.total[10m])) > 0"),

@@ -75,7 +75,7 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void eachQueryUsesOneFormOfNamesThatConsumersPushTwice() {
+    void eachQueryUsesOnlyOneFormOfMetricsThatConsumersPushTwice() {
         assertThat("sum(@consumer.fetch.manager.records.consumed.total)").containsPattern(TWO_FORMS);
         assertThat(expressions())
                 .noneMatch(expression -> TWO_FORMS.matcher(expression).find());
@@ -120,7 +120,7 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void eachPanelHasAUnitAndASentence() {
+    void eachPanelHasAUnitAndADescription() {
         GeneratedFiles.dashboards().stream()
                 .flatMap(dashboard -> dashboard.rows().stream())
                 .flatMap(row -> row.panels().stream())
@@ -163,7 +163,7 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void theAlertKnowsTheHarmfulVersions() throws IOException {
+    void theAlertCoversTheHarmfulVersions() throws IOException {
         Path table = Path.of("../core/src/main/resources/dev/clienttelemetry/core/client/harmful-versions.txt");
 
         assertThat(Files.readAllLines(table))

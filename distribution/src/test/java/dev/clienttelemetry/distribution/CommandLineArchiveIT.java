@@ -107,7 +107,7 @@ class CommandLineArchiveIT {
     }
 
     @Test
-    void theQuestionsOfTheReadmeAreAnswered() throws Exception {
+    void theReadmeExamplesWork() throws Exception {
         assertThat(run(readme("top --once"))).contains("checkout", "orders.v1", "apache-kafka-java");
     }
 

@@ -55,7 +55,7 @@ class DistributionIT {
 
     @Test
     @Tag("extended")
-    void aRollingRestartInstallsThePluginWhileAProducerWrites() throws Exception {
+    void aRollingRestartInstallsThePluginWhileAProducerIsSending() throws Exception {
         KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));
                 KafkaCluster cluster = KafkaCluster.builder(kafka)
@@ -223,7 +223,7 @@ class DistributionIT {
     }
 
     @Test
-    void eachArchiveHasAChecksumThatHolds() throws Exception {
+    void eachArchiveHasAValidChecksum() throws Exception {
         List<Path> archives;
         try (Stream<Path> files = Files.list(TARGET)) {
             archives = files.filter(file -> file.toString().matches(".*\\.(tar\\.gz|zip|tar)"))

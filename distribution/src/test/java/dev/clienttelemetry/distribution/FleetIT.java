@@ -162,7 +162,7 @@ class FleetIT {
 
     @Test
     @Order(3)
-    void theWideConsumerAppearsInFull() throws Exception {
+    void theConsumerOfManyPartitionsAppearsInFull() throws Exception {
         // The window is short, because an early push can have underscore points without their dotted twins.
         eventually(() -> assertThat(otlp.query(
                                 "count(last_over_time(org_apache_kafka_consumer_fetch_manager_records_lag{client_application='archiver'}[20s]))")

@@ -60,7 +60,7 @@ class LicencesIT {
 
     @ParameterizedTest
     @FieldSource("ARCHIVES")
-    void theTextsAreThoseThatNoticeNames(String archive) throws IOException {
+    void theLicenceTextsMatchTheNoticeFile(String archive) throws IOException {
         assertThat(fileNames(archive, "licenses"))
                 .map(name -> "licenses/" + name)
                 .hasSameElementsAs(matches(TEXT, notice(archive)));
@@ -77,7 +77,7 @@ class LicencesIT {
     }
 
     @Test
-    void theJarsOfTheCommandLineAreThoseOfItsBillOfMaterials() throws IOException {
+    void theCommandLineJarsMatchTheBillOfMaterials() throws IOException {
         assertThat(fileNames(CLI, "libs"))
                 .filteredOn(jar -> !jar.startsWith(PLUGIN))
                 .hasSameElementsAs(libraries(CLI).stream().map(Library::jar).toList());

@@ -61,7 +61,7 @@ class ReadmeIT {
     }
 
     @Test
-    void threeLinesMakeAClientAndThePluginVisible() throws Exception {
+    void theReadmeStepsMakeClientAndPluginMetricsQueryable() throws Exception {
         try (KafkaCluster cluster =
                 KafkaCluster.builder(KafkaDistribution.of("4.4.0")).build()) {
             install(cluster.node(1));

@@ -169,14 +169,14 @@ class ActiveSubscriptionsTest {
     }
 
     @Test
-    void aSourceThatIsWrongAtStartIsRefused() throws Exception {
+    void anInvalidSourceFailsTheStartup() throws Exception {
         assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("subscriptions.yaml");
         write("subscriptions:\n- name: a\n  metrics: m.\n  nonsense: 1\n");
         assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("nonsense");
     }
 
     @Test
-    void isReadAgainAfterAnErrorOfTheJvm() throws Exception {
+    void theSourceIsReadAgainAfterAJvmError() throws Exception {
         write("a");
         try (ActiveSubscriptions present = ActiveSubscriptions.read(
                 new GatewaySettings.Subscriptions(ProviderOfOneName.class.getName(), Map.of(), file().toString(), 100),

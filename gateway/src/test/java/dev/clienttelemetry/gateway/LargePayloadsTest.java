@@ -18,7 +18,7 @@ class LargePayloadsTest {
     private static final int REGION_BYTES = 1 << 20;
 
     @Test
-    void aPayloadThatWaitsForTheUpstreamCountsAsARegion() {
+    void aPayloadWaitingForTheUpstreamIsChargedAWholeRegion() {
         PendingPayloads payloads = new PendingPayloads(4 * REGION_BYTES);
 
         payloads.add(ByteBuffer.allocate(PAYLOAD_BYTES));
@@ -27,7 +27,7 @@ class LargePayloadsTest {
     }
 
     @Test
-    void aPayloadThatWaitsForAWorkerCountsAsARegionAndIsAcceptedIfItIsAlone() {
+    void aPayloadWaitingForAWorkerIsChargedAWholeRegionAndAcceptedIfItIsAlone() {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         CompletableFuture<String> answer = new CompletableFuture<>();
         try (Workers workers = new Workers(1, 10, PAYLOAD_BYTES, timer)) {

@@ -18,7 +18,7 @@ class PackageLayersTest {
             .importPackages("dev.clienttelemetry.gateway");
 
     @Test
-    void onlyTheKroxyliciousPackageKnowsTheHost() {
+    void onlyTheKroxyliciousPackageDependsOnKroxylicious() {
         noClasses()
                 .that()
                 .resideOutsideOfPackage("dev.clienttelemetry.gateway.kroxylicious")
@@ -29,7 +29,7 @@ class PackageLayersTest {
     }
 
     @Test
-    void theProtocolKnowsNothingAboveIt() {
+    void theProtocolPackageDependsOnNoHigherLayer() {
         noClasses()
                 .that()
                 .resideInAPackage("dev.clienttelemetry.gateway.protocol")
@@ -43,7 +43,7 @@ class PackageLayersTest {
     }
 
     @Test
-    void nothingNeedsTheBrokersOwnClasses() {
+    void nothingDependsOnBrokerClasses() {
         noClasses()
                 .should()
                 .dependOnClassesThat()

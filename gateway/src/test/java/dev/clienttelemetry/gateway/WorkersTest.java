@@ -65,7 +65,7 @@ class WorkersTest {
     }
 
     @Test
-    void workThatStillWaitsWhenItsTimeIsUpIsNotDone() throws Exception {
+    void queuedWorkIsSkippedAfterItsDeadline() throws Exception {
         take("slow", true);
         holding.await();
         CompletableFuture<String> waiting = take("waiting", false);
@@ -82,7 +82,7 @@ class WorkersTest {
     }
 
     @Test
-    void workThatIsDoneInTimeLeavesNoDeadlineBehind() throws Exception {
+    void workThatCompletesInTimeCancelsItsDeadline() throws Exception {
         timer.setRemoveOnCancelPolicy(true);
         CompletableFuture<String> quick = take("quick", true);
         assertThat(timer.getQueue()).hasSize(1);
@@ -94,7 +94,7 @@ class WorkersTest {
     }
 
     @Test
-    void aDeadlineAtTheVeryEndOfTheWorkAnswersNothingAndCountsNothing() throws Exception {
+    void aDeadlineThatRacesWithCompletionHasNoEffect() throws Exception {
         CompletableFuture<String> quick = take("quick", false);
         assertThat(quick.get()).isEqualTo("quick");
 
@@ -123,7 +123,7 @@ class WorkersTest {
     }
 
     @Test
-    void oneConnectionHasOneRequestWithTheWorkersAlsoWhenItWasAnsweredLate() throws Exception {
+    void aConnectionHasAtMostOneRequestInProgressEvenAfterALateResponse() throws Exception {
         Workers.Lane lane = new Workers.Lane();
         CompletableFuture<String> slow = take(lane, "slow", true).orElseThrow().toCompletableFuture();
         holding.await();
@@ -146,7 +146,7 @@ class WorkersTest {
     }
 
     @Test
-    void theNumberOfRequestsThatWaitIsBounded() throws Exception {
+    void theNumberOfQueuedRequestsIsBounded() throws Exception {
         CompletableFuture<String> slow = take("slow", true);
         holding.await();
         CompletableFuture<String> second = take("second", false);
@@ -165,7 +165,7 @@ class WorkersTest {
     }
 
     @Test
-    void theirBytesAreBoundedToo() throws Exception {
+    void theBytesOfQueuedRequestsAreBounded() throws Exception {
         Workers small = new Workers(1, 99, 2 * PAYLOAD_BYTES + REQUEST_BYTES - 1, timer);
         try {
             CompletableFuture<String> slow =
@@ -191,7 +191,7 @@ class WorkersTest {
     }
 
     @Test
-    void workAfterCloseIsRefusedWithoutALeak() {
+    void workAfterCloseIsRejectedWithoutALeak() {
         workers.close();
 
         timer.setRemoveOnCancelPolicy(true);
@@ -204,7 +204,7 @@ class WorkersTest {
 
     /** The pool starts its threads with the work, and the process may have as many as it may have. */
     @Test
-    void workWithoutAThreadIsRefusedWithoutALeak() throws Exception {
+    void workWithoutAThreadIsRejectedWithoutALeak() throws Exception {
         AtomicBoolean noThread = new AtomicBoolean(true);
         ScheduledThreadPoolExecutor starved = new ScheduledThreadPoolExecutor(1) {
             @Override

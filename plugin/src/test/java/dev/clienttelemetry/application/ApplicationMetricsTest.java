@@ -65,7 +65,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void ofARecordedConsumerPushTheNamesWithAndWithoutATopicCountOnce() {
+    void consumerMetricsWithAndWithoutATopicAreCountedOnce() {
         fixture.push(fixture.instance("app"), TestPush.recorded("java-4.4.0-consumer-1"));
         fixture.endInterval();
         fixture.endInterval();
@@ -89,7 +89,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void withoutTheTopicTheFinerFormGivesTheTotalOnce() {
+    void withoutTheTopicAttributeTheTotalComesFromTheFinerForm() {
         fixture.attributes = List.of();
         fixture.push(fixture.instance("app"), TestPush.recorded("java-4.4.0-consumer-1"));
         fixture.push(fixture.instance("app"), new TestPush(1).delta(FETCH + "records.consumed.total", 3));
@@ -100,7 +100,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void theFinerFormCountsAlsoIfItIsNotANumber() {
+    void theFinerFormIsPreferredEvenIfItIsNaN() {
         fixture.push(fixture.instance("app"), new TestPush(1).gauge("g", 1).gauge("g", Double.NaN, "topic", "t"));
         fixture.endInterval();
 
@@ -190,7 +190,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void anApplicationEndsFiveMinutesAfterItsLastPush() {
+    void anApplicationExpiresFiveMinutesAfterItsLastPush() {
         ClientInstance instance = fixture.instance("app");
         fixture.push(instance, new TestPush(1).delta("c", 1));
         fixture.endInterval();
@@ -217,7 +217,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void anUpgradeChangesOnlyTheAttributesOfTheNumberOfInstances() {
+    void anUpgradeChangesOnlyTheAttributesOfTheInstanceCount() {
         fixture.terminate(
                 fixture.instance(
                         Client.of("app-1", "apache-kafka-java", "3.9.0").withPrincipal("User:alice")),
@@ -256,7 +256,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void aPushThatComesAfterItsInstanceEndedCountsAndLeavesNoMemberBehind() {
+    void aPushAfterItsInstanceEndedIsCountedAndLeaksNoMember() {
         ClientInstance instance = fixture.instance("app");
         fixture.push(instance, new TestPush(1).delta("c", 1));
         fixture.end(instance);
@@ -342,7 +342,7 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void deltaTemporalityGivesWhatWasAddedInTheInterval() {
+    void deltaTemporalityExportsTheIncreaseOfTheInterval() {
         fixture.delta = true;
         fixture.histograms = List.of("g");
         ClientInstance instance = fixture.instance("app");

@@ -32,7 +32,7 @@ class MemoryPromiseTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LONG_NAMES", "HISTOGRAMS", "COUNTERS", "LONG_TOPICS", "NEW_GROUPS", "NEW_CLIENT_IDS"})
-    void aFloodRetainsAtMostTheCountedBytesAndAnotherPrincipalLosesNothing(HostilePushes attack) {
+    void aFloodStaysWithinItsChargedBytesAndDoesNotAffectOtherPrincipals(HostilePushes attack) {
         fixture.maxBytes = SMALL_BUDGET;
         fixture.histograms = List.of("h");
         flood(attack, "User:mallory");
@@ -119,7 +119,7 @@ class MemoryPromiseTest {
     }
 
     @Test
-    void theSeriesOfDeadGroupsExpireWhileTheirApplicationLives() {
+    void theSeriesOfInactiveGroupsExpireWhileTheirApplicationIsRunning() {
         fixture.maxBytes = 1 << 20;
         for (int restart = 0; restart < 60; restart++) {
             fixture.skipMinutes(1);
@@ -132,7 +132,7 @@ class MemoryPromiseTest {
     }
 
     @Test
-    void principalsShareNoSeriesAlsoIfTheLabelsOmitThePrincipal() {
+    void principalsShareNoSeriesEvenWithoutThePrincipalLabel() {
         fixture.labels = Set.of(Label.CLIENT_ID);
         fixture.push(
                 fixture.instance(ApplicationFixture.client("orders").withPrincipal("User:mallory")),
@@ -153,7 +153,7 @@ class MemoryPromiseTest {
     }
 
     @Test
-    void aCounterThatIsTooLargeToCountOnStartsAgain() {
+    void aCounterRestartsWhenItIsTooLargeToIncrement() {
         fixture.push(fixture.instance("orders"), new TestPush(1).delta(CONSUMED, 1e18));
         assertThat(consumed("orders")).isEqualTo(1e18);
 

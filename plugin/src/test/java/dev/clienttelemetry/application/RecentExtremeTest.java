@@ -22,7 +22,7 @@ class RecentExtremeTest {
     private ApplicationFixture fixture = new ApplicationFixture();
 
     @Test
-    void oneOfTenConsumersThatPushEveryFiveMinutesShowsInEveryInterval() {
+    void aConsumerThatPushesEveryFiveMinutesIsIncludedInEveryInterval() {
         for (int minute = 0; minute < 30; minute++) {
             for (int consumer = minute % 5; consumer < 10; consumer += 5) {
                 push(consumer, 5, consumer == 0 ? 1_000_000 : consumer == 5 ? 0 : 10);

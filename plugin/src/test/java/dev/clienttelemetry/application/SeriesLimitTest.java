@@ -43,7 +43,7 @@ class SeriesLimitTest {
     }
 
     @Test
-    void inventedTopicsEndAtTheLimitAndAreCountedAndLogged() {
+    void madeUpTopicsAreCappedAtTheLimitCountedAndLogged() {
         try (CapturedLog log = new CapturedLog()) {
             flood();
 

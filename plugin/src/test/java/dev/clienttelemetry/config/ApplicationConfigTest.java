@@ -54,7 +54,7 @@ class ApplicationConfigTest {
     }
 
     @Test
-    void theTopicAloneIsEnoughToExportClientMetrics() {
+    void theTopicExporterAloneIsEnough() {
         Map<String, String> settings =
                 Map.of(Keys.EXPORTERS, "otlp,topic", Keys.INSTANCES_EXPORT, "none", Keys.APPLICATIONS_LABELS, "");
 
@@ -77,7 +77,7 @@ class ApplicationConfigTest {
                 "client.telemetry.applications.attributes=node_id,node.id|already in use",
                 "client.telemetry.applications.interval.ms=99|must be at least 100",
             })
-    void invalidSettingsAreRefusedWithTheRemedy(String settings, String message) {
+    void invalidSettingsAreRejectedWithTheRemedy(String settings, String message) {
         Map<String, String> configuration = new java.util.HashMap<>();
         for (String setting : settings.split(";")) {
             String[] parts = setting.split("=", 2);

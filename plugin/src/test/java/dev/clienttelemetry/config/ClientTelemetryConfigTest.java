@@ -44,7 +44,7 @@ class ClientTelemetryConfigTest {
 
     @ParameterizedTest
     @CsvSource({"256, 16, 32", "1024, 64, 128", "8192, 64, 256"})
-    void defaultsOfMemoryFollowTheHeap(long heapMib, long bufferMib, long stateMib) {
+    void memoryDefaultsDependOnTheHeapSize(long heapMib, long bufferMib, long stateMib) {
         ClientTelemetryConfig config = new ClientTelemetryConfig(Map.of(), heapMib << 20);
 
         assertThat(config.bufferMaxBytes()).isEqualTo(bufferMib << 20);
@@ -109,7 +109,7 @@ class ClientTelemetryConfigTest {
     }
 
     @Test
-    void nullCountsAsAbsent() {
+    void nullIsTreatedAsUnset() {
         Map<String, Object> withNull = new HashMap<>();
         withNull.put("client.telemetry.batch.linger.ms", null);
         withNull.put("client.telemetry.labels", null);
@@ -125,7 +125,7 @@ class ClientTelemetryConfigTest {
     }
 
     @Test
-    void noLabelsIsAChoice() {
+    void anEmptyListOfLabelsIsValid() {
         assertThat(new ClientTelemetryConfig(Map.of("client.telemetry.labels", "")).labels())
                 .isEmpty();
     }
@@ -142,7 +142,7 @@ class ClientTelemetryConfigTest {
             client.telemetry.subscriptions.prune     | yes             | either true or false
             client.telemetry.subscriptions.provider  | git             | must be a name listed in config.providers, which is not set
             """)
-    void anInvalidValueIsRefusedWithItsKeyAndTheValidValues(String key, String value, String right) {
+    void anInvalidValueIsRejectedWithItsKeyAndTheValidValues(String key, String value, String right) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(key, value)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(key)
@@ -156,7 +156,7 @@ class ClientTelemetryConfigTest {
             client_id,frobnicate | is not a label; expected one of client_instance_id, client_id
             client_id,,principal | is not a label; expected one of client_instance_id, client_id
             """)
-    void anUnknownLabelIsRefusedWithTheNearestKnownOne(String value, String message) {
+    void anUnknownLabelIsRejectedWithTheNearestKnownOne(String value, String message) {
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of("client.telemetry.labels", value)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(message);
@@ -181,7 +181,7 @@ class ClientTelemetryConfigTest {
         "client.telemetry.admin.sasl.jaas.confg, client.telemetry.admin.sasl.jaas.config",
         "client.telemetry.producer.buffer.memry, client.telemetry.producer.buffer.memory",
     })
-    void anUnknownKeyIsNamedWithTheNearestKnownOneAndNotWithItsValue(String key, String nearest) {
+    void anUnknownKeyIsReportedWithASuggestionAndWithoutItsValue(String key, String nearest) {
         assertThat(logOf(Map.of(key, "s3cret")))
                 .containsExactly("WARN Ignoring the unknown key " + key + ": the nearest known key is " + nearest);
     }
@@ -202,7 +202,7 @@ class ClientTelemetryConfigTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "prometheus.", "topic.", "admin.", "producer."})
-    void theVariablesOfAKubernetesServiceChangeNothing(String service) {
+    void kubernetesServiceVariablesAreIgnored(String service) {
         String prefix = Keys.PREFIX + service;
         Map<String, String> host = Map.of(
                 Keys.EXPORTERS,
@@ -230,7 +230,7 @@ class ClientTelemetryConfigTest {
     }
 
     @Test
-    void theExporterTopicReachesTheClusterByTheInterBrokerListener() {
+    void theTopicExporterUsesTheInterBrokerListener() {
         Map<String, String> host = Map.of(
                 "client.telemetry.exporters", "otlp, topic",
                 "client.telemetry.topic.name", "telemetry",
@@ -266,7 +266,7 @@ class ClientTelemetryConfigTest {
         "client.telemetry.topic.partitions, 0, must be at least 1",
         "client.telemetry.producer.acks, 1, must not be set",
     })
-    void aWrongSettingOfTheTopicIsRefused(String key, String value, String message) {
+    void anInvalidTopicSettingIsRejected(String key, String value, String message) {
         Map<String, String> host =
                 new HashMap<>(Map.of("client.telemetry.exporters", "topic", "process.roles", "broker"));
         host.put(key, value);
@@ -299,7 +299,7 @@ class ClientTelemetryConfigTest {
     }
 
     @Test
-    void aPathAloneEnablesSubscriptionsAndTheKeysOfTheAdminClient() {
+    void aPathAloneEnablesSubscriptionsAndTheAdminClientSettings() {
         Map<String, String> host = Map.of(
                 Keys.SUBSCRIPTIONS_PATH, "client-metrics.yaml", "client.telemetry.admin.my.engine.factory.realm", "r");
 

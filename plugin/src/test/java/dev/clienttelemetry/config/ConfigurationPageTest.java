@@ -19,7 +19,7 @@ class ConfigurationPageTest {
     private static final Path PAGE = Path.of("..", "src", "site", "markdown", "configuration.md");
 
     @Test
-    void theTableIsThatOfTheDefinition() throws IOException {
+    void theDocumentedTableMatchesTheConfigDefinition() throws IOException {
         List<String> documented = Files.readAllLines(PAGE).stream()
                 .filter(line -> line.startsWith("| `client.telemetry."))
                 .toList();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientSettingsTest {
     @Test
-    void goesToTheAdvertisedAddressOfTheInterBrokerListener() {
+    void connectsToTheAdvertisedAddressOfTheInterBrokerListener() {
         Map<String, Object> settings = settings(Map.of(
                 "listeners", "INTERNAL://0.0.0.0:9094,EXTERNAL://0.0.0.0:9092,CONTROLLER://:9093",
                 "advertised.listeners", "EXTERNAL://public.example:9092, INTERNAL://localhost:9094",
@@ -42,7 +42,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void refusesAPrivateKeyInPlaceOfItsPathWithoutShowingIt() {
+    void rejectsAPrivateKeyInPlaceOfItsPathWithoutShowingIt() {
         Map<String, Object> broker = Map.of(
                 "listeners",
                 "PLAINTEXT://a:1",
@@ -56,7 +56,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void takesTheListenersWhereNothingIsAdvertisedAndTheProtocolForTheName() {
+    void fallsBackToListenersAndToTheListenerNameAsTheProtocol() {
         assertThat(settings(Map.of("listeners", List.of("PLAINTEXT://[::1]:9092", "SSL://b:9093"))))
                 .containsEntry("bootstrap.servers", "[::1]:9092");
         assertThat(settings(Map.of("security.inter.broker.protocol", "SSL", "listeners", "PLAINTEXT://a:1,SSL://b:2")))
@@ -68,7 +68,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void takesTheListenersSslSettingsBeforeTheBrokers() {
+    void prefersTheListenersSslSettingsToTheBrokers() {
         Map<String, Object> settings = settings(Map.of(
                 "inter.broker.listener.name", "Secure",
                 "listener.security.protocol.map", "SECURE:SSL",
@@ -88,7 +88,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void needsToBeToldHowToLogIn() {
+    void requiresExplicitSaslSettings() {
         Map<String, Object> broker = new HashMap<>(Map.of(
                 "security.inter.broker.protocol", "SASL_SSL",
                 "listeners", "SASL_SSL://a:1",
@@ -109,7 +109,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void needsALoginElsewhereTooWhereThatUsesSasl() {
+    void requiresSaslSettingsForOtherBootstrapServersToo() {
         Map<String, String> broker = new HashMap<>(Map.of(
                 "client.telemetry.admin.bootstrap.servers", "a:2",
                 "client.telemetry.admin.security.protocol", "SASL_SSL"));
@@ -132,7 +132,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void goesElsewhereWhereToldTo() {
+    void usesTheConfiguredBootstrapServers() {
         assertThat(settings(Map.of(
                         "security.inter.broker.protocol", "SASL_SSL",
                         "listeners", "SASL_SSL://a:1,PLAINTEXT://a:2",
@@ -146,7 +146,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void saysWhatIsMissing() {
+    void namesTheMissingSetting() {
         assertThatThrownBy(() -> settings(Map.of("inter.broker.listener.name", "X", "listeners", "PLAINTEXT://a:1")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("listener.security.protocol.map");
@@ -165,7 +165,7 @@ class ClientSettingsTest {
         "security.protocol,''",
         "ssl.engine.factory.class,no.such.Factory",
     })
-    void anInvalidValueIsRefusedAtTheStartWithItsPrefixAndKey(String key, String value) {
+    void anInvalidValueIsRejectedAtStartupWithItsPrefixAndKey(String key, String value) {
         assertThatThrownBy(() -> ClientSettings.check(PluginClient.ADMIN, broker(Map.of(key, value)), "id"))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageStartingWith("In client.telemetry.admin.*: Invalid value " + value)
@@ -173,7 +173,7 @@ class ClientSettingsTest {
     }
 
     @Test
-    void anAddressWithoutAPortIsRefusedAtTheStart() {
+    void anAddressWithoutAPortIsRejectedAtStartup() {
         assertThatThrownBy(() -> ClientSettings.check(
                         PluginClient.ADMIN, broker(Map.of("bootstrap.servers", "broker1:9092,broker2")), "id"))
                 .isInstanceOf(ConfigException.class)
@@ -182,7 +182,7 @@ class ClientSettingsTest {
 
     /** To resolve names and to log in takes time, and what is missing may be there later. */
     @Test
-    void noClientIsCreatedAtTheStart() {
+    void noClientIsCreatedAtStartup() {
         ClientSettings.check(
                 PluginClient.ADMIN, broker(Map.of("bootstrap.servers", "no-such-host.invalid:9092")), "id");
         ClientSettings.check(

@@ -100,7 +100,7 @@ class AllowListTest {
     }
 
     @Test
-    void cumulativeModeExportsNoDeltaAndNoExponentialHistogram() {
+    void cumulativeModeExportsNeitherDeltasNorExponentialHistograms() {
         MetricsData exported = export(push(
                 histogram("delta", AGGREGATION_TEMPORALITY_DELTA),
                 histogram("cumulative", AGGREGATION_TEMPORALITY_CUMULATIVE),

@@ -48,7 +48,7 @@ class BoundsTest {
     }
 
     @Test
-    void seriesWithHalfOfTheirIdentityInCommonAreNotTheSame() {
+    void seriesThatShareHalfOfTheirIdentityAreDistinct() {
         SeriesTable table = new SeriesTable();
         long[][] identities = {{1, 1}, {1, 2}, {2, 1}, {2, 2}};
         for (long[] identity : identities) {
@@ -114,7 +114,7 @@ class BoundsTest {
     }
 
     @Test
-    void seriesThatGoTakeTheirMemoryWithThem() {
+    void removedSeriesReleaseTheirMemory() {
         SeriesTable table = new SeriesTable();
         for (int i = 0; i < 5_000; i++) {
             int row = table.add(i, ~i * 31L);
@@ -171,7 +171,7 @@ class BoundsTest {
     }
 
     @Test
-    void aPushOfVeryManyResourcesIsCutOff() {
+    void aPushWithTooManyResourcesIsTruncated() {
         // Longer than the labels, which are bounded by the push's length.
         String longValue = "x".repeat(500);
         MetricsData.Builder push = MetricsData.newBuilder();
@@ -185,7 +185,7 @@ class BoundsTest {
     }
 
     @Test
-    void aGiantPushInAnyFormLeavesNoGiantMemoryBehind() throws Exception {
+    void aHugePushInAnyFormRetainsNoLargeBuffers() throws Exception {
         MetricsData small = push(gauge("g", delta(1, 2, 1L)), counter("c", delta(1, 2, 1L)));
         fixture.convert(small);
         long before = heldBytes(fixture.converter());
@@ -280,7 +280,7 @@ class BoundsTest {
     }
 
     @Test
-    void seriesExpireAfterAnHourAndReturnTheirBytes() {
+    void seriesExpireAfterAnHourAndReleaseTheirMemory() {
         fixture.convert(series(0, 1_000, 1000, 2000));
         long bytes = fixture.instances.budget().bytes();
         fixture.pass(60, TimeUnit.MINUTES);

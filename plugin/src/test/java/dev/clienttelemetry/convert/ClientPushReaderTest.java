@@ -66,7 +66,7 @@ class ClientPushReaderTest {
     }
 
     @Test
-    void theFirstPushWithPointsNamesTheApplicationForGood() {
+    void theFirstPushWithPointsFixesTheApplicationName() {
         fixture.serviceName = "client_application";
         fixture.exclusion =
                 new Exclusion(IncludedMetrics.ALL, List.of(), List.of("group_id"), Unrestricted.EXCLUSION.redaction());

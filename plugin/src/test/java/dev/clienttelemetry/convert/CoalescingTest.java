@@ -89,7 +89,7 @@ class CoalescingTest {
     }
 
     @Test
-    void aGaugesIntIsNoNanWhateverItsBits() {
+    void anIntGaugeIsNeverTreatedAsNaN() {
         NumberDataPoint point =
                 point(0, NOW).setAsInt(Double.doubleToRawLongBits(Double.NaN)).build();
         assertThat(metrics(fixture.convert(push(gauge("a", point), gauge("b", point, SECOND)))))
@@ -225,7 +225,7 @@ class CoalescingTest {
 
     @ParameterizedTest
     @MethodSource("differencesOfSeries")
-    void otherSeriesAreAddedUpEachForItself(Consumer<ResourceMetrics.Builder> change) {
+    void distinctSeriesAreSummedSeparately(Consumer<ResourceMetrics.Builder> change) {
         fixture.convert(alternating(change, false, true, false, true));
         assertThat(fixture.series()).isEqualTo(2);
     }
@@ -259,7 +259,7 @@ class CoalescingTest {
 
     /** Other series are merged independently of alternating ones. */
     @Test
-    void turnsOfOneSeriesSeparateNoOther() {
+    void alternatingVariantsOfOneSeriesDoNotSplitOtherSeries() {
         Metric described = gauge("a", SECOND).toBuilder().setDescription("d").build();
         assertThat(metrics(fixture.convert(concat(
                         push(gauge("b", POINT)),
@@ -297,7 +297,7 @@ class CoalescingTest {
     }
 
     @Test
-    void nanGaugesPassWhereToldSo() {
+    void nanGaugesAreKeptIfConfigured() {
         fixture.dropNanGauges = false;
         Metric nan = gauge("a", point(0, NOW).setAsDouble(Double.NaN).build());
         assertThat(metrics(fixture.convert(push(nan)))).containsExactly(nan);
@@ -343,7 +343,7 @@ class CoalescingTest {
 
     @ParameterizedTest
     @MethodSource("differencesThatAreRemoved")
-    void removedFieldsMakeNoOtherSeries(Consumer<ResourceMetrics.Builder> change) {
+    void removedFieldsDoNotDistinguishSeries(Consumer<ResourceMetrics.Builder> change) {
         assertThat(totals(fixture.convert(alternating(change, false, true)))).containsExactly("0", "2");
     }
 

@@ -26,14 +26,14 @@ class CodecTest {
     private static final int LIMIT = 1_000_000;
 
     @Test
-    void exactlyTheLimitIsAllowedAndOneMoreIsNot() throws Exception {
+    void acceptsExactlyTheLimitButNotOneByteMore() throws Exception {
         assertThat(Codec.GZIP.decompress(gzip(new byte[LIMIT]), LIMIT)).hasSize(LIMIT);
         byte[] bomb = gzip(new byte[LIMIT + 1]);
         assertThat(Codec.GZIP.decompress(bomb, LIMIT)).isNull();
     }
 
     @Test
-    void manyEmptyGzipMembersEndNoThread() throws Exception {
+    void manyEmptyGzipMembersDoNotKillTheThread() throws Exception {
         byte[] member = gzip(new byte[0]);
         ByteBuffer members = ByteBuffer.allocate(member.length * 50_000);
         while (members.hasRemaining()) {

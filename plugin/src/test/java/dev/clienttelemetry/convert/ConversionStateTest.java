@@ -40,7 +40,7 @@ final class ConversionStateTest {
     }
 
     @Test
-    void otherLabelsOfTheSameInstanceAreOtherSeries() {
+    void changedLabelsOfAnInstanceStartNewSeries() {
         fixture.labels = java.util.EnumSet.of(Label.CLIENT_SOURCE_PORT);
         pushed(delta(1000, 2000, 5L));
         Client reconnected = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
@@ -50,7 +50,7 @@ final class ConversionStateTest {
     }
 
     @Test
-    void labelsThatComeBackAreTheSeriesOfBefore() {
+    void restoredLabelsContinueTheEarlierSeries() {
         fixture.labels = java.util.EnumSet.of(Label.CLIENT_SOURCE_PORT);
         pushed(delta(1000, 2000, 5L));
         Client other = new Client("orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "41235", "", "", "");
@@ -79,7 +79,7 @@ final class ConversionStateTest {
     }
 
     @Test
-    void aTerminatingPushIsConvertedWithTheStateOfThePushesBefore() {
+    void aTerminatingPushIsConvertedWithTheStateOfEarlierPushes() {
         pushed(delta(1000, 2000, 5L));
         ClientInstance last = fixture.instances.pushed(1, 2, fixture.client, 0, true);
         assertThat(last).isSameAs(fixture.instance);
@@ -87,7 +87,7 @@ final class ConversionStateTest {
     }
 
     @Test
-    void pushesThatStillWaitWhenTheirInstanceEndsAreOneSequenceWithItsTerminatingPush() {
+    void queuedPushesAndTheTerminatingPushFormOneSequence() {
         fixture.instances.pushed(1, 2, fixture.client, 0, true);
         assertThat(fixture.instance.ended()).isTrue();
         assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("0", "5");
@@ -116,7 +116,7 @@ final class ConversionStateTest {
     }
 
     @Test
-    void stateThatExpiredWhileTheClientContinuesStartsANewSequenceAndCountsNothingTwice() {
+    void expiredStateStartsANewSequenceWithoutDoubleCounting() {
         pushed(delta(1000, 2000, 5L));
         fixture.converter().forget(fixture.instance);
         assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("0", "7");

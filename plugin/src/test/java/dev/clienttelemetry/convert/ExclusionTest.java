@@ -29,7 +29,7 @@ class ExclusionTest {
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
 
     @Test
-    void metricsAreLeftOutByPrefix() throws Exception {
+    void metricsAreExcludedByPrefix() throws Exception {
         MetricsData left = apply(List.of("org.apache.kafka.consumer.fetch.manager."), List.of(), CONSUMER);
 
         assertThat(metrics(left)).isNotEmpty();
@@ -41,7 +41,7 @@ class ExclusionTest {
     }
 
     @Test
-    void anAttributeIsLeftOutOfResourcesAndPointsAndNoSeriesComesTwice() throws Exception {
+    void anExcludedAttributeIsRemovedFromResourcesAndPointsWithoutDuplicatingSeries() throws Exception {
         MetricsData left = apply(List.of(), List.of("group_member_id", "topic", "partition"), CONSUMER);
 
         assertThat(left.toString()).doesNotContain("group_member_id", "\"topic\"", "\"partition\"");

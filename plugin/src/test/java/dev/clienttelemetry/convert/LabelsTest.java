@@ -102,7 +102,7 @@ class LabelsTest {
         "=client_id, client_id",
         "=, unknown_service",
     })
-    void theServiceNameFollowsItsRuleWhateverLabelsAreAdded(String rule, String expected) {
+    void theServiceNameDoesNotDependOnTheEnabledLabels(String rule, String expected) {
         fixture.serviceName = rule;
         assertThat(attributes(fixture.convert(push(gauge("g", POINT))))).containsEntry("service.name", expected);
     }
@@ -116,7 +116,7 @@ class LabelsTest {
     }
 
     @Test
-    void labelsFollowTheClient() {
+    void labelsAreUpdatedWhenTheClientChanges() {
         fixture.labels = EnumSet.of(Label.CLIENT_ID);
         fixture.convert(push(gauge("g", POINT)));
         Client renamed = new Client("payments", "", "", "", "", "", "", "");
@@ -142,7 +142,7 @@ class LabelsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
-    void configuredValuesAreCutAtACharacterBoundary(int width) {
+    void configuredValuesAreTruncatedAtACharacterBoundary(int width) {
         String character = List.of("x", "\u00e4", "\u20ac", "\ud83d\ude00").get(width - 1);
         for (int before = 0; before < 4; before++) {
             fixture.restart();
@@ -163,7 +163,7 @@ class LabelsTest {
 
     @ParameterizedTest
     @ValueSource(chars = {'`', '{', '@', '[', '/', ':', ' ', '\u007f', '\u0080'})
-    void whatIsNextToThemIsNot(char separator) {
+    void charactersAdjacentToLettersAndDigitsAreNotPartOfAKey(char separator) {
         assertForged("job" + separator);
         assertForged(separator + "job");
         assertForged("service" + separator + "name");
@@ -171,7 +171,7 @@ class LabelsTest {
 
     @ParameterizedTest
     @EnumSource(Label.class)
-    void noClientTakesThePlaceOfALabelConfiguredOrNot(Label label) {
+    void aClientCannotOverrideALabelEvenIfItIsDisabled(Label label) {
         assertForged(label.key());
         assertForged(label.key().replace('_', '.'));
         assertForged(label.key().replace('_', '-'));
@@ -206,7 +206,7 @@ class LabelsTest {
                 "service-namespace",
                 "service instance/id"
             })
-    void noClientTakesThePlaceOfATargetsIdentity(String key) {
+    void aClientCannotOverrideTheTargetIdentity(String key) {
         assertForged(key);
     }
 
@@ -257,7 +257,7 @@ class LabelsTest {
     }
 
     @Test
-    void anEmptyClientIdIsNoLabel() {
+    void anEmptyClientIdIsOmitted() {
         fixture.labels = EnumSet.of(Label.CLIENT_ID, Label.PRINCIPAL);
         Client nameless = new Client("", "", "", "", "", "User:alice", "", "");
         assertThat(attributes(fixture.convert(
@@ -345,7 +345,7 @@ class LabelsTest {
     }
 
     @Test
-    void aForgedAttributeIsFoundHoweverItIsWritten() {
+    void aForgedAttributeIsDetectedInAnySpelling() {
         byte[] key = {0x0a, 3, 'j', 'o', 'b'};
         byte[] longKey = {(byte) 0x8a, 0, (byte) 0x83, (byte) 0x80, 0, 'j', 'o', 'b'};
         byte[] value = {0x12, 3, 0x0a, 1, 'x'};

@@ -158,7 +158,7 @@ class NamesAndAttributesTest {
                 "kafka",
                 "total"
             })
-    void ourOwnNamesAreNeverIncluded(String name) {
+    void thePluginsOwnMetricNamesAreNeverIncluded(String name) {
         settings.put(INCLUDE, "*");
 
         assertThat(names(convert(gauge(name), gauge(HEALTHY)))).containsExactly(HEALTHY);
@@ -167,7 +167,7 @@ class NamesAndAttributesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"client.orders", "clients.metrics.x", "kafkajs.requests", "total.orders", "my.kafka.lag"})
-    void aStarIncludesSimilarNames(String name) {
+    void aWildcardIncludesSimilarNames(String name) {
         settings.put(INCLUDE, "*");
 
         assertThat(names(convert(gauge(name)))).containsExactly(name);
@@ -185,7 +185,7 @@ class NamesAndAttributesTest {
 
     @ParameterizedTest
     @EnumSource
-    void aDuplicateKeyCostsOnlyItsOwnPoints(Place place) {
+    void aDuplicateKeyDropsOnlyTheAffectedPoints(Place place) {
         List<KeyValue> attributes = List.of(attribute("a", "1"), attribute("b", "2"), attribute("a", "3"));
 
         assertThat(names(convertWith(place, attributes))).containsExactly(HEALTHY);

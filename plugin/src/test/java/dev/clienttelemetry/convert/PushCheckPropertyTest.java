@@ -43,7 +43,7 @@ class PushCheckPropertyTest {
     }
 
     @Property(runs = 400)
-    void eachFaultIsRefusedUnderItsName(Generator random) {
+    void eachFaultIsRejectedWithItsReason(Generator random) {
         WireFault fault = random.oneOf(WireFault.values());
         WireMessage message = random.until(
                 () -> WireMessage.of(new RandomPushes(random).any()), each -> fault.putAnywhere(each, random));
@@ -67,7 +67,7 @@ class PushCheckPropertyTest {
     }
 
     @Property
-    void onlyTheGivenLengthIsLookedAt(Generator random) {
+    void onlyTheGivenLengthIsRead(Generator random) {
         MetricsData data = new RandomPushes(random).any();
         byte[] behind = random.bytes(255);
         byte[] bytes = data.toByteArray();
@@ -78,7 +78,7 @@ class PushCheckPropertyTest {
     }
 
     @Property
-    void everyCutIsJudgedRightly(Generator random) {
+    void everyTruncationIsValidatedCorrectly(Generator random) {
         MetricsData data = new RandomPushes(random).any();
         int cut = random.between(0, 400);
         byte[] bytes = data.toByteArray();
@@ -86,7 +86,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
-    void everySequenceOfFieldsIsJudgedRightly() {
+    void everySequenceOfFieldsIsValidatedCorrectly() {
         for (FieldSequences place : FieldSequences.values()) {
             for (byte[] push : place.pushes()) {
                 assertJudgedRightly(push);
@@ -101,7 +101,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
-    void everyByteOfAFieldMattersOnTheShortWaysToo() {
+    void theFastPathsValidateEveryByteOfAField() {
         byte[] changes = {1, 2, 0x10, 0x7F, (byte) 0x80, (byte) 0xFF};
         for (FieldSequences place : FieldSequences.values()) {
             for (byte[] push : place.pushes(place == FieldSequences.VALUE ? 1 : 2, 1)) {
@@ -118,7 +118,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
-    void thirtyTwoMessagesOnAPathAreAcceptedAndOneMoreIsNot() {
+    void aNestingDepthOf32IsAcceptedButNot33() {
         for (Place place : Place.values()) {
             for (int depth = 20; depth <= 40; depth++) {
                 assertThat(refusal(place.nested(depth).toByteArray()))
@@ -129,7 +129,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
-    void theDepthOfTheTestsIsTheDepthOfTheRules() {
+    void theTestsAndTheRulesAgreeOnTheNestingDepth() {
         for (Place place : Place.values()) {
             for (int depth = 20; depth < 40; depth++) {
                 assertThat(WireRules.fault(place.nested(depth).toByteArray()).isPresent())
@@ -140,7 +140,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
-    void unknownFieldsAreNotLookedInto() {
+    void unknownFieldsAreNotInspected() {
         byte[] nonsense = new byte[64];
         Arrays.fill(nonsense, (byte) 0xFF);
         MetricsData data = MetricsData.newBuilder()

@@ -114,12 +114,12 @@ class PushConverterPropertyTest {
     }
 
     @Property
-    void aClientsLifeMatchesTheReference(Generator random) {
+    void typicalPushSequencesMatchTheReference(Generator random) {
         live(PushSequences.steadyPushes(random), new Scene(defaults(Temporality.CUMULATIVE)));
     }
 
     @Property
-    void aHostileLifeMatchesTheReference(Generator random) {
+    void hostilePushSequencesMatchTheReference(Generator random) {
         live(PushSequences.hostilePushes(random), new Scene(defaults(random.oneOf(Temporality.values()))));
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PushFuzzTest {
 
     @Test
-    void noKnownInputDoesHarm() throws IOException {
+    void everyCorpusInputPasses() throws IOException {
         List<byte[]> inputs = FuzzCorpus.pushes();
         int valid = 0;
         for (byte[] input : inputs) {

@@ -48,7 +48,7 @@ class PushReaderTest {
     private final PushReader reader = new PushReader();
 
     @Test
-    void realPushesReadAsTheOfficialClassesReadThem() throws Exception {
+    void realPushesAreReadLikeTheOfficialClassesDo() throws Exception {
         for (String name : REAL) {
             byte[] payload = Payloads.read(name);
 
@@ -57,7 +57,7 @@ class PushReaderTest {
     }
 
     @Property(runs = 400)
-    void anyPushInAnyLegalFormReadsAsTheOfficialClassesReadIt(Generator random) throws Exception {
+    void everyLegalEncodingIsReadLikeTheOfficialClassesDo(Generator random) throws Exception {
         MetricsData data = new RandomPushes(random).any();
         assertThat(read(data.toByteArray())).isEqualTo(expected(data));
         assertThat(read(WireMessage.of(data).rewritten(random).toBytes())).isEqualTo(expected(data));

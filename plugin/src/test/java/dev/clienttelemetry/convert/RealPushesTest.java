@@ -78,7 +78,7 @@ class RealPushesTest {
     }
 
     @Test
-    void aPushWithNothingToMergeBecomesCumulativeAndThePayloadStaysAsItWas() throws Exception {
+    void aPushWithNothingToMergeBecomesCumulativeWithoutModifyingThePayload() throws Exception {
         // Of which something is left out: that is over with this push.
         ClientInstance other = Unrestricted.instances(() -> 0).pushed(1, 3, client, 0, false);
         converter.convert(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class SequenceFuzzTest {
 
     @Test
-    void noKnownLifeBreaksARule() throws IOException {
+    void everyCorpusSequencePasses() throws IOException {
         int known = 0;
         for (byte[] input : FuzzCorpus.sequences()) {
             try {

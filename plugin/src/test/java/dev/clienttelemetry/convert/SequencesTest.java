@@ -57,7 +57,7 @@ class SequencesTest {
     }
 
     @Test
-    void joinedIntervalsAddUpUnderOneStartAfterAZero() {
+    void contiguousDeltasAccumulateAfterAZeroPoint() {
         assertThat(pushed(delta(1000, 2000, 5L))).containsExactly("0", "5");
         assertThat(pushed(delta(2000, 3000, 7L))).containsExactly("12");
         assertThat(pushed(delta(3000, 4000, 0L))).containsExactly("12");
@@ -65,7 +65,7 @@ class SequencesTest {
     }
 
     @Test
-    void aConvertedSumSaysThatItIsCumulative() {
+    void aConvertedSumHasCumulativeTemporality() {
         Metric metric = ConverterFixture.metrics(convert(push(counter("sent.total", delta(1000, 2000, 5L)))))
                 .get(0);
         assertThat(metric.getSum().getAggregationTemporality())
@@ -83,7 +83,7 @@ class SequencesTest {
     }
 
     @Test
-    void aClientAwayToAnotherBrokerAndBackIsAGap() {
+    void switchingToAnotherBrokerAndBackIsAGap() {
         pushed(delta(1000, 2000, 5L));
         pushed(delta(2000, 3000, 5L));
         // The intervals up to 5000 went elsewhere.
@@ -92,7 +92,7 @@ class SequencesTest {
     }
 
     @Test
-    void aRepeatIsDropped() {
+    void aDuplicatePushIsDropped() {
         pushed(delta(1000, 2000, 5L));
         assertThat(pushed(delta(1000, 2000, 5L))).isEmpty();
         assertThat(pushed(delta(1500, 2000, 5L))).isEmpty();
@@ -109,7 +109,7 @@ class SequencesTest {
     }
 
     @Test
-    void aZeroHasTheAttributesOfItsPointAndNoExemplars() {
+    void aZeroPointHasTheAttributesOfItsPointAndNoExemplars() {
         NumberDataPoint point = delta(1000, 2000, 5L).toBuilder()
                 .addAttributes(attribute("topic", "a"))
                 .addAttributes(attribute("partition", "1"))
@@ -151,7 +151,7 @@ class SequencesTest {
     }
 
     @Test
-    void aSumThatIsNotMonotonicGoesUpAndDownAfterAZero() {
+    void aNonMonotonicSumRisesAndFallsAfterAZeroPoint() {
         assertThat(upDown(delta(1000, 2000, 5L))).containsExactly("0", "5");
         assertThat(upDown(delta(2000, 3000, -8L))).containsExactly("-3");
         assertThat(upDown(delta(3500, 4000, 1L))).containsExactly("0", "1");
@@ -179,14 +179,14 @@ class SequencesTest {
     }
 
     @Test
-    void anOverflowBelowInt64StartsANewSequenceToo() {
+    void anUnderflowOfInt64StartsANewSequence() {
         upDown(delta(1000, 2000, Long.MIN_VALUE));
         assertThat(upDown(delta(2000, 3000, -3L))).containsExactly("0", "-3");
         assertThat(restarts(SequenceRestart.OVERFLOW)).isEqualTo(1);
     }
 
     @Test
-    void aPointThatIsLeftOutTakesNoOtherOfItsSumWithItAndIsNotSent() {
+    void aDroppedPointDoesNotAffectTheOtherPointsOfItsSum() {
         NumberDataPoint.Builder a = point(1000, 2000).setAsDouble(5).addAttributes(attribute("topic", "a"));
         NumberDataPoint.Builder b = point(1000, 2000).setAsDouble(7).addAttributes(attribute("topic", "b"));
         NumberDataPoint.Builder c = point(2000, 3000).setAsDouble(Double.NaN).addAttributes(attribute("topic", "c"));
@@ -249,7 +249,7 @@ class SequencesTest {
     }
 
     @Test
-    void aSeriesThatWasLeftOutOfPushesContinues() {
+    void aSeriesThatWasOmittedFromPushesContinues() {
         pushed(delta(1000, 2000, 5L));
         convert(push(ConverterFixture.gauge("g", delta(2000, 3000, 1L))));
         convert(push(ConverterFixture.gauge("g", delta(3000, 4000, Double.NaN))));
@@ -258,7 +258,7 @@ class SequencesTest {
     }
 
     @Test
-    void aSeriesThatWasLeftOutWhenAPushWasLostIsAGap() {
+    void aSeriesThatWasOmittedWhileAPushWasLostIsAGap() {
         pushed(delta(1000, 2000, 5L));
         // The push of 3000 is lost.
         convert(push(ConverterFixture.gauge("g", delta(3000, 4000, 1L))));
@@ -267,7 +267,7 @@ class SequencesTest {
     }
 
     @Test
-    void aMetricThatIsMadeAgainBetweenTwoPushesIsAGap() {
+    void aMetricThatIsRecreatedBetweenTwoPushesIsAGap() {
         NumberDataPoint other = delta(1000, 2000, 1L);
         convert(push(counter("a", other), counter("sent.total", delta(1000, 2000, 5L))));
         MetricsData converted =
@@ -286,7 +286,7 @@ class SequencesTest {
     }
 
     @Test
-    void theEndOfAPushIsItsOwnEvenIfAnEarlierOneEndedLater() {
+    void aPushUsesItsOwnEndTimeEvenIfAnEarlierPushEndedLater() {
         pushed(delta(100_000, 101_000, 5L));
         // The clock goes back by a minute.
         pushed(delta(101_000, 41_000, 1L));
@@ -296,7 +296,7 @@ class SequencesTest {
     }
 
     @Test
-    void anOmittedStartOfAPointAmongOthersIsWrittenToo() {
+    void anOmittedStartTimeIsFilledInForAPointAmongOthers() {
         NumberDataPoint without = NumberDataPoint.newBuilder()
                 .setTimeUnixNano(3000 * MS)
                 .setAsInt(7)
@@ -334,7 +334,7 @@ class SequencesTest {
     @EnumSource(
             value = Temporality.class,
             names = {"DELTA", "LOWMEMORY"})
-    void otherPreferencesLeaveMonotonicDeltasAloneAndAddUpTheRest(Temporality preference) {
+    void otherTemporalityPreferencesAccumulateOnlyNonMonotonicSums(Temporality preference) {
         fixture.temporality = preference;
         MetricsData push = push(counter("a", delta(77_000, 78_000, 5L)), counter("b", delta(77_500, 78_000, -5L)));
         assertThat(ConverterFixture.metrics(convert(push))).isEqualTo(ConverterFixture.metrics(push));

@@ -103,7 +103,7 @@ class TimestampsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 599_000, 15 * MINUTE, -2 * HOUR, -START + HOUR, 300 * 365 * DAY})
-    void pointsHaveTheTimeOfReceptionWhateverTheClientsClockSays(long error) {
+    void pointsHaveTheReceiveTimeRegardlessOfTheClientsClock(long error) {
         assertThat(count(error - MINUTE, error, 5)).containsExactly("-30000..-29999:0", "-30000..0:5");
         // The second push takes longer to arrive.
         pass(MINUTE + 300);
@@ -231,7 +231,7 @@ class TimestampsTest {
     }
 
     @Test
-    void ofSeveralValuesOfAGaugeInOnePushTheLatestIsExported() {
+    void onlyTheLatestValueOfAGaugeInAPushIsExported() {
         MetricsData exported = export(push(gauge("g", at(-2, 1), at(5, 4), at(5, 2)), gauge("g", at(0, 3))));
 
         assertThat(metrics(exported)).containsExactly(gauge("g", at(0, 4)));
@@ -329,7 +329,7 @@ class TimestampsTest {
     }
 
     @Test
-    void aStepBackToJustBeforeThePluginsStartIsNotTakenForAFlood() {
+    void aStepBackToJustBeforeThePluginsStartIsNotMistakenForAFlood() {
         fixture.clockErrorNanos = 7 * MINUTE * MS;
         fixture.restart();
         pass(7 * MINUTE - 15_000);

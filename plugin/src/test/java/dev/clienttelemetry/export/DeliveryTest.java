@@ -170,7 +170,7 @@ class DeliveryTest {
     }
 
     @Test
-    void onlyTheRefusedPushIsDropped() throws IOException {
+    void onlyTheRejectedPushIsDropped() throws IOException {
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {})) {
             receiver.answerWith(request -> {
                 boolean poisoned = request.points().stream()
@@ -238,7 +238,7 @@ class DeliveryTest {
     }
 
     @Test
-    void closingSendsWhatWaits() throws IOException {
+    void closingSendsPendingPushes() throws IOException {
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> accept(request.points()))) {
             start(Transport.GRPC, receiver.grpcPort(), 100_000, Map.of());
             for (int number = 0; number < 50; number++) {
@@ -254,7 +254,7 @@ class DeliveryTest {
     }
 
     @Test
-    void closingEndsInTimeWithAServerThatHangsAndCountsWhatIsLost() throws IOException {
+    void closingWithAHangingServerFinishesInTimeAndCountsTheLosses() throws IOException {
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> accept(request.points()))) {
             receiver.answerWith(request -> new Answer.Stall(false));
             start(Transport.GRPC, receiver.grpcPort(), 100, Map.of("otel.exporter.otlp.timeout", "1h"));

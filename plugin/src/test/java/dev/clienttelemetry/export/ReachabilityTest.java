@@ -59,7 +59,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void oneOutageIsOneWarningAndAnotherKindOfFailureIsAnother() {
+    void anOutageIsLoggedOncePerKindOfFailure() {
         answerPush(RETRY, "java.io.EOFException", "the connection broke before an answer");
         answerPush(RETRY, "java.net.ConnectException", "connection refused");
         answerPush(RETRY, "timeout", "no connection within 10000 ms");
@@ -74,7 +74,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void aRefusedContentShowsThatTheBackendIsReachable() {
+    void aRejectedRequestShowsThatTheBackendIsReachable() {
         answerPush(RETRY, "503", "HTTP 503");
         answerPush(CONTENT_REJECTED, "400", "HTTP 400: bad");
 
@@ -82,7 +82,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void aFailureAmongProcessedRequestsAndAStaleConnectionChangeNothing() {
+    void anIsolatedFailureOrAStaleConnectionDoesNotChangeTheState() {
         long before = reachability.processed();
         answerPush(ACCEPTED, "", "");
 
@@ -93,7 +93,7 @@ class ReachabilityTest {
     }
 
     @Test
-    void acceptedOwnMetricsEndAnOutageOnlyIfNoPushFailedLately() {
+    void acceptedOwnMetricsEndAnOutageOnlyIfNoPushFailedRecently() {
         answerOwnMetrics(RETRY, "503", "HTTP 503");
         answerOwnMetrics(ACCEPTED, "", "");
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);
@@ -110,7 +110,7 @@ class ReachabilityTest {
 
     /** VictoriaMetrics without /opentelemetry in the path answers 400. */
     @Test
-    void anEndpointThatRefusesTheOwnMetricsTooAndNeverAcceptedAnythingIsUnreachable() {
+    void anEndpointThatHasRejectedEverythingIncludingOwnMetricsIsUnreachable() {
         answerPush(CONTENT_REJECTED, "400", "HTTP 400: unsupported path requested");
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);
 

@@ -34,7 +34,7 @@ class ClientInstancesTest {
     private final ClientInstances instances = new ClientInstances(budget, clock::get, metrics);
 
     @Test
-    void anInstanceIsItsIdNotItsClient() {
+    void anInstanceIsIdentifiedByItsInstanceIdAlone() {
         ClientInstance first = push(1, ALICE);
         advanceSeconds(10);
         Client moved = client("bob");
@@ -52,7 +52,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void anInstanceThatEndedComesBackAsAnother() {
+    void anInstanceThatEndedReturnsAsANewInstance() {
         ClientInstance found = push(1, ALICE);
         advanceSeconds(15 * 60 + 1);
         assertThat(expired()).containsExactly(found);
@@ -67,7 +67,7 @@ class ClientInstancesTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 60", "19999, 60", "20000, 60", "30000, 90", "300000, 900", "2147483647, 6442450"})
-    void isKeptThreeIntervalsButAtLeastAMinute(int pushIntervalMs, long keptSeconds) {
+    void anInstanceIsKeptForThreeIntervalsButAtLeastAMinute(int pushIntervalMs, long keptSeconds) {
         ClientInstance instance = instances.pushed(ID_MOST, 1, ALICE, pushIntervalMs, false);
 
         advanceSeconds(keptSeconds);
@@ -93,7 +93,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void withoutAnIntervalFromTheHostTheLongerOfTheLastTwoDistancesCounts() {
+    void withoutAnIntervalFromTheHostTheLongerOfTheLastTwoGapsIsUsed() {
         ClientInstance instance = push(1, ALICE);
         for (int seconds : new int[] {100, 40, 70}) {
             advanceSeconds(seconds);
@@ -116,7 +116,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void aPushKeepsAnInstance() {
+    void aPushDelaysTheExpiryOfAnInstance() {
         ClientInstance instance = instances.pushed(ID_MOST, 1, ALICE, 1000, false);
         for (int i = 0; i < 10; i++) {
             advanceSeconds(59);
@@ -126,7 +126,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void anExpiredInstanceIsReportedOnceAndComesBackAsAnother() {
+    void anExpiredInstanceIsReportedOnceAndReturnsAsANewInstance() {
         ClientInstance expiring = push(1, ALICE);
         advanceSeconds(901);
 
@@ -137,7 +137,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void aTerminatingPushEndsAnInstanceWhichIsNotReported() {
+    void aTerminatingPushEndsAnInstanceWithoutReportingAnExpiry() {
         ClientInstance instance = push(1, ALICE);
         ClientInstance terminated = instances.pushed(ID_MOST, 1, ALICE, 0, true);
 
@@ -161,7 +161,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void aFloodOfNewInstancesDisplacesNoEstablishedOne() {
+    void aFloodOfNewInstancesEvictsNoEstablishedInstance() {
         List<ClientInstance> established = fill(ALICE);
 
         for (int id = 1000; id < 2000; id++) {
@@ -187,7 +187,7 @@ class ClientInstancesTest {
     }
 
     @Test
-    void theNewestInstanceGivesWayToAnotherPrincipal() {
+    void theNewestInstanceIsEvictedForAnotherPrincipal() {
         List<ClientInstance> established = fill(ALICE);
 
         ClientInstance other = push(1000, ALICE.withPrincipal("User:bob"));

@@ -43,7 +43,7 @@ class BesideOthersIT {
     Path directory;
 
     @Test
-    void eachDoesItsWork() throws Exception {
+    void allAgentsAndReportersWorkTogether() throws Exception {
         List<Path> others = others();
         Path agent = others.stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("opentelemetry-javaagent"))

@@ -64,17 +64,17 @@ class BrokerEnvironmentIT {
     }
 
     @Test
-    void aRuntimeWithoutAnHttpServerCostsOnlyTheScrapes() {
+    void aRuntimeWithoutAnHttpServerOnlyDisablesScraping() {
         assertThat(warnings("jdk.httpserver")).singleElement().asString().contains("Prometheus cannot scrape");
     }
 
     @Test
-    void kafkasOwnSnappyIsAWarningWithTheRemedy() {
+    void kafkasBundledSnappyCausesAWarningWithTheRemedy() {
         assertThat(warnings("snappy-java 1.1.10.7")).singleElement().asString().contains("1.1.10.12", "SECURITY.md");
     }
 
     @Test
-    void pushesThatFailForLackOfZstdAreBlamedOnTheTemporaryDirectory() throws IOException {
+    void zstdFailuresAreAttributedToTheTemporaryDirectory() throws IOException {
         try (RawClient client = subscribed()) {
             assertThat(client.push(Zstd.compress(PUSH), ZSTD, false)).isEqualTo(Errors.INVALID_RECORD);
         }

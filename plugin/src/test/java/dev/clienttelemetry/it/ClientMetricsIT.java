@@ -42,7 +42,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void aProducersMetricsArriveAsItCountsThemItself() {
+    void exportedProducerMetricsMatchTheProducersOwnValues() {
         try (KafkaProducer<String, String> producer = broker.producer("values-producer")) {
             for (int i = 0; i < RECORDS; i++) {
                 producer.send(new ProducerRecord<>("values", "value " + i));
@@ -61,7 +61,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void aConsumersMetricsArriveAsItCountsThemItself() {
+    void exportedConsumerMetricsMatchTheConsumersOwnValues() {
         try (KafkaProducer<String, String> producer = broker.producer("consumed-producer")) {
             for (int i = 0; i < RECORDS; i++) {
                 producer.send(new ProducerRecord<>("consumed", "value " + i));
@@ -93,7 +93,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void aPushCarriesWhatTheBrokerKnowsOfItsClient() {
+    void aPushIsLabelledWithTheBrokersViewOfTheClient() {
         try (KafkaProducer<String, String> producer = broker.producer("labels-producer")) {
             producer.send(new ProducerRecord<>("labels", "value"));
             Uuid id = producer.clientInstanceId(ID_TIMEOUT);
@@ -114,7 +114,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void aClientThatLiesIsLabelledByTheBrokerAlone() throws Exception {
+    void forgedLabelsAreReplacedByTheBrokers() throws Exception {
         try (RawClient liar = new RawClient(broker.cluster().bootstrapServers(), "liar")) {
             liar.subscribe();
 
@@ -143,7 +143,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void compressedBytesThatAreSaidToBePlainAreRefused() throws Exception {
+    void compressedBytesDeclaredAsUncompressedAreRejected() throws Exception {
         try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "not-as-said")) {
             client.subscribe();
 
@@ -152,7 +152,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void aMalformedPushIsRefusedAndAGoodClientGoesOn() throws Exception {
+    void aMalformedPushIsRejectedWithoutAffectingOtherClients() throws Exception {
         try (KafkaProducer<String, String> good = broker.producer("good");
                 RawClient bad = new RawClient(broker.cluster().bootstrapServers(), "bad\u001b[2J")) {
             Uuid id = good.clientInstanceId(ID_TIMEOUT);
@@ -178,7 +178,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void anEmptyAndALastPushAreTaken() throws Exception {
+    void emptyAndTerminatingPushesAreAccepted() throws Exception {
         try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "brief")) {
             client.subscribe();
 
@@ -190,7 +190,7 @@ class ClientMetricsIT {
     }
 
     @Test
-    void theOperatorSeesOnceThatThePluginStartedAndThatPushesArrive() {
+    void theStartupAndTheFirstPushAreLoggedOnce() {
         try (KafkaProducer<String, String> producer = broker.producer("first")) {
             broker.awaitNextPush(producer.clientInstanceId(ID_TIMEOUT));
         }

@@ -108,7 +108,7 @@ class ClientVersionsIT {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void theRecommendedFileHarmsNoApplicationAndSafeVersionsPush(String version, Condition condition) throws Exception {
+    void theRecommendedFileBreaksNoApplicationAndSafeVersionsPush(String version, Condition condition) throws Exception {
         String name = "recommended-" + version + "-" + condition;
         if (version.equals(WITHOUT_PRODUCER)) {
             assertThat(run(name + "-start", version, condition, true).err()).contains("ProducerConfig.<clinit>");
@@ -127,7 +127,7 @@ class ClientVersionsIT {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void aSubscriptionToEverythingEndsOnlyTheAffectedVersions(String version, Condition condition) throws Exception {
+    void aSubscriptionToEverythingBreaksOnlyTheAffectedVersions(String version, Condition condition) throws Exception {
         String name = EVERYTHING + "-" + version + "-" + condition;
 
         JavaProcess application = run(name, version, condition, !version.equals(WITHOUT_PRODUCER));

@@ -85,7 +85,7 @@ class DynamicReporterIT {
     }
 
     @Test
-    void removedAndAddedTwentyTimesEveryPushIsSentOnceAndNothingIsLeftBehind() throws Exception {
+    void removingAndAddingTheReporterTwentyTimesSendsEachPushOnceAndLeaksNothing() throws Exception {
         List<KafkaProducer<String, String>> producers = new ArrayList<>();
         try (Admin admin = broker.admin()) {
             List<Uuid> ids = new ArrayList<>();
@@ -123,7 +123,7 @@ class DynamicReporterIT {
     }
 
     @Test
-    void aSettingChangesWhenTheReporterIsTakenOutAndAddedAgain() throws Exception {
+    void aSettingChangesWhenTheReporterIsRemovedAndAddedAgain() throws Exception {
         try (Admin admin = broker.admin();
                 KafkaProducer<String, String> producer = broker.producer("renamed")) {
             Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);

@@ -96,7 +96,7 @@ class GrpcBackendIT {
     }
 
     @Test
-    void thereAreEightRequestsAtATimeAndNoMore() throws Exception {
+    void atMostEightRequestsAreInFlight() throws Exception {
         Semaphore answers = new Semaphore(0);
         AtomicInteger waiting = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();

@@ -60,7 +60,7 @@ class HttpBackendIT {
     }
 
     @Test
-    void aPushThatTheBackendWillNeverTakeHoldsUpNobodyElse() throws Exception {
+    void aPermanentlyRejectedPushDoesNotBlockOtherClients() throws Exception {
         try (KafkaProducer<String, String> good = broker.producer("good");
                 RawClient poison = new RawClient(broker.cluster().bootstrapServers(), "poison")) {
             Uuid id = good.clientInstanceId(BrokerWithPlugin.ARRIVAL);
@@ -81,7 +81,7 @@ class HttpBackendIT {
     }
 
     @Test
-    void whatABackendSaysOfAPartialSuccessIsInTheLog() {
+    void theMessageOfAPartialSuccessIsLogged() {
         broker.receiver().answerWith(request -> new Answer.PartialSuccess(3, "three points are too old"));
         try (KafkaProducer<String, String> producer = broker.producer("partial")) {
             broker.awaitNextPush(producer.clientInstanceId(BrokerWithPlugin.ARRIVAL));
@@ -92,7 +92,7 @@ class HttpBackendIT {
     }
 
     @Test
-    void aBodyThatStallsEndsWithTheTimeout() {
+    void aStalledResponseBodyTimesOut() {
         try (KafkaProducer<String, String> producer = broker.producer("stalled")) {
             Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
             AtomicInteger stalled = new AtomicInteger();
@@ -106,7 +106,7 @@ class HttpBackendIT {
     }
 
     @Test
-    void onANodeThatIsAControllerOnlyThePluginDoesNothing() {
+    void thePluginDoesNothingOnAControllerOnlyNode() {
         assertThat(broker.cluster().node(2).log())
                 .contains("This node is a controller and not a broker")
                 .doesNotContain("Kafka Client Telemetry ");

@@ -24,7 +24,7 @@ class KilledBrokerIT {
     private static final int RECORDS = 100;
 
     @Test
-    void aClientGoesOnThroughAnotherBrokerAndItsIncreasesAreWhatItCounted() throws Exception {
+    void aClientFailsOverToAnotherBrokerAndItsCountersStayExact() throws Exception {
         try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
                         .cluster(cluster -> cluster.combined(3))
                         .property("default.replication.factor", "3")

@@ -181,7 +181,7 @@ class MatrixIT {
 
     @Test
     @Tag("extended")
-    void theAdvisedSnappyJavaEndsTheRiskAndTheWarning() throws Exception {
+    void theRecommendedSnappyJavaRemovesTheRiskAndTheWarning() throws Exception {
         Path fixed = MavenArtifacts.jar("org.xerial.snappy", "snappy-java", FIXED_SNAPPY);
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
                 .cluster(cluster -> cluster.without("snappy-java-").jars(fixed))

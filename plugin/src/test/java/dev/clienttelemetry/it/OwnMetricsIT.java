@@ -180,7 +180,7 @@ class OwnMetricsIT {
 
     @Test
     @Order(3)
-    void aThrottledClientIsCountedAndStaysCountedWhenItIsGone() throws Exception {
+    void aThrottledClientStaysCountedAfterItDisconnects() throws Exception {
         double before = jmx.ours("ClientMetricsThrottleCount");
         String brokersOwn;
         try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "too-fast")) {
@@ -262,7 +262,7 @@ class OwnMetricsIT {
 
     @Test
     @Order(5)
-    void theDocumentedTableIsWhatTheBrokerExposes() throws Exception {
+    void theDocumentedTableMatchesTheBrokersMetrics() throws Exception {
         Metric delay = exceedAQuota();
         Set<String> documentedMBeans = new TreeSet<>();
         Map<String, Set<String>> documentedOtel = new TreeMap<>();
@@ -340,7 +340,7 @@ class OwnMetricsIT {
 
     @Test
     @Order(6)
-    void theResourceSaysWhichBrokerItIs() throws Exception {
+    void theResourceIdentifiesTheBroker() throws Exception {
         Map<String, String> resource = own().keySet().iterator().next();
 
         assertThat(resource)
@@ -355,7 +355,7 @@ class OwnMetricsIT {
     @ParameterizedTest
     @Order(7)
     @CsvSource({"3.7.2, false", "3.9.2, true"})
-    void whatABrokerDoesNotCountIsAbsent(String version, boolean hasGroup) throws Exception {
+    void metricsThatTheBrokerDoesNotProvideAreAbsent(String version, boolean hasGroup) throws Exception {
         try (BrokerWithPlugin older = BrokerWithPlugin.builder()
                         .version(version)
                         .interval(Duration.ofMinutes(5))
@@ -406,7 +406,7 @@ class OwnMetricsIT {
 
     @Test
     @Order(9)
-    void theMBeansGoWithThePluginAndComeBackWithIt() throws Exception {
+    void theMBeansAreRemovedAndRestoredWithThePlugin() throws Exception {
         reporters("org.apache.kafka.common.metrics.JmxReporter");
         await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> jmx.ours().isEmpty());
 

@@ -45,7 +45,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void holdsNoClassOutsideItsOwnPackages() {
+    void containsNoClassOutsideItsOwnPackages() {
         assertThat(names(".class"))
                 .isNotEmpty()
                 .allMatch(name -> name.startsWith("dev/clienttelemetry/"))
@@ -56,12 +56,12 @@ class PackagedJarIT {
     }
 
     @Test
-    void holdsNoClassOfTheCommandLine() {
+    void containsNoClassOfTheCommandLine() {
         assertThat(names("")).noneMatch(name -> name.matches(".*/(cli|picocli|jline|jetty)/.*"));
     }
 
     @Test
-    void holdsNothingThatTheBrokerBrings() {
+    void containsNothingThatTheBrokerProvides() {
         assertThat(names(".class"))
                 .noneMatch(name -> name.contains("/org/apache/kafka/")
                         || name.contains("/slf4j/")
@@ -70,7 +70,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void holdsItsLicenceAndNamesAllThatItBundles() throws Exception {
+    void containsItsLicenceAndNamesAllBundledLibraries() throws Exception {
         assertThat(text("META-INF/LICENSE")).contains("Apache License").contains("Version 2.0");
         assertThat(text("META-INF/NOTICE"))
                 .contains("OpenTelemetry Java " + versionOf(OpenTelemetry.class))
@@ -98,14 +98,14 @@ class PackagedJarIT {
     }
 
     @Test
-    void saysItsVersion() throws Exception {
+    void reportsItsVersion() throws Exception {
         String version = jar.getManifest().getMainAttributes().getValue("Implementation-Version");
 
         assertThat(jar.getName()).endsWith("kafka-client-telemetry-" + version + ".jar");
     }
 
     @Test
-    void findsEveryServiceItNames() throws Exception {
+    void everyDeclaredServiceCanBeLoaded() throws Exception {
         List<String> services = names("").stream()
                 .filter(name -> name.matches("META-INF/services/.+"))
                 .toList();
@@ -126,7 +126,7 @@ class PackagedJarIT {
     }
 
     @Test
-    void linksWithNothingButWhatABrokerHas() throws Exception {
+    void linksAgainstTheBrokersClassPathAlone() throws Exception {
         try (URLClassLoader loader = brokerLoader()) {
             for (String name : names(".class")) {
                 if (!name.startsWith("dev/clienttelemetry/shaded/")) {
@@ -147,7 +147,7 @@ class PackagedJarIT {
      * properties, and wrong for what goes over the wire.
      */
     @Test
-    void renamesNoStringButNamesOfClassesAndProperties() throws Exception {
+    void shadingChangesOnlyClassAndPropertyNames() throws Exception {
         Set<String> renamed = new TreeSet<>();
         Set<String> kept = new TreeSet<>();
         for (String name : names(".class")) {

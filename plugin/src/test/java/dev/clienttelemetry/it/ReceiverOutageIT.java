@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReceiverOutageIT {
 
     @Test
-    void afterAnOutageTheTotalsAreTheSumsOfWhatWasPushed(@TempDir Path directory) throws Exception {
+    void afterAnOutageTheTotalsEqualThePushedDeltas(@TempDir Path directory) throws Exception {
         RecordedPushes recorded = new RecordedPushes(directory);
         Queue<ReceivedRequest> after = new ConcurrentLinkedQueue<>();
         // Not of the system's choice: while nobody listens there, that could give it to a connection of anybody's.

@@ -23,7 +23,7 @@ class SecondPluginIT {
     Path directory;
 
     @Test
-    void theReceiverReporterNamedFirstGetsThePushesWhole() throws Exception {
+    void theReceiverReporterGetsCompletePushesIfItIsListedFirst() throws Exception {
         try (BrokerWithPlugin broker = brokerWith(BrokerWithPlugin.RECEIVER_REPORTER, secondPlugin());
                 KafkaProducer<String, String> producer = broker.producer("beside")) {
             Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);
@@ -35,7 +35,7 @@ class SecondPluginIT {
     }
 
     @Test
-    void theNewerReporterGetsEmptyPushesAlsoIfItIsNamedFirst() throws Exception {
+    void theNewerReporterGetsEmptyPushesEvenIfItIsListedFirst() throws Exception {
         try (BrokerWithPlugin broker = brokerWith(BrokerWithPlugin.REPORTER, secondPlugin());
                 KafkaProducer<String, String> producer = broker.producer("beside")) {
             Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);

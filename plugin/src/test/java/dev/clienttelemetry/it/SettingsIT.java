@@ -46,7 +46,7 @@ class SettingsIT {
             otel.exporter.otlp.endpoint | collector:4317 | otel.exporter.otlp.endpoint
             metric.reporters | dev.clienttelemetry.reporter.ClientTelemetryReporter,dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter | must name this plugin once
             """)
-    void aWrongSettingStopsTheBrokersStartAndIsNamed(String key, String value, String message) {
+    void anInvalidSettingFailsTheBrokerStartupAndIsNamed(String key, String value, String message) {
         KafkaNode node = cluster.node(1);
         node.properties().clear();
         node.properties().putAll(rightProperties);
@@ -67,9 +67,9 @@ class SettingsIT {
             request.timeout.ms | abc | In client.telemetry.admin.*: Invalid value abc for configuration request.timeout.ms: Not a number
             security.protocol | SASL | In client.telemetry.admin.*: Invalid value SASL for configuration security.protocol: String must be one of
             """)
-    void aWrongSettingOfTheAdminClientDoesToo(String key, String value, String message) {
+    void anInvalidAdminClientSettingFailsTheBrokerStartup(String key, String value, String message) {
         rightProperties.put("client.telemetry.subscriptions.path", "client-metrics.yaml");
 
-        aWrongSettingStopsTheBrokersStartAndIsNamed("client.telemetry.admin." + key, value, message);
+        anInvalidSettingFailsTheBrokerStartupAndIsNamed("client.telemetry.admin." + key, value, message);
     }
 }

@@ -50,7 +50,7 @@ class SubscriptionSourcesIT {
     /** Kafka's own providers on Kafka's oldest version with client telemetry, and on the newest. */
     @ParameterizedTest
     @CsvSource({"3.7.2," + FILE, "4.4.0," + DIRECTORY})
-    void kafkasOwnProvidersDo(String version, String provider) throws Exception {
+    void kafkasBuiltInProvidersSupplySubscriptions(String version, String provider) throws Exception {
         Path path = dir;
         if (provider.equals(FILE)) {
             path = Files.writeString(
@@ -81,7 +81,7 @@ class SubscriptionSourcesIT {
 
     /** Kafka then hands over the types that it has parsed, not the texts of server.properties. */
     @Test
-    void aReporterThatIsAddedToARunningBrokerAppliesThemToo() throws Exception {
+    void aReporterAddedToARunningBrokerAppliesSubscriptions() throws Exception {
         Path file = Files.writeString(
                 dir.resolve("s.yaml"), "subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         String jmx = "org.apache.kafka.common.metrics.JmxReporter";
@@ -102,7 +102,7 @@ class SubscriptionSourcesIT {
     }
 
     @Test
-    void aSaslListenerIsReachedWithTheSettingsForIt() throws Exception {
+    void connectsToASaslListenerWithTheConfiguredCredentials() throws Exception {
         Path file = Files.writeString(
                 dir.resolve("s.yaml"), "subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         String login = String.format(LOGIN, "admin", "admin");

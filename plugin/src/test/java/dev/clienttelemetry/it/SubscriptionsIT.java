@@ -90,7 +90,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void anEditShowsInTheClusterAndInWhatARunningClientPushes() throws Exception {
+    void anEditReachesTheClusterAndRunningClients() throws Exception {
         write("subscriptions: [{name: all, metrics: [org.apache.kafka.producer.record.], interval: 1s}]");
         awaitSubscriptions(
                 Map.of("all", Map.of("metrics", "org.apache.kafka.producer.record.", "interval.ms", "1000")));
@@ -124,7 +124,7 @@ class SubscriptionsIT {
     /** While nothing changes nobody alters anything, and what changes is altered once, by one broker. */
     @Test
     @Tag("extended")
-    void brokersNeverFight() throws Exception {
+    void eachChangeIsAppliedOnceByOneBroker() throws Exception {
         awaitRounds(2);
         long appliedBefore = applied(1);
         long byOthersBefore = applied(2) + applied(3);
@@ -150,7 +150,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void whatSomebodyElseChangesIsPutBackAndWhatIsNotSuppliedIsPruned() throws Exception {
+    void externalChangesAreRevertedAndUnlistedSubscriptionsArePruned() throws Exception {
         write("subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         Map<String, Map<String, String>> wanted = Map.of("one", Map.of("metrics", "org.apache.kafka.producer."));
         awaitSubscriptions(wanted);
@@ -164,7 +164,7 @@ class SubscriptionsIT {
     }
 
     @Test
-    void aFileThatIsBrokenEmptiedOrRemovedLeavesTheLastGoodSetInForce() throws Exception {
+    void anInvalidEmptyOrMissingFileKeepsTheLastValidSet() throws Exception {
         KafkaNode acting = brokers.cluster().node(1);
         write("subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         Map<String, Map<String, String>> good = Map.of("one", Map.of("metrics", "org.apache.kafka.producer."));

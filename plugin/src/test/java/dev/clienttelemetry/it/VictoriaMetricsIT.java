@@ -45,7 +45,7 @@ class VictoriaMetricsIT {
 
     @Test
     @Tag("extended")
-    void increasesAreWhatTheClientsPushedAlsoAcrossAKilledClientAndARestartOfTheBroker(@TempDir Path directory)
+    void increasesMatchThePushesAcrossAKilledClientAndABrokerRestart(@TempDir Path directory)
             throws Exception {
         Path binary = VictoriaMetrics.binary();
         assumeTrue(binary != null, "skipped: no victoria-metrics on the path and VICTORIA_METRICS names none");

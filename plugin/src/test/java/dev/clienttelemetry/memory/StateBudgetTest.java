@@ -30,7 +30,7 @@ class StateBudgetTest {
     private final Map<Owner, List<Integer>> evicted = new HashMap<>();
 
     @Test
-    void aPrincipalAloneIsRefusedAtSevenEighthsAndKeepsItsState() {
+    void aSinglePrincipalIsLimitedToSevenEighthsAndKeepsItsState() {
         fill(MALLORY);
 
         assertThat(budget.bytes()).isBetween(7_000_000 - 2 * PIECE_BYTES, 7_000_000L);
@@ -39,7 +39,7 @@ class StateBudgetTest {
     }
 
     @Test
-    void aPrincipalGivesWayDownToItsEqualShareNewestStateFirst() {
+    void aPrincipalIsEvictedDownToItsFairShareNewestStateFirst() {
         int all = fill(MALLORY);
 
         int granted = fill(ALICE);

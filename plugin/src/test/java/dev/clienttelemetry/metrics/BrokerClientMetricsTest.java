@@ -64,7 +64,7 @@ class BrokerClientMetricsTest {
     }
 
     @Test
-    void onABrokerWithoutTheGroupItsNumbersAreAbsent() {
+    void metricsAreAbsentOnABrokerWithoutTheMetricGroup() {
         broker.addMetric(broker.metricName("instance-count", "another-group"), (config, now) -> 3);
         throttleSensor("another-group", "a").record();
 
@@ -73,7 +73,7 @@ class BrokerClientMetricsTest {
     }
 
     @Test
-    void theBrokersCountOfInstancesIsShownWhileItHasOne() {
+    void theInstanceCountIsExposedWhileTheBrokerProvidesIt() {
         MetricName name = broker.metricName("instance-count", GROUP);
         broker.addMetric(name, (config, now) -> 3);
         assertThat(value(Instrument.INSTANCES)).isEqualTo(3);
@@ -96,7 +96,7 @@ class BrokerClientMetricsTest {
     }
 
     @Test
-    void throttlesOfAllClientsAreAddedUpAndKeptWhenAClientVanishes() {
+    void throttlesOfAllClientsAreSummedAndKeptWhenAClientDisappears() {
         Sensor a = throttleSensor(GROUP, "a");
         Sensor b = throttleSensor(GROUP, "b");
         a.record();
@@ -112,7 +112,7 @@ class BrokerClientMetricsTest {
     }
 
     @Test
-    void aClientThatComesBackStartsAtZeroAndTheTotalGoesOn() {
+    void aReturningClientStartsAtZeroAndTheTotalContinues() {
         for (int i = 1; i <= 3; i++) {
             Sensor sensor = throttleSensor(GROUP, "a");
             sensor.record();

@@ -106,7 +106,7 @@ class BrokerNetworkMetricsTest {
     }
 
     @Test
-    void theRemedyIsLoggedOnlyIfKafkaItselfRefusedAPush() {
+    void theRemedyIsLoggedOnlyIfKafkaItselfRejectedAPush() {
         connect("kgo", 0, 1);
         RequestMetrics pushes = new RequestMetrics("PushTelemetry");
         try (CapturedLog log = new CapturedLog()) {

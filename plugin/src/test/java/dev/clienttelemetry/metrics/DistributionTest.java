@@ -38,7 +38,7 @@ class DistributionTest {
     }
 
     @Test
-    void countAndTotalAreThoseOfAllDurations() {
+    void countAndTotalCoverAllDurations() {
         exportTime.record(7_000);
         exportTime.record(1_000_000_000);
 

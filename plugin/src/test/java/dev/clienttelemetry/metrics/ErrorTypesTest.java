@@ -15,14 +15,14 @@ import org.junit.jupiter.api.Test;
 
 class ErrorTypesTest {
     @Test
-    void theJdksNamesAreKept() {
+    void jdkExceptionNamesAreKept() {
         assertThat(ErrorTypes.of(new ConnectException())).isEqualTo("java.net.ConnectException");
         assertThat(ErrorTypes.of(new SSLHandshakeException(""))).isEqualTo("javax.net.ssl.SSLHandshakeException");
         assertThat(ErrorTypes.of(new OutOfMemoryError())).isEqualTo("java.lang.OutOfMemoryError");
     }
 
     @Test
-    void aLibrarysOwnFailureIsWhatTheJdkCallsIt() {
+    void aLibraryExceptionIsNamedAfterItsJdkSuperclass() {
         StreamResetException reset = new StreamResetException(ErrorCode.CANCEL);
 
         assertThat(ErrorTypes.of(reset)).isEqualTo("java.io.IOException");

@@ -45,7 +45,7 @@ class JmxExpositionTest {
     }
 
     @Test
-    void theTimesDistributionIsShownInCumulativeBuckets() throws Exception {
+    void theDurationDistributionHasCumulativeBuckets() throws Exception {
         metrics.exportTime().record(5_000);
         metrics.exportTime().record(6_000);
         metrics.exportTime().record(200_000_000);
@@ -57,7 +57,7 @@ class JmxExpositionTest {
     }
 
     @Test
-    void whatTheHostDoesNotKnowIsAbsentAndShownFromWhenItDoes() throws Exception {
+    void aValueIsAbsentUntilTheHostProvidesIt() throws Exception {
         assertThat(shown()).doesNotContain("ClientMetricsInstanceCount", "ClientMetricsUnknownInstanceCount");
 
         metrics.provide(Instrument.INSTANCES, () -> 5);
@@ -82,14 +82,14 @@ class JmxExpositionTest {
     }
 
     @Test
-    void timesSince1970AreWholeMilliseconds() throws Exception {
+    void timestampsAreWholeMilliseconds() throws Exception {
         metrics.provide(Instrument.SUBSCRIPTIONS_LAST_ERROR, () -> 1_796_027_729_738_000_000L);
 
         assertThat(value("ClientMetricsSubscriptionLastErrorTimeMs")).isEqualTo(1_796_027_729_738.0);
     }
 
     @Test
-    void whoeverReadsAGaugeThatGoesAwayStillGetsItsValue() {
+    void aGaugeCanBeReadWhileItIsBeingRemoved() {
         metrics.provide(Instrument.INSTANCES, () -> 5);
         Gauge<?> gauge = (Gauge<?>) KafkaYammerMetrics.defaultRegistry().allMetrics().entrySet().stream()
                 .filter(metric -> metric.getKey().getName().equals("ClientMetricsInstanceCount"))
@@ -103,7 +103,7 @@ class JmxExpositionTest {
     }
 
     @Test
-    void durationsAreInMillisecondsAndWhatIsNotKnownNowIsNull() throws Exception {
+    void durationsAreInMillisecondsAndUnknownValuesAreNull() throws Exception {
         long[] age = {2_500_000};
         metrics.exporter("otlp").provide(Instrument.OLDEST_PUSH_AGE, () -> age[0]);
         assertThat(value("ClientMetricsOldestPushAgeMs,exporter=otlp")).isEqualTo(2.5);
@@ -123,7 +123,7 @@ class JmxExpositionTest {
     }
 
     @Test
-    void aNameThatSomeoneElseHasIsLeftToThem() throws Exception {
+    void aNameThatIsAlreadyRegisteredIsNotReplaced() throws Exception {
         exposition.close();
         var name = KafkaYammerMetrics.getMetricName("kafka.server", "ClientMetrics", "ClientMetricsPushCount");
         KafkaYammerMetrics.defaultRegistry().newGauge(name, new Gauge<String>() {

@@ -46,7 +46,7 @@ class MetricsPageTest {
 
     @ParameterizedTest
     @MethodSource
-    void theReasonsAreThoseOfTheCode(String heading, Enum<?>[] reasons) throws IOException {
+    void theDocumentedReasonsMatchTheCode(String heading, Enum<?>[] reasons) throws IOException {
         Set<String> documented = new LinkedHashSet<>();
         for (List<String> row : MetricsPage.rows(heading)) {
             documented.add(MetricsPage.codes(row.get(0)).get(0));
@@ -58,7 +58,7 @@ class MetricsPageTest {
         assertThat(documented).containsExactlyInAnyOrderElementsOf(defined);
     }
 
-    static Stream<Arguments> theReasonsAreThoseOfTheCode() {
+    static Stream<Arguments> theDocumentedReasonsMatchTheCode() {
         return Stream.of(
                 Arguments.of("### Errors of exportMetrics", RejectionReason.values()),
                 Arguments.of("### Pushes dropped", PushDropReason.values()),

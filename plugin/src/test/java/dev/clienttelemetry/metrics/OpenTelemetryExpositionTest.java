@@ -142,7 +142,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void failuresCarryTheirErrorTypeAndSumsAreNotSentBesideTheirParts() {
+    void failuresCarryTheirErrorTypeAndTotalsAreNotExportedSeparately() {
         metrics.rejections().increment(RejectionReason.INVALID_UTF8);
         collect();
 
@@ -158,7 +158,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void pointsTakenRejectedAndGivenUpAreOneMetricOfTheSdksOwn() {
+    void acceptedRejectedAndDroppedPointsShareOneSdkMetric() {
         otlp.counter(Instrument.POINTS_SENT).add(90);
         otlp.counter(Instrument.POINTS_REJECTED).add(10);
         otlp.pointsFailed().of("503").add(4);
@@ -184,7 +184,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void anExporterWithoutAnAddressIsAComponentOfItsOwn() {
+    void anExporterWithoutAnAddressHasItsOwnComponentType() {
         metrics.exporter("topic").counter(Instrument.POINTS_SENT).add(7);
         collect();
 
@@ -198,7 +198,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void timesAreHistogramsInSeconds() {
+    void durationsAreHistogramsInSeconds() {
         metrics.exportTime().record(6_000);
         metrics.exportTime().record(250_000_000);
         otlp.requestTime().record(1_000_000);
@@ -223,7 +223,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void whatIsNotKnownIsAbsent() {
+    void unknownValuesAreAbsent() {
         otlp.provide(Instrument.BACKEND_REACHABLE, () -> Instrument.NOT_KNOWN);
         metrics.provide(Instrument.INSTANCES, () -> 1);
         metrics.withdraw(Instrument.INSTANCES);
@@ -235,7 +235,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void whatComesAndGoesWhileOpenIsFollowed() {
+    void seriesAreAddedAndRemovedAtRuntime() {
         OpenTelemetryExposition exposition = open(NEVER);
         metrics.provide(Instrument.INSTANCES, () -> 1);
         metrics.withdraw(Instrument.INSTANCES);
@@ -256,7 +256,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void gaugesAreNoSums() {
+    void gaugesAreNotExportedAsSums() {
         provideEverything();
         collect();
 
@@ -309,7 +309,7 @@ class OpenTelemetryExpositionTest {
     }
 
     @Test
-    void theResourceSaysWhichBrokerItIsAndGivenAttributesWin() {
+    void theResourceIdentifiesTheBrokerAndConfiguredAttributesWin() {
         ServiceIdentity identity = new ServiceIdentity(
                 "cluster", "1", "1.2.3", Map.of("service.name", "our%20telemetry", "team", "a+b", "bad", "100%"));
         new OpenTelemetryExposition(metrics, PeriodicMetricReader.create(exporter), EXPORTERS, identity).close();

@@ -55,7 +55,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void everyCounterIsShownFromTheStartAndNothingThatMustBeProvided() {
+    void countersAreExposedFromTheStartButProvidedValuesAreNot() {
         metrics.show(recording);
 
         Set<Instrument> shown = new HashSet<>();
@@ -88,7 +88,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void whatIsCountedByReasonIsShownAsItsSumAndForEachReason() {
+    void aCounterWithReasonsIsExposedAsATotalAndPerReason() {
         metrics.show(recording);
         exporter.pushesDropped().increment(PushDropReason.BUFFER_FULL);
         exporter.pushesDropped().add(PushDropReason.TOO_OLD, 2);
@@ -122,7 +122,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void eachExporterHasAllSeriesOfExportersWithItsName() {
+    void eachExporterHasItsOwnSeries() {
         metrics.show(recording);
         ExporterMetrics second = metrics.exporter("topic");
         exporter.attemptFailed("503");
@@ -178,7 +178,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void whatIsProvidedIsShownUntilItIsWithdrawnOrReplaced() {
+    void aProvidedValueIsExposedUntilItIsWithdrawnOrReplaced() {
         metrics.provide(Instrument.INSTANCES, () -> 1);
         metrics.show(recording);
         assertThat(recording.value(Instrument.INSTANCES, null)).isEqualTo(1);
@@ -193,7 +193,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void whatIsCountedHereIsNotProvided() {
+    void anInstrumentOfTheWrongKindCannotBeProvided() {
         assertThatThrownBy(() -> metrics.provide(Instrument.PUSHES, () -> 1))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PUSHES");
@@ -225,7 +225,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void whatAnAttemptFailedWithIsShownBeforeAnythingIsGivenUpForIt() {
+    void anErrorTypeIsExposedAtZeroAfterTheFirstFailedAttempt() {
         metrics.show(recording);
 
         exporter.attemptFailed("503");
@@ -244,7 +244,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void errorTypesAreBoundedWhateverABackendAnswers() {
+    void errorTypesAreBoundedForAnyBackendResponse() {
         metrics.show(recording);
         for (int i = 0; i < 1_000; i++) {
             exporter.requestErrors().of("error-" + i).record(1);
@@ -258,7 +258,7 @@ class TelemetryMetricsTest {
     }
 
     @Test
-    void nothingIsToldToAnExpositionThatIsHidden() {
+    void aHiddenExpositionReceivesNoUpdates() {
         metrics.show(recording);
         metrics.hide(recording);
         metrics.provide(Instrument.INSTANCES, () -> 1);

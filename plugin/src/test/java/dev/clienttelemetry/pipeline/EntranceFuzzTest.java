@@ -64,7 +64,7 @@ class EntranceFuzzTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void aFloodStaysWithinTheBudgetsAndTakesNothingFromANeighbour(long seed) {
+    void aFloodStaysWithinTheBudgetsAndDoesNotAffectAnotherOwner(long seed) {
         Map<String, String> settings = new HashMap<>(HostilePushes.SETTINGS);
         settings.put("client.telemetry.state.max.bytes", String.valueOf(STATE_BYTES));
         settings.put("client.telemetry.buffer.max.bytes", String.valueOf(BUFFER_BYTES));

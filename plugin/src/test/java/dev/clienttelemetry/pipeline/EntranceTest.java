@@ -106,7 +106,7 @@ class EntranceTest {
 
     @ParameterizedTest
     @MethodSource("floods")
-    void aNeighbourLosesNoPushWhileAFloodWaitsForTheWorkers(Flood flood) {
+    void anotherOwnerLosesNoPushWhileAFloodWaitsForTheWorkers(Flood flood) {
         pipeline.stallWorkers();
         flood(flood.clients(), PushDropReason.CONVERSION_BACKLOG);
 
@@ -121,7 +121,7 @@ class EntranceTest {
 
     @ParameterizedTest
     @MethodSource("floods")
-    void aNeighbourLosesNoPushWhileAFloodWaitsForTheBackend(Flood flood) {
+    void anotherOwnerLosesNoPushWhileAFloodWaitsForTheBackend(Flood flood) {
         pipeline.stallBackend();
         for (int i = 0; i < NEIGHBOUR_PUSHES; i++) {
             pipeline.push(NEIGHBOUR, flood.neighbour(), false, PRODUCER.push(i));
@@ -137,7 +137,7 @@ class EntranceTest {
 
     @ParameterizedTest
     @MethodSource("floods")
-    void aNeighbourDoesNotWaitForTheBacklogOfAFlood(Flood flood) {
+    void anotherOwnerDoesNotWaitForTheBacklogOfAFlood(Flood flood) {
         pipeline.stallWorkers();
         int pushes = 1000;
         for (int i = 0; i < pushes; i++) {
@@ -153,7 +153,7 @@ class EntranceTest {
     }
 
     @Test
-    void requestsInFlightOfAFloodLeaveRoomForANeighbour() {
+    void inFlightRequestsOfAFloodLeaveRoomForAnotherOwner() {
         pipeline.stallBackend();
         flood(i -> MALLORY, PushDropReason.BUFFER_FULL, HostilePushes.MANY_TOPICS.payload(0));
         flood(i -> MALLORY, PushDropReason.BUFFER_FULL);

@@ -134,7 +134,7 @@ class ExportPathTest {
     }
 
     @Test
-    void refusedApplicationMetricsAreCountedAndLogged() {
+    void rejectedApplicationMetricsAreCountedAndLogged() {
         backend = points -> points.stream().anyMatch(point -> point.name().startsWith(APPLICATION))
                 ? new Answer.Http(400, Map.of(), "no thanks")
                 : Answer.ACCEPT;

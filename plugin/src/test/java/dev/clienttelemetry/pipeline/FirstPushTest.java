@@ -34,7 +34,7 @@ class FirstPushTest {
     }
 
     @Test
-    void theFirstPushIsAnnouncedOnce() {
+    void theFirstPushIsLoggedOnce() {
         FirstPush first = new FirstPush(LOG, nanos::get, metrics);
 
         first.received(push("app"));
@@ -76,7 +76,7 @@ class FirstPushTest {
     }
 
     @Test
-    void aFirstPushIsAnnouncedAfterTheWarningToo() {
+    void theFirstPushIsAlsoLoggedAfterTheWarning() {
         FirstPush first = new FirstPush(LOG, nanos::get, metrics);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(11));
         first.check();
@@ -87,7 +87,7 @@ class FirstPushTest {
     }
 
     @Test
-    void tenMinutesOfEmptyPushesAreExplainedOnceAndAsWhatTheyAre() {
+    void tenMinutesOfEmptyPushesHaveTheirOwnWarning() {
         FirstPush first = new FirstPush(LOG, nanos::get, metrics);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(9));
         first.check();
@@ -114,7 +114,7 @@ class FirstPushTest {
     }
 
     @Test
-    void emptyPushesAfterTenMinutesWithoutAnyAreExplainedToo() {
+    void emptyPushesAfterTenMinutesWithoutPushesAreExplainedToo() {
         FirstPush first = new FirstPush(LOG, nanos::get, metrics);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(10));
         first.check();
@@ -142,7 +142,7 @@ class FirstPushTest {
     }
 
     @Test
-    void pushesThatWereRefusedOrDroppedAreNotLoggedToBeMissing() {
+    void rejectedOrDroppedPushesAreNotReportedAsMissing() {
         FirstPush refused = new FirstPush(LOG, nanos::get, metrics);
         metrics.rejections().increment(RejectionReason.TRUNCATED);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(10));

@@ -163,7 +163,7 @@ class PushEquationTest {
     }
 
     @Test
-    void theEquationClosesWhateverBecomesOfPushes() throws Exception {
+    void theCountersBalanceForEveryOutcomeOfAPush() throws Exception {
         start(16 << 20);
         List<Answer> ways = List.of(
                 Answer.ACCEPT,
@@ -210,7 +210,7 @@ class PushEquationTest {
     }
 
     @Test
-    void theEquationClosesIfTheBufferOverflowsAndThePluginIsClosedMeanwhile() throws Exception {
+    void theCountersBalanceIfThePluginIsClosedDuringABufferOverflow() throws Exception {
         topicAnswers = false;
         start(1 << 20);
         usualAnswer = http(503);

@@ -40,7 +40,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"slice", "direct", "read-only"})
-    void theHostsBufferStaysAsItWas(String kind) throws Exception {
+    void theHostsBufferIsNotModified(String kind) throws Exception {
         byte[] network = new byte[PUSH.length + 20];
         System.arraycopy(PUSH, 0, network, 7, PUSH.length);
         ByteBuffer data =
@@ -90,7 +90,7 @@ public class PushPayloadTest {
     }
 
     @Test
-    void everyCutAndFlipOfARawBlockOfSnappyEndsInAnAnswer() {
+    void everyTruncationAndBitFlipOfARawSnappyBlockIsHandled() {
         byte[] raw = resource("/payloads/franz-go-raw-snappy.bin");
         Random random = new Random(7);
         for (int i = 0; i < 5000; i++) {
@@ -107,7 +107,7 @@ public class PushPayloadTest {
     }
 
     @Test
-    void aRawBlockOfSnappyThatClaimsGigabytesIsRefusedWithoutAllocatingThem() {
+    void aRawBlockOfSnappyThatClaimsGigabytesIsRejectedWithoutAllocatingThem() {
         assertRefused(
                 new byte[] {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1}, RejectionReason.INVALID_TAG);
     }
@@ -124,7 +124,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void theBoundHoldsDecompressed(Codec codec) throws Exception {
+    void theSizeLimitAppliesAfterDecompression(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
 
         assertThat(new PushPayload(Integer.MAX_VALUE, true).read(ByteBuffer.wrap(compressed)))
@@ -137,14 +137,14 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void aBombStopsAtTheBound(Codec codec) throws Exception {
+    void aDecompressionBombStopsAtTheLimit(Codec codec) throws Exception {
         byte[] compressed = compress(codec, new byte[200_000_000]);
 
         assertThat(payloads.read(ByteBuffer.wrap(compressed))).isNull();
     }
 
     @Test
-    void aSnappyBlockThatClaimsGigabytesIsNotAllocatedFor() {
+    void aSnappyBlockThatClaimsGigabytesCausesNoAllocation() {
         byte[] header = {(byte) 0x82, 'S', 'N', 'A', 'P', 'P', 'Y', 0, 0, 0, 0, 1, 0, 0, 0, 1};
         byte[] hugeChunk = concat(header, new byte[] {0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff, 1, 2, 3});
         byte[] hugeResult =
@@ -157,7 +157,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void corruptCompressionIsRefused(Codec codec) throws Exception {
+    void corruptCompressionIsRejected(Codec codec) throws Exception {
         byte[] compressed = compress(codec, PUSH);
         byte[] garbled = compressed.clone();
         new Random(1).nextBytes(garbled);
@@ -169,7 +169,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
-    void everyCutAndFlipOfACompressedPayloadEndsInAnAnswer(Codec codec) throws Exception {
+    void everyTruncationAndBitFlipOfACompressedPayloadIsHandled(Codec codec) throws Exception {
         byte[] compressed = compress(codec, Arrays.copyOf(PUSH, 2000));
         Random random = new Random(7);
         for (int i = 0; i < 2000; i++) {

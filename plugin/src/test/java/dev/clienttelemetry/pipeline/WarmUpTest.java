@@ -47,7 +47,7 @@ class WarmUpTest {
             ApplicationRules.BUILT_IN);
 
     @Test
-    void everySyntheticPushIsTakenInAndConvertedAndItsClientsEnd() throws Exception {
+    void everySyntheticPushIsAcceptedAndConvertedAndItsInstancesEnd() throws Exception {
         WarmUp warmUp = new WarmUp(SETTINGS, Duration.ZERO);
 
         warmUp.start();
@@ -76,7 +76,7 @@ class WarmUpTest {
     }
 
     @Test
-    void aWarmUpThatIsStoppedEnds() throws Exception {
+    void theWarmUpCanBeStopped() throws Exception {
         WarmUp warmUp = new WarmUp(SETTINGS, Duration.ofHours(1));
 
         warmUp.start();
@@ -87,7 +87,7 @@ class WarmUpTest {
     }
 
     @Test
-    void madeUpPushesHaveTheFormsOfRealOnes() throws Exception {
+    void syntheticPushesResembleRealOnes() throws Exception {
         assertThat(MetricsData.parseFrom(SyntheticPush.ofJava(0)).getResourceMetricsCount())
                 .isEqualTo(50);
         assertThat(MetricsData.parseFrom(SyntheticPush.ofLibrdkafka(0))

@@ -97,7 +97,7 @@ class WorkerTest {
     }
 
     @Test
-    void aWorkerThatHangsHoldsUpNeitherTheOtherNorClosing() {
+    void aHangingWorkerBlocksNeitherTheOtherWorkerNorClosing() {
         offer(1, "hang", false);
         offer(2, "a", false);
         workers.forEach(Worker::start);

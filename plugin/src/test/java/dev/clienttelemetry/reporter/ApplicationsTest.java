@@ -127,7 +127,7 @@ class ApplicationsTest {
     }
 
     @Test
-    void tenTimesTheInstancesHaveTheSameSeriesAndEveryValueIsThatOfTheirPushes() throws Exception {
+    void tenTimesAsManyInstancesYieldTheSameSeriesWithExactValues() throws Exception {
         Set<Series> few = send(300);
         Set<Series> many = send(3000);
 

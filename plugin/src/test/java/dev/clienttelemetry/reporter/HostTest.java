@@ -36,7 +36,7 @@ class HostTest {
     }
 
     @Test
-    void aConfigurationShowsTheHost() {
+    void theHostKindIsDetectedFromTheConfiguration() {
         assertThat(HostKind.of(Map.of("process.roles", "broker"))).isEqualTo(HostKind.BROKER);
         assertThat(HostKind.of(Map.of("process.roles", List.of("broker", "controller"))))
                 .isEqualTo(HostKind.BROKER);
@@ -111,7 +111,7 @@ class HostTest {
     }
 
     @Test
-    void aFailureThatIsNoInvalidSettingTurnsTheReporterOffAndLetsTheBrokerStart() {
+    void anUnexpectedFailureDisablesTheReporterAndLetsTheBrokerStart() {
         Object needsAMissingModule = new Object() {
             @Override
             public String toString() {

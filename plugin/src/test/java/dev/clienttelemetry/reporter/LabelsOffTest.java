@@ -56,7 +56,7 @@ class LabelsOffTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLabelThatIsOffAppearsNowhere(Label label) throws Exception {
+    void aDisabledLabelAppearsNowhere(Label label) throws Exception {
         switchOff(label);
         settings.put("client.telemetry.service.name", label.key());
 
@@ -99,7 +99,7 @@ class LabelsOffTest {
     }
 
     @Test
-    void principalsStayApartByAHashOfTheirNameAlone() throws Exception {
+    void principalsAreDistinguishedOnlyByAHashOfTheirName() throws Exception {
         switchOff(Label.PRINCIPAL);
 
         export("orders", "alice", "bob");

@@ -88,7 +88,7 @@ class OddClientsTest {
     }
 
     @Test
-    void aKeyWithoutALetterOrDigitCostsOnlyItsPoint() throws IOException {
+    void aKeyWithoutALetterOrDigitDropsOnlyItsPoint() throws IOException {
         Metric.Builder metric = Metric.newBuilder().setName("org.apache.kafka.orders");
         metric.getGaugeBuilder()
                 .addDataPointsBuilder()
@@ -103,7 +103,7 @@ class OddClientsTest {
     }
 
     @Test
-    void aDuplicateKeyCostsOnlyItsPoint() throws IOException {
+    void aDuplicateKeyDropsOnlyItsPoint() throws IOException {
         Metric.Builder metric = Metric.newBuilder().setName("org.apache.kafka.orders");
         metric.getGaugeBuilder()
                 .addDataPointsBuilder()
@@ -118,7 +118,7 @@ class OddClientsTest {
     }
 
     @Test
-    void aDeltaHistogramCostsOnlyItsPoint() throws IOException {
+    void aDeltaHistogramDropsOnlyItsPoint() throws IOException {
         Metric.Builder metric = Metric.newBuilder().setName("org.apache.kafka.latency");
         metric.getHistogramBuilder()
                 .setAggregationTemporality(AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA)

@@ -22,7 +22,7 @@ class PluginJarsTest {
     private Path dir;
 
     @Test
-    void twoJarsOfThePluginAreWarnedOfWithTheOneInForceFirst() throws Exception {
+    void twoPluginJarsCauseAWarningThatListsTheActiveOneFirst() throws Exception {
         URL old = jar("kafka-client-telemetry-0.1.0.jar", "BrokerReporter");
         URL other = jar("other.jar", "Other");
         URL present = jar("kafka-client-telemetry-0.2.0.jar", "BrokerReporter");
@@ -41,7 +41,7 @@ class PluginJarsTest {
     }
 
     @Test
-    void oneIsRight() throws Exception {
+    void aSingleJarCausesNoWarning() throws Exception {
         URL present = jar("kafka-client-telemetry-0.2.0.jar", "BrokerReporter");
         try (URLClassLoader twice = new URLClassLoader(new URL[] {present, present}, null);
                 CapturedLog log = new CapturedLog()) {

@@ -94,7 +94,7 @@ class ReporterTest {
     }
 
     @Test
-    void settingsFromOtherSourcesAreLoggedAtTheStart() {
+    void settingsFromOtherSourcesAreLoggedAtStartup() {
         System.setProperty("otel.exporter.otlp.headers", "authorization=s3cret");
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             start(reporter, Map.of());
@@ -113,7 +113,7 @@ class ReporterTest {
     }
 
     @Test
-    void everyLabelCanBeHad() {
+    void everyLabelCanBeEnabled() {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             start(
                     reporter,
@@ -152,7 +152,7 @@ class ReporterTest {
     }
 
     @Test
-    void bytesThatAreNoOtlpAreRefusedAndTheNextPushIsTaken() {
+    void invalidOtlpIsRejectedAndTheNextPushIsAccepted() {
         try (ClientTelemetryReceiverReporter reporter = new ClientTelemetryReceiverReporter()) {
             start(reporter, Map.of());
             ClientTelemetryReceiver kafkas = reporter.clientReceiver();
@@ -173,7 +173,7 @@ class ReporterTest {
     }
 
     @Test
-    void nothingButARefusalEscapes() {
+    void onlyRejectionsAreThrownToTheBroker() {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             start(reporter, Map.of());
             ClientTelemetryExporter kafkas = reporter.clientTelemetryExporter();
@@ -222,7 +222,7 @@ class ReporterTest {
     }
 
     @Test
-    void whatKafka37LeavesCompressedIsTakenOrDroppedButNeverRefusedForItsSize() throws IOException {
+    void onKafka37ACompressedPushIsAcceptedOrDroppedButNeverRejectedForItsSize() throws IOException {
         byte[] compressed = PushPayloadTest.compress(Codec.ZSTD, PAYLOAD);
         try (ClientTelemetryReceiverReporter reporter = new ClientTelemetryReceiverReporter(true)) {
             start(reporter, Map.of("telemetry.max.bytes", String.valueOf(PAYLOAD.length)));
@@ -241,7 +241,7 @@ class ReporterTest {
     }
 
     @Test
-    void whereKafkaDecompressesACompressedPayloadIsRefused() throws IOException {
+    void aCompressedPayloadIsRejectedIfKafkaDecompresses() throws IOException {
         byte[] compressed = PushPayloadTest.compress(Codec.GZIP, PAYLOAD);
         try (ClientTelemetryReceiverReporter reporter = new ClientTelemetryReceiverReporter();
                 ClientTelemetryReporter newer = new ClientTelemetryReporter()) {
@@ -257,7 +257,7 @@ class ReporterTest {
     }
 
     @Test
-    void closingSendsWhatWaitsAndLeavesNoThread() {
+    void closingSendsPendingPushesAndLeaksNoThread() {
         ClientTelemetryReporter reporter = new ClientTelemetryReporter();
         start(reporter, Map.of("client.telemetry.batch.linger.ms", "60000", "otel.metric.export.interval", "100"));
         // Closing has five seconds, which must not be spent on loading classes and connecting.
@@ -271,7 +271,7 @@ class ReporterTest {
     }
 
     @Test
-    void aClosedReporterTakesNothingSaysNothingAndHoldsNothing() {
+    void aClosedReporterAcceptsLogsAndRetainsNothing() {
         ClientTelemetryReporter reporter = new ClientTelemetryReporter();
         start(reporter, Map.of());
         ClientTelemetryExporter kafkas = reporter.clientTelemetryExporter();
@@ -316,7 +316,7 @@ class ReporterTest {
     }
 
     @Test
-    void removingAndAddingAgainAndAgainLeavesNothingBehind() {
+    void repeatedlyRemovingAndAddingTheReporterLeaksNothing() {
         for (int i = 0; i < 20; i++) {
             try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
                 start(reporter, Map.of());
@@ -341,7 +341,7 @@ class ReporterTest {
 
     @Test
     @Timeout(value = 300, unit = TimeUnit.SECONDS) // Half the timeout of a request.
-    void aBackendThatNeverAnswersDoesNotKeepABrokerFromStopping() {
+    void anUnresponsiveBackendDoesNotBlockBrokerShutdown() {
         receiver.answerWith(request -> new Answer.Stall(false));
         ClientTelemetryReporter reporter = new ClientTelemetryReporter();
         start(reporter, Map.of("otel.exporter.otlp.timeout", "600000"));
@@ -361,7 +361,7 @@ class ReporterTest {
     }
 
     @Test
-    void aHostThatTellsNoContextStillGetsARunningPipeline() {
+    void thePipelineStartsWithoutAMetricsContext() {
         try (ClientTelemetryReceiverReporter reporter = new ClientTelemetryReceiverReporter()) {
             reporter.configure(Map.of(
                     "otel.exporter.otlp.endpoint", receiver.grpcEndpoint().toString()));
@@ -415,7 +415,7 @@ class ReporterTest {
     }
 
     @Test
-    void aMissingJmxReporterBringsAWarning() {
+    void aMissingJmxReporterCausesAWarning() {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             start(reporter, Map.of("metric.reporters", "dev.clienttelemetry.reporter.ClientTelemetryReporter"));
 
@@ -436,7 +436,7 @@ class ReporterTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/payloads/java-4.4.0-consumer-1.otlp"})
-    void aPushCostsItsCallerLittleMoreMemoryThanTheCopy(String resource) {
+    void aPushAllocatesLittleMoreThanItsCopyOnTheRequestThread(String resource) {
         byte[] payload = PushPayloadTest.resource(resource);
         Push push = Push.of(id, payload);
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

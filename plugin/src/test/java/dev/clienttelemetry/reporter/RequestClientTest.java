@@ -24,7 +24,7 @@ class RequestClientTest {
     private static final RequestContext USUAL = context("app", "10.1.2.3", 5000, "alice", "apache-kafka-java", "4.4.0");
 
     @Test
-    void everythingThatTheBrokersContextKnowsIsTaken() {
+    void readsAllFieldsOfTheBrokersRequestContext() {
         assertThat(RequestClient.of(USUAL))
                 .isEqualTo(new Client(
                         "app", "apache-kafka-java", "4.4.0", "10.1.2.3", "5000", "User:alice", "CLIENTS", "SASL_SSL"));

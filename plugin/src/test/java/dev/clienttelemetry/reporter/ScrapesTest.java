@@ -111,7 +111,7 @@ class ScrapesTest {
     }
 
     @Test
-    void besideOtlpTheOwnMetricsAreServedToo() throws Exception {
+    void ownMetricsAreAlsoServedAlongsideOtlp() throws Exception {
         BrokerReceiver pushes = start("otlp,prometheus");
         pushes.push(CONTEXT, Push.of(Uuid.randomUuid(), PAYLOAD), 1000);
         await().until(() -> !requests.isEmpty());
@@ -125,7 +125,7 @@ class ScrapesTest {
     }
 
     @Test
-    void aloneItAcceptsPushesAndSendsNothing() throws Exception {
+    void prometheusAloneAcceptsPushesAndSendsNothing() throws Exception {
         BrokerReceiver pushes = start("prometheus");
         Uuid id = Uuid.randomUuid();
         pushes.push(CONTEXT, Push.of(id, PAYLOAD), 1000);
@@ -235,7 +235,7 @@ class ScrapesTest {
                 "client.telemetry.exporters=                       | must be one or more of otlp, topic, prometheus",
                 "client.telemetry.exporters=jaeger                 | must be one or more of otlp, topic, prometheus",
             })
-    void aWrongSettingIsRefused(String setting, String message) {
+    void anInvalidSettingIsRejected(String setting, String message) {
         String[] pair = setting.strip().split("=", -1);
 
         assertThatThrownBy(() -> new ClientTelemetryConfig(Map.of(pair[0], pair[1])))

@@ -36,7 +36,7 @@ class ClientMetricsConfigProviderTest {
     }
 
     @Test
-    void suppliesAllKeysOrThoseAskedFor() throws Exception {
+    void suppliesAllKeysOrTheRequestedKeys() throws Exception {
         Path file = write("subscriptions: [{name: a, metrics: [x, y], interval: 1s}]");
         provider.configure(Map.of());
 
@@ -61,7 +61,7 @@ class ClientMetricsConfigProviderTest {
     }
 
     @Test
-    void givesTheTtlThatIsConfigured() throws Exception {
+    void returnsTheConfiguredTtl() throws Exception {
         Path file = write("subscriptions: []");
         provider.configure(Map.of("ttl.ms", "1500"));
 
@@ -70,7 +70,7 @@ class ClientMetricsConfigProviderTest {
     }
 
     @Test
-    void refusesWrongParametersOnly() {
+    void rejectsWrongParametersOnly() {
         assertThatThrownBy(() -> provider.configure(Map.of("ttl.ms", "soon")))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("config.providers.<name>.param.ttl.ms");
@@ -80,7 +80,7 @@ class ClientMetricsConfigProviderTest {
     }
 
     @Test
-    void aParameterThatThereIsNotIsRefusedWithTheNearestThereIs() {
+    void anUnknownParameterIsRejectedWithASuggestion() {
         ClientMetricsConfigProvider provider = new ClientMetricsConfigProvider();
         assertThatThrownBy(() -> provider.configure(Map.of("pol.ms", "100")))
                 .isInstanceOf(ConfigException.class)
@@ -94,7 +94,7 @@ class ClientMetricsConfigProviderTest {
     }
 
     @Test
-    void throwsEveryErrorOfTheFiles() throws Exception {
+    void reportsEveryErrorInTheFiles() throws Exception {
         Path file = write("subscriptions: [{name: a, interval: 1, metric: []}]");
         provider.configure(Map.of());
 
@@ -109,7 +109,7 @@ class ClientMetricsConfigProviderTest {
 
     /** Beside Kafka's own provider on the same settings and paths. */
     @Test
-    void keepsToAllowedPathsAsKafkasFileConfigProviderDoes() throws Exception {
+    void enforcesAllowedPathsLikeKafkasFileConfigProvider() throws Exception {
         Path allowed = Files.createDirectory(dir.resolve("allowed"));
         Path forbidden = Files.createDirectory(dir.resolve("forbidden"));
         String yaml = "subscriptions: [{name: a, metrics: [x]}]\n";
@@ -150,7 +150,7 @@ class ClientMetricsConfigProviderTest {
     }
 
     @Test
-    void readsNoFileThatALinkInAnAllowedDirectoryLeadsOutTo() throws Exception {
+    void doesNotFollowLinksOutOfTheAllowedDirectories() throws Exception {
         Path allowed = Files.createDirectory(dir.resolve("allowed"));
         Files.writeString(allowed.resolve("a.yaml"), "subscriptions: [{name: a, metrics: [x]}]");
         Path secret = Files.writeString(dir.resolve("secret"), "secret=hidden");

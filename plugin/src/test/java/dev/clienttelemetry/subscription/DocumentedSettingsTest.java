@@ -39,13 +39,13 @@ class DocumentedSettingsTest {
         }
     }
 
-    static Stream<SubscriptionsPage.Block> aBrokerTakesTheSettings() throws IOException {
+    static Stream<SubscriptionsPage.Block> theDocumentedBrokerSettingsAreValid() throws IOException {
         return SubscriptionsPage.blocks().stream().filter(block -> block.file().equals("server.properties"));
     }
 
     @ParameterizedTest
     @MethodSource
-    void aBrokerTakesTheSettings(SubscriptionsPage.Block block) throws IOException {
+    void theDocumentedBrokerSettingsAreValid(SubscriptionsPage.Block block) throws IOException {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             reporter.configure(settings(block));
         }

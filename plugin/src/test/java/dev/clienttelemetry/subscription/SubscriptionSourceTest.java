@@ -37,7 +37,7 @@ class SubscriptionSourceTest {
     }
 
     @Test
-    void takesWhatFileConfigProviderSupplies() throws Exception {
+    void readsFromFileConfigProvider() throws Exception {
         Path file = Files.writeString(dir.resolve("s.properties"), "names=a\na.metrics=x,y\na.interval.ms=1000\n");
         try (SubscriptionSource source = source(configs(FileConfigProvider.class), file)) {
             assertThat(source.read().orElseThrow().byName().get("a").metrics()).containsExactly("x", "y");
@@ -140,7 +140,7 @@ class SubscriptionSourceTest {
     }
 
     @Test
-    void takesWhatDirectoryConfigProviderSuppliesNewlinesIncluded() throws Exception {
+    void readsFromDirectoryConfigProviderIncludingNewlines() throws Exception {
         Files.writeString(dir.resolve("names"), "a, b\n");
         Files.writeString(dir.resolve("a.metrics"), "x\n");
         Files.writeString(dir.resolve("a.interval.ms"), "1000\n");
@@ -157,7 +157,7 @@ class SubscriptionSourceTest {
     }
 
     @Test
-    void takesAForbiddenPathForABadSource() throws Exception {
+    void aForbiddenPathIsAnInvalidSource() throws Exception {
         Path allowed = Files.createDirectory(dir.resolve("allowed"));
         Path file = Files.writeString(dir.resolve("s.properties"), "names=\n");
         for (Class<?> type : List.of(FileConfigProvider.class, DirectoryConfigProvider.class)) {
@@ -172,7 +172,7 @@ class SubscriptionSourceTest {
     }
 
     @Test
-    void refusesAKeyThatBelongsToNoListedSubscription() throws Exception {
+    void rejectsAKeyThatBelongsToNoListedSubscription() throws Exception {
         Path file = Files.writeString(dir.resolve("s.properties"), "names=a\na.metrics=x\na.macth=client_id=b\n");
         try (SubscriptionSource source = source(configs(FileConfigProvider.class), file)) {
             assertThatThrownBy(source::read)
@@ -196,7 +196,7 @@ class SubscriptionSourceTest {
     }
 
     @Test
-    void namesTheProvidersThatThereAre() {
+    void listsTheConfiguredProviders() {
         Map<String, Object> configs = configs(FileConfigProvider.class);
         assertThatThrownBy(() -> NamedConfigProvider.create("k", "other", configs))
                 .isInstanceOf(ConfigException.class)
@@ -219,7 +219,7 @@ class SubscriptionSourceTest {
 
     @ParameterizedTest
     @ValueSource(classes = {FailingConstructor.class, FailingClass.class, FailingConfigure.class})
-    void aProviderThatCannotBeMadeOrConfiguredIsAConfigException(Class<?> provider) {
+    void aProviderThatCannotBeCreatedOrConfiguredIsAConfigException(Class<?> provider) {
         assertThatThrownBy(() -> NamedConfigProvider.create("k", "telemetry", configs(provider)))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll("config.providers.telemetry.class", provider.getName(), "cannot be created");
@@ -266,7 +266,7 @@ class SubscriptionSourceTest {
     }
 
     @Test
-    void tellsHowManyMoreProblemsThereAre() throws Exception {
+    void reportsTheNumberOfFurtherProblems() throws Exception {
         StringBuilder text = new StringBuilder("names=\n");
         for (int i = 0; i < 25; i++) {
             text.append("k").append(i).append("=v\n");

@@ -63,7 +63,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void makesTheClusterEqualByTheDifferenceOnly() throws Exception {
+    void appliesOnlyTheDifferences() throws Exception {
         cluster.subscriptions.put("same", new TreeMap<>(Map.of("metrics", "y, x", "interval.ms", "1000")));
         cluster.subscriptions.put(
                 "changed", new TreeMap<>(Map.of("metrics", "x", "interval.ms", "5", "match", "client_id=a")));
@@ -91,7 +91,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void deletesWhatIsNotSuppliedOnlyWithPrune() throws Exception {
+    void deletesUnlistedSubscriptionsOnlyWithPrune() throws Exception {
         cluster.subscriptions.put("foreign", new TreeMap<>(Map.of("metrics", "z", "interval.ms", "")));
         write("");
         round();
@@ -124,7 +124,7 @@ class SubscriptionSynchronizerTest {
 
     /** Each change costs clients that push under the old subscription one interval's increments. */
     @Test
-    void changesNothingForAFileThatSaysTheSameInOtherWords() throws Exception {
+    void changesNothingForAnEquivalentFile() throws Exception {
         write(
                 "{name: a, metrics: [x, y], interval: 5m, match: {client_id: c, client_software_name: s}}, {name: b, metrics: [z]}");
         round();
@@ -141,7 +141,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void leavesActingToTheLowestLiveBroker() throws Exception {
+    void onlyTheLowestLiveBrokerAppliesChanges() throws Exception {
         write("{name: a, metrics: [x]}");
         cluster.live = new TreeSet<>(List.of(1, 2, 3));
         synchronizer.round(2);
@@ -193,7 +193,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void keepsTheLastGoodSetInForceWhenTheSourceTurnsBad() throws Exception {
+    void keepsTheLastValidSetWhenTheSourceBecomesInvalid() throws Exception {
         synchronizer.close();
         synchronizer = synchronizer(true);
         write("{name: a, metrics: [x]}");
@@ -213,7 +213,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void changesNothingWhileTheSourceHasNeverBeenGood() throws Exception {
+    void changesNothingUntilTheSourceHasBeenValid() throws Exception {
         synchronizer.close();
         synchronizer = synchronizer(true);
         cluster.subscriptions.put("foreign", new TreeMap<>(Map.of("metrics", "z")));
@@ -246,7 +246,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void triesAgainIfTheClusterDoesNotAnswer() throws Exception {
+    void retriesIfTheClusterDoesNotRespond() throws Exception {
         write("{name: a, metrics: [x]}");
         cluster.failure = new ClusterException("no answer", null);
         round();
@@ -271,7 +271,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void outlivesAProviderThatThrowsAnError() throws Exception {
+    void survivesAProviderThatThrowsAnError() throws Exception {
         AtomicInteger reads = new AtomicInteger();
         ConfigProvider failing = new SubscriptionSourceTest.Failing() {
             @Override
@@ -312,7 +312,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void logsABadFileOnceAtEachChangeOfItsState() throws Exception {
+    void logsAnInvalidFileOncePerStateChange() throws Exception {
         write("{name: a, metrics: [org.apache.kafka.consumer.], match: {client_software_name: kgo}}");
         try (CapturedLog log = new CapturedLog()) {
             synchronizer.start("1", metrics, () -> 0);
@@ -333,7 +333,7 @@ class SubscriptionSynchronizerTest {
 
     /** It is what the cluster is equal to that matters first; judging may take its time. */
     @Test
-    void appliesBeforeItJudges() throws Exception {
+    void appliesSubscriptionsBeforeReviewingThem() throws Exception {
         write("{name: a, metrics: [org.apache.kafka.producer.batch.], match: {client_software_name: librdkafka}}");
         try (CapturedLog log = new CapturedLog()) {
             round();
@@ -358,7 +358,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void logsAWarningOnceUntilItHasBeenGone() throws Exception {
+    void repeatsAWarningOnlyAfterItHasCleared() throws Exception {
         String hurts =
                 "{name: a, metrics: [org.apache.kafka.producer.batch.], match: {client_software_name: librdkafka}}";
         String other =
@@ -381,7 +381,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void showsWhatItDoesInMetrics() throws Exception {
+    void reportsItsActivityInMetrics() throws Exception {
         write("{name: a, metrics: [x]}, {name: b, metrics: [x]}");
         cluster.refused.put("b", "not allowed");
         synchronizer.start("1", metrics, () -> 0);
@@ -409,7 +409,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void closesWhatItOpenedAndMayBeClosedAtAnyTime() throws Exception {
+    void releasesItsResourcesAndCanBeClosedAtAnyTime() throws Exception {
         write("{name: a, metrics: [x]}");
         synchronizer.start("1", metrics, () -> 0);
         await().until(() -> cluster.subscriptions.containsKey("a"));
@@ -445,7 +445,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void knowsNoDriftWhileTheClusterIsUnreachable() throws Exception {
+    void driftIsUnknownWhileTheClusterIsUnreachable() throws Exception {
         write("{name: a, metrics: [x]}");
         cluster.refused.put("a", "not allowed");
         synchronizer.start("1", metrics, () -> 0);
@@ -459,7 +459,7 @@ class SubscriptionSynchronizerTest {
 
     /** The cluster is compared with the last good set all the same, and equal to it. */
     @Test
-    void aBadSourceIsNoSuccess() throws Exception {
+    void anInvalidSourceIsNotReportedAsASuccess() throws Exception {
         AtomicLong now = new AtomicLong(7);
         write("{name: a, metrics: [x]}");
         synchronizer = new SubscriptionSynchronizer(
@@ -479,7 +479,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void endsACallToTheClusterWhenItIsClosed() throws Exception {
+    void closingAbortsAPendingAdminCall() throws Exception {
         write("{name: a, metrics: [x]}");
         CountDownLatch calling = new CountDownLatch(1);
         cluster.onRead = () -> {
@@ -498,7 +498,7 @@ class SubscriptionSynchronizerTest {
     }
 
     @Test
-    void doesNotActWithoutAnId() throws Exception {
+    void appliesNothingWithoutANodeId() throws Exception {
         write("{name: a, metrics: [x]}");
         synchronizer.start(null, metrics, () -> 0);
         assertThat(cluster.calls).isEmpty();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientTest {
     @Test
-    void noComponentIsLongerThanALabelMayBe() {
+    void fieldsAreTruncatedToTheMaximumLabelLength() {
         String tooLong = "x".repeat(32_767);
         Client client = new Client(tooLong, tooLong, tooLong, tooLong, tooLong, tooLong, tooLong, tooLong);
 

@@ -51,7 +51,7 @@ class HarmfulVersionsTest {
     }
 
     @Test
-    void aVersionMayHaveSeveralHarms() {
+    void aVersionMayHaveSeveralDefects() {
         assertThat(HarmfulVersions.of(new Software(Software.JAVA, "4.1.0"), "streams"))
                 .extracting(HarmfulVersions.Harm::reference)
                 .containsExactly(
@@ -60,7 +60,7 @@ class HarmfulVersionsTest {
     }
 
     @Test
-    void eachLineIsComplete() {
+    void everyLineOfTheTableIsComplete() {
         assertThat(HarmfulVersions.all()).isNotEmpty().allSatisfy(harm -> {
             assertThat(harm.software()).isNotBlank();
             assertThat(harm.kind()).isIn("*", "producer", "consumer", "streams");

@@ -83,7 +83,7 @@ class ConnectionFailureTest {
 
     @ParameterizedTest
     @MethodSource("failures")
-    void saysWhatFailedAndWhatToDo(Exception cause, String text) {
+    void explainsTheFailureAndTheRemedy(Exception cause, String text) {
         assertThat(failure(SERVERS, "SASL_PLAINTEXT").text(cause)).isEqualTo(text);
     }
 
@@ -104,7 +104,7 @@ class ConnectionFailureTest {
     }
 
     @Test
-    void aListenerThatSpeaksTlsIsReportedOnlyToAClientThatDoesNot() throws IOException {
+    void aTlsListenerIsReportedOnlyToAPlaintextClient() throws IOException {
         try (ServerSocket server = new ServerSocket(0)) {
             Thread listener = new Thread(() -> answerInTls(server));
             listener.setDaemon(true);
@@ -195,7 +195,7 @@ class ConnectionFailureTest {
                 "no.such.Module required password=\"s3cret\";",
                 "org.apache.kafka.common.security.plain.PlainLoginModul required password=\"s3cret\";",
             })
-    void anInvalidLoginIsNotShown(String jaas) {
+    void anInvalidJaasConfigIsNotShown(String jaas) {
         assertThat(textOfKafka(Map.of(
                         "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", jaas)))
                 .isNotEmpty();
@@ -228,7 +228,7 @@ class ConnectionFailureTest {
     }
 
     @Test
-    void aStoreThatIsMissingInvalidOrOfAnotherPasswordIsNamed() throws Exception {
+    void namesAStoreThatIsMissingOrInvalidOrHasAnotherPassword() throws Exception {
         Path store = dir.resolve("right.p12");
         KeyStore empty = KeyStore.getInstance("PKCS12");
         empty.load(null, null);

@@ -20,7 +20,7 @@ class ApplicationRulesTest {
 
     @ParameterizedTest
     @CsvFileSource(resources = "/client-ids.tsv", delimiter = '\t', numLinesToSkip = 1)
-    void realClientsGetTheNameThatTheirOwnerUses(
+    void realClientsGetTheExpectedApplicationName(
             String framework,
             String software,
             String version,
@@ -113,7 +113,7 @@ class ApplicationRulesTest {
             checkout                    | billing | client_id
             a-canary                    | spark   | principal
             """)
-    void aMatchHasTheSourcesOfItsName(String clientId, String groupId, String sources) {
+    void aMatchReportsTheSourcesOfItsName(String clientId, String groupId, String sources) {
         ApplicationRules rules =
                 ApplicationRules.parse("client_id=(.+)-canary group_id=spark principal=User:(.+) => $2");
 
@@ -122,7 +122,7 @@ class ApplicationRulesTest {
     }
 
     @Test
-    void theFirstMatchingRuleOfTheOperatorWins() {
+    void theFirstMatchingCustomRuleWins() {
         ApplicationRules rules = ApplicationRules.parse(
                 "client_id=(.+)-canary principal=User:CN=(\\w{1,9}),O=A B => $2/$1; group_id=spark-.* => spark;");
 
@@ -160,14 +160,14 @@ class ApplicationRulesTest {
     }
 
     @Test
-    void theBuiltInRulesShareOneBoundOfWork() {
+    void theBuiltInRulesShareOneStepLimit() {
         Match match = ApplicationRules.BUILT_IN.match("a".repeat(1000) + "-producer-1", null, null);
 
         assertThat(match.rule()).isEqualTo("client-id");
     }
 
     @Test
-    void theRulesOfTheOperatorShareOneBoundOfWork() {
+    void customRulesShareOneStepLimit() {
         ApplicationRules rules =
                 ApplicationRules.parse("client_id=.*a.*b => slow;".repeat(10) + "client_id=a+ => last");
 
@@ -177,7 +177,7 @@ class ApplicationRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "-0b9d7e4c-52a1-4f6e-9c3b-7d2e8f1a6b50-StreamThread-1-restore-consumer"})
-    void anIdWithTheLongestNameOfATopicIsWithinTheBound(String suffix) {
+    void anIdWithTheLongestTopicNameStaysWithinTheStepLimit(String suffix) {
         String name = "decade-billing.".repeat(20).substring(0, 249);
 
         assertThat(ApplicationRules.BUILT_IN.match(name + suffix, null, null).name())

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CausesTest {
     @Test
-    void joinsTheMessagesWithoutWhatSaysOnlyThatSomethingFailed() {
+    void joinsMessagesAndOmitsGenericWrappers() {
         assertThat(Causes.text(new KafkaException(
                         "Failed to create new KafkaAdminClient",
                         new KafkaException("Failed to load it.", new NoSuchFileException("/no/such.jks")))))
@@ -31,7 +31,7 @@ class CausesTest {
     }
 
     @Test
-    void saysNothingTwice() {
+    void omitsRepeatedMessages() {
         String noPath = "unable to find valid certification path to requested target";
         String twice =
                 "PKIX path building failed: sun.security.provider.certpath.SunCertPathBuilderException: " + noPath;

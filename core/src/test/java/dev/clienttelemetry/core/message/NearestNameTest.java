@@ -32,7 +32,7 @@ class NearestNameTest {
         "batch.max,batch.max.bytes",
         "batch.mxa.age.ms,batch.max.age.ms"
     })
-    void isWhatMostProbablyWasMeant(String name, String nearest) {
+    void suggestsTheMostLikelyName(String name, String nearest) {
         assertThat(NearestName.of(name, KNOWN)).isEqualTo(nearest);
         List<String> reversed = new java.util.ArrayList<>(KNOWN);
         Collections.reverse(reversed);
@@ -41,20 +41,20 @@ class NearestNameTest {
 
     @ParameterizedTest
     @CsvSource({"''", "x", "in", "frobnicate", "client.id", "batch.queue.capacity"})
-    void isNoneWhereNoneIsNear(String name) {
+    void suggestsNothingIfNoNameIsSimilar(String name) {
         assertThat(NearestName.of(name, KNOWN)).isNull();
         assertThat(NearestName.of(name, List.of())).isNull();
     }
 
     @Test
-    void comparesNothingThatNobodyHasTyped() {
+    void skipsNamesThatAreTooLong() {
         String name = "n".repeat(127);
         assertThat(NearestName.of(name, List.of(name + "x"))).isEqualTo(name + "x");
         assertThat(NearestName.of(name + "nn", List.of(name + "nnx"))).isNull();
     }
 
     @Test
-    void isASlipWithinTwoCharactersOnly() {
+    void correctsTyposOfAtMostTwoCharacters() {
         assertThat(NearestName.correctionOf("mathces", List.of("matches"))).isEqualTo("matches");
         assertThat(NearestName.correctionOf("matches", List.of("matches"))).isNull();
         assertThat(NearestName.correctionOf("org.apache.kafka.producer", List.of("org.apache.kafka.consumer")))
@@ -62,7 +62,7 @@ class NearestNameTest {
     }
 
     @Test
-    void saysWhatIsKnownWhereNoneIsNear() {
+    void listsTheKnownNamesIfNoneIsSimilar() {
         assertThat(NearestName.expected("mathc", KNOWN)).isEqualTo("'match'");
         assertThat(NearestName.expected("frobnicate", KNOWN.subList(0, 3)))
                 .isEqualTo("one of interval.ms, match, metrics");

@@ -56,7 +56,7 @@ class RateLimitedLogTest {
     }
 
     @Test
-    void aFailureHasItsCause() {
+    void aFailureIsLoggedWithItsCause() {
         for (int i = 0; i < 100; i++) {
             log.error("It failed", new IllegalStateException("a bug " + i));
         }

@@ -37,7 +37,7 @@ class StateLogTest {
     }
 
     @Test
-    void aStateThatFlapsIsLoggedFourTimesAMinuteAndAtLastAsItIs() {
+    void aFlappingStateIsLoggedFourTimesAMinuteAndEndsWithItsFinalValue() {
         for (int i = 0; i < 10; i++) {
             log.failed("down");
             log.recovered("up");

@@ -53,7 +53,7 @@ class PushCheckTest {
     }
 
     @Test
-    void looksNoFurtherThanTheGivenLength() {
+    void readsOnlyTheGivenLength() {
         byte[] payload = Payloads.read("librdkafka-2.15-producer-1");
         byte[] longer = Arrays.copyOf(payload, payload.length + 10);
         Arrays.fill(longer, payload.length, longer.length, (byte) 0xff);
@@ -61,7 +61,7 @@ class PushCheckTest {
     }
 
     @Test
-    void refusesEveryTruncationThatTheOfficialParserRefuses() {
+    void rejectsEveryTruncationThatTheOfficialParserRejects() {
         byte[] payload = everyField().toByteArray();
         for (int length = 0; length < payload.length; length++) {
             byte[] truncated = Arrays.copyOf(payload, length);
@@ -70,7 +70,7 @@ class PushCheckTest {
     }
 
     @Test
-    void refusesWhateverOneChangedByteMakesUnparseable() {
+    void rejectsEverySingleByteChangeThatTheOfficialParserRejects() {
         byte[] payload = everyField().toByteArray();
         for (int at = 0; at < payload.length; at++) {
             byte original = payload[at];
@@ -121,12 +121,12 @@ class PushCheckTest {
         "ONEOF_CONFLICT, 0a08 1206 1204 2a00 3a00",
         "REPEATED_SINGULAR, 0a08 1206 1204 2a00 2a00",
     })
-    void refusesAndNamesTheFault(RejectionReason reason, String hex) {
+    void rejectsMalformedPushesAndNamesTheFault(RejectionReason reason, String hex) {
         assertRefused(bytes(hex), reason);
     }
 
     @Test
-    void refusesTwoValuesOfAPointInEitherOrder() {
+    void rejectsTwoValuesOfAPointInEitherOrder() {
         byte[] two = {0x21, 1, 2, 3, 4, 5, 6, 7, 8, 0x31, 1, 2, 3, 4, 5, 6, 7, 8};
         assertRefused(gaugePoint(two), RejectionReason.ONEOF_CONFLICT);
         two[0] = 0x31;
@@ -137,7 +137,7 @@ class PushCheckTest {
     }
 
     @Test
-    void acceptsRepeatedScalarsPackedAndNotAndMixed() {
+    void acceptsPackedUnpackedAndMixedRepeatedScalars() {
         // Bucket counts (6) packed with one element, then one that is not packed.
         byte[] mixed = bytes("3208 0100000000000000 31 0200000000000000 3200");
         byte[] payload = within(9, mixed);
@@ -153,7 +153,7 @@ class PushCheckTest {
     }
 
     @Test
-    void keepsOutOfUnknownFields() {
+    void doesNotInspectUnknownFields() {
         // Field 15 of MetricsData: bytes that are no message.
         assertAccepted(bytes("7a03 0bffff"));
         assertAccepted(bytes("7800 79 0000000000000000 7d 00000000"));
@@ -163,14 +163,14 @@ class PushCheckTest {
     }
 
     @Test
-    void acceptsVarintsThatAreLongerThanNeedBe() {
+    void acceptsOverlongVarints() {
         assertAccepted(bytes("8a80808000 8000"));
         assertAccepted(bytes("7880808080808080808000"));
         assertAccepted(bytes("78ffffffffffffffffff01"));
     }
 
     @Test
-    void acceptsThirtyTwoMessagesOnAPathAndNotOneMore() {
+    void acceptsANestingDepthOf32ButNot33() {
         assertAccepted(resourceAttribute(nestedArrays(13)));
         assertThat(levels(13)).isEqualTo(31);
         // An empty KeyValueList as the innermost value makes it 32.
@@ -190,7 +190,7 @@ class PushCheckTest {
     }
 
     @Test
-    void aHugelyDeepPushIsRefusedAndNothingElse() {
+    void anExtremelyDeepPushIsRejectedCleanly() {
         byte[] value = new byte[0];
         for (int i = 0; i < 5_000; i++) {
             byte[] array = field(1, value);
@@ -206,7 +206,7 @@ class PushCheckTest {
                 "80", "bf", "c2", "e0a0", "f09080", "c220", "e0a020", "f0908020", "ff", "fe",
                 "6162636465666768 80", "61626364656667 c3"
             })
-    void refusesStringsThatTheOfficialParserRefuses(String hex) {
+    void rejectsStringsThatTheOfficialParserRejects(String hex) {
         byte[] payload = schemaUrl(bytes(hex));
         assertThat(officiallyParsed(payload)).isFalse();
         assertRefused(payload, RejectionReason.INVALID_UTF8);
@@ -233,7 +233,7 @@ class PushCheckTest {
     }
 
     @Test
-    void stringsOfThreeBytesAreJudgedAsTheOfficialParserDoes() {
+    void threeByteStringsAreValidatedLikeTheOfficialParser() {
         int[] edges = {0x00, 0x7f, 0x80, 0x8f, 0x90, 0x9f, 0xa0, 0xbf, 0xc0, 0xc2, 0xdf, 0xe0, 0xed, 0xf0, 0xf4, 0xff};
         for (int first = 0x7f; first < 256; first++) {
             for (int second : edges) {
@@ -246,7 +246,7 @@ class PushCheckTest {
     }
 
     @Test
-    void aResourceLikeThePreviousOneSavesNoOtherFieldFromTheCheck() {
+    void aRepeatedResourceDoesNotSkipTheValidationOfOtherFields() {
         byte[] good = field(1, bytes("0a00"));
         byte[] bad = field(1, bytes("0a00 0a00"));
         byte[] badAfterResource = field(1, bytes("0a00 1a01ff"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** Our tables against the official descriptors: whatever a newer version of the schema adds or changes shows here. */
 class SchemaTest {
     @Test
-    void everyFieldOfEveryMessageThatAPushCanHoldIsAsInTheOfficialDescriptors() {
+    void everyFieldMatchesTheOfficialDescriptors() {
         Map<Descriptor, Integer> types = new HashMap<>();
         Deque<Descriptor> open = new ArrayDeque<>();
         types.put(MetricsData.getDescriptor(), Schema.METRICS_DATA);

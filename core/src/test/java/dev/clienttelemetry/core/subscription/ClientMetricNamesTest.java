@@ -79,7 +79,7 @@ class ClientMetricNamesTest {
             RocksDBMetrics.class);
 
     @Test
-    void areThoseThatJavaClientsRegister() throws IOException {
+    void matchTheMetricsThatJavaClientsRegister() throws IOException {
         Map<ClientType, Set<String>> registered = registered();
         String file = System.getProperty("client.metric.names.write");
         if (file != null) {
@@ -99,7 +99,7 @@ class ClientMetricNamesTest {
         "java-4.4.0-producer-2, PRODUCER",
         "librdkafka-2.15-producer-1, LIBRDKAFKA_PRODUCER"
     })
-    void holdWhatRealClientsPush(String payload, ClientType type) throws IOException {
+    void includeTheMetricsThatRealClientsPush(String payload, ClientType type) throws IOException {
         Set<String> pushed = new TreeSet<>();
         try (InputStream in = getClass().getResourceAsStream("/payloads/" + payload + ".otlp")) {
             MetricsData.parseFrom(in).getResourceMetricsList().forEach(resource -> resource.getScopeMetricsList()

@@ -117,13 +117,13 @@ class KafkaDifferentialTest {
     private record Pushing(Uuid id, Client client) {}
 
     @Property(runs = 8000)
-    void acceptsAndRefusesWhatKafkaDoes(Generator random) {
+    void acceptsAndRejectsTheSameSubscriptionsAsKafka(Generator random) {
         Map<String, String> config = config(random);
         assertThat(accepted(config)).as("%s", config).isEqualTo(acceptedByKafka(config));
     }
 
     @Property(runs = 1500)
-    void asksAClientForWhatKafkaDoes(Generator random) throws Exception {
+    void requestsTheSameMetricsAsKafka(Generator random) throws Exception {
         Pushing pushing = pushing(random);
         List<Subscription> subscriptions = new ArrayList<>();
         ClientMetricsManager kafka = new ClientMetricsManager(null, 1 << 20, Time.SYSTEM, new Metrics());

@@ -45,7 +45,7 @@ class RecommendedSubscriptionsTest {
         "karafka, v2.5.1-rdkafka-ruby-v0.22.0-librdkafka-v2.11.1",
         "kgo, v1.21.3"
     })
-    void safeVersionsAreAskedForAllMetricsWithOnePrefix(String software, String version) throws Exception {
+    void safeVersionsAreSubscribedToAllMetricsWithOnePrefix(String software, String version) throws Exception {
         assertThat(requested(software, version)).containsExactly("org.apache.kafka.");
     }
 
@@ -58,7 +58,7 @@ class RecommendedSubscriptionsTest {
         "confluent-kafka-javascript, 1.0.0-librdkafka-2.6.1",
         "embeds-any-librdkafka, 3.1.0"
     })
-    void harmfulAndUnknownVersionsAreAskedForNothing(String software, String version) throws Exception {
+    void harmfulAndUnknownVersionsAreNotSubscribed(String software, String version) throws Exception {
         assertThat(requested(software, version)).isEmpty();
     }
 
@@ -75,7 +75,7 @@ class RecommendedSubscriptionsTest {
                 "8.0.3-ccs",
                 "unknown"
             })
-    void javaVersionsThatFailWithoutZstdAreAskedOnlyAfterOptingIn(String version) throws Exception {
+    void javaVersionsThatFailWithoutZstdAreSubscribedOnlyAfterOptingIn(String version) throws Exception {
         assertThat(requested(JAVA, version)).isEmpty();
         assertThat(requested(optedIn(), JAVA, version)).isNotEmpty().isEqualTo(requested(JAVA, "4.4.0"));
     }
@@ -94,7 +94,7 @@ class RecommendedSubscriptionsTest {
                 "7.9.0",
                 "10.0.0"
             })
-    void otherJavaVersionsAreAsked(String version) throws Exception {
+    void otherJavaVersionsAreSubscribed(String version) throws Exception {
         assertThat(requested(JAVA, version)).contains("org.apache.kafka.producer.");
     }
 
@@ -104,7 +104,7 @@ class RecommendedSubscriptionsTest {
     }
 
     @Test
-    void omitsExactlyTheVersionsThatTheTableSaysASubscriptionHarms() throws Exception {
+    void omitsExactlyTheVersionsListedAsUnsafeToSubscribe() throws Exception {
         SubscriptionSet recommended = recommended();
         for (int line = 25; line < 100; line++) {
             for (String patch : List.of("0", "1", "2", "10")) {

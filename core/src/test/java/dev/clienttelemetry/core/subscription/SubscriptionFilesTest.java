@@ -59,7 +59,7 @@ class SubscriptionFilesTest {
 
     @ParameterizedTest
     @CsvSource({"30", "99ms", "2h", "30sec", "-1s", "999999999999s", "999999999h", "~", "[]"})
-    void refusesOtherIntervals(String text) throws Exception {
+    void rejectsOtherIntervals(String text) throws Exception {
         Path file = write("s.yaml", "subscriptions:\n  - name: a\n    interval: " + text + "\n");
 
         assertThat(errors(file)).singleElement().satisfies(e -> {
@@ -70,7 +70,7 @@ class SubscriptionFilesTest {
     }
 
     @Test
-    void tellsAllErrorsOfAFileWithTheirPlaces() throws Exception {
+    void reportsAllErrorsOfAFileWithTheirPositions() throws Exception {
         Path file = write("s.yaml", """
                 subscriptions:
                   - name: a
@@ -113,7 +113,7 @@ class SubscriptionFilesTest {
     }
 
     @Test
-    void saysHowToWriteAStar() throws Exception {
+    void explainsHowToWriteAWildcard() throws Exception {
         assertThat(errors(write("s.yaml", "subscriptions:\n  - name: a\n    metrics: [*]\n")))
                 .singleElement()
                 .satisfies(e -> {
@@ -137,18 +137,18 @@ class SubscriptionFilesTest {
                 "x|'''x'''",
                 "{}|no 'subscriptions'"
             })
-    void takesAnEmptiedFileForAnError(String text, String found) throws Exception {
+    void anEmptyFileIsAnError(String text, String found) throws Exception {
         assertThat(errors(write("s.yaml", text))).singleElement().satisfies(e -> assertThat(e.found())
                 .isEqualTo(found));
     }
 
     @Test
-    void takesAnEmptyListForNoSubscription() throws Exception {
+    void anEmptyListMeansNoSubscriptions() throws Exception {
         assertThat(read(write("s.yaml", "subscriptions: []")).subscriptions()).isEmpty();
     }
 
     @Test
-    void refusesRepeatedKeysAndASecondDocument() throws Exception {
+    void rejectsRepeatedKeysAndASecondDocument() throws Exception {
         assertThat(errors(write("s.yaml", "subscriptions: []\nsubscriptions: []\n")))
                 .singleElement()
                 .satisfies(e -> assertThat(e.toString()).contains(":2:1: found the key 'subscriptions' a second time"));
@@ -170,7 +170,7 @@ class SubscriptionFilesTest {
 
     @Test
     @Timeout(60)
-    void doesNotBlowUpOnHostileFiles() throws Exception {
+    void handlesHostileFilesSafely() throws Exception {
         assertThat(errors(write("deep.yaml", "[".repeat(1 << 20))))
                 .singleElement()
                 .satisfies(e -> assertThat(e.found()).isEqualTo("too many levels"));
@@ -197,7 +197,7 @@ class SubscriptionFilesTest {
     }
 
     @Test
-    void refusesAFileThatIsNotUtf8() throws Exception {
+    void rejectsAFileThatIsNotUtf8() throws Exception {
         Path file = dir.resolve("s.yaml");
         Files.write(file, "subscriptions:\n- name: \u00e9".getBytes(StandardCharsets.ISO_8859_1));
 
@@ -207,7 +207,7 @@ class SubscriptionFilesTest {
 
     /** As the kubelet lays it out: the files are links into a directory that is changed by one link. */
     @Test
-    void readsAMountedConfigMapEachFileOnce() throws Exception {
+    void readsEachFileOfAMountedConfigMapOnce() throws Exception {
         ConfigMapMount mount = new ConfigMapMount(Files.createDirectory(dir.resolve("mount")));
         mount.publish(Map.of(
                 "a.yaml",
@@ -235,7 +235,7 @@ class SubscriptionFilesTest {
     }
 
     @Test
-    void refusesANameThatTwoFilesHave() throws Exception {
+    void rejectsANameThatIsDefinedInTwoFiles() throws Exception {
         Path first = write("1.yaml", "subscriptions: [{name: a, metrics: [x]}]");
         write("2.yaml", "subscriptions: [{name: a, metrics: [x]}]");
 
@@ -244,7 +244,7 @@ class SubscriptionFilesTest {
     }
 
     @Test
-    void refusesADirectoryInWhichALinkLeadsNowhereOrADirectoryIsNamedLikeAFile() throws Exception {
+    void rejectsADanglingLinkOrASubdirectoryNamedLikeAFile() throws Exception {
         write("a.yaml", "subscriptions: [{name: a, metrics: [x]}]");
         Path link = Files.createSymbolicLink(dir.resolve("b.yaml"), dir.resolve("gone"));
         Path directory = Files.createDirectory(dir.resolve("c.yml"));
@@ -254,7 +254,7 @@ class SubscriptionFilesTest {
 
     /** If it were ignored, its subscriptions would be deleted with prune. */
     @Test
-    void refusesAPropertiesFileAloneAndInADirectory() throws Exception {
+    void rejectsAPropertiesFileAloneAndInADirectory() throws Exception {
         write("a.yaml", "subscriptions: [{name: a, metrics: [x]}]");
         Path file = write("b.properties", "names=b\nb.metrics=x\n");
 
@@ -278,7 +278,7 @@ class SubscriptionFilesTest {
     }
 
     @Test
-    void refusesADirectoryWithoutFilesAndAMissingPath() {
+    void rejectsADirectoryWithoutFilesAndAMissingPath() {
         assertThat(errors(dir)).singleElement().satisfies(e -> assertThat(e.found())
                 .startsWith("no .yaml"));
         assertThat(errors(dir.resolve("missing"))).singleElement().satisfies(e -> assertThat(e.found())
@@ -305,7 +305,7 @@ class SubscriptionFilesTest {
                 "s.yaml|subscriptions:\\n- name: \u0007x|(0x7) special characters are not allowed",
                 "s.yaml|subscriptions: [{name: a, match: {client_id: \"billing\\.x\"}}]|expected single quotes",
             })
-    void tellsThePlaceAndTheRemedy(String name, String text, String error) throws Exception {
+    void reportsThePositionAndTheRemedy(String name, String text, String error) throws Exception {
         Path file = Files.writeString(dir.resolve(name), text.replace("\\n", "\n"));
         assertThatThrownBy(() -> read(file))
                 .isInstanceOf(InvalidSourceException.class)

@@ -22,7 +22,7 @@ class SubscriptionReviewTest {
     private static final String NOT_JAVA = "client_software_name=(?!apache).*";
 
     @Test
-    void findsNothingInASoundSet() {
+    void aCorrectSetHasNoWarnings() {
         assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "interval.ms", "30000", "match", JAVA)))
                 .isEmpty();
     }
@@ -60,7 +60,7 @@ class SubscriptionReviewTest {
     }
 
     @Test
-    void warnsWhereOnlyOneKindOfLibrdkafkaClientHasNone() {
+    void warnsIfOnlyOneKindOfLibrdkafkaClientHasNoMatchingMetric() {
         assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "match", NOT_JAVA)))
                 .singleElement()
                 .satisfies(w -> assertThat(w.reason()).contains("librdkafka's consumers only"));
@@ -88,7 +88,7 @@ class SubscriptionReviewTest {
     }
 
     @Test
-    void warnsOfSeveralPrefixesThatAnOldLibrdkafkaIsAskedFor() {
+    void warnsOfSeveralPrefixesForAnOldLibrdkafka() {
         Map<String, String> both =
                 Map.of("metrics", "org.apache.kafka.producer.,org.apache.kafka.consumer.", "match", NOT_JAVA);
         assertThat(review(both)).singleElement().satisfies(w -> {
@@ -158,7 +158,7 @@ class SubscriptionReviewTest {
                 "client_software_name=apache-kafka-java;false",
                 "client_software_name=librdkafka;false"
             })
-    void warnsOfAStarThatSomeClientsTakeForAPrefix(String match, boolean warned) {
+    void warnsOfAWildcardThatSomeClientsTreatAsAPrefix(String match, boolean warned) {
         assertThat(kinds(review(Map.of("metrics", "*", "match", match))).contains(Kind.ALL_METRICS))
                 .isEqualTo(warned);
         assertThat(kinds(review(Map.of("metrics", "org.apache.kafka.", "match", match))))
@@ -253,7 +253,7 @@ class SubscriptionReviewTest {
                 "\\p{IsGreek}+\\p{IsGreek}+\\p{IsGreek}+x",
                 "(?!(x+x+)+y).*"
             })
-    void warnsOfMoreThanTwoUnboundedQuantifiersAndOfOneInsideAnother(String regex) {
+    void warnsOfMoreThanTwoUnboundedQuantifiersAndOfNestedOnes(String regex) {
         assertThat(patternKinds("client_id", regex)).containsExactly(Kind.OPEN_PATTERN);
         assertThat(patternKinds("client_software_version", regex)).containsExactly(Kind.OPEN_PATTERN);
         // An address and a port are short.

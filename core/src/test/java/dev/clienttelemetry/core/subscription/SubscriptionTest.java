@@ -40,7 +40,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void namesEverythingThatIsWrongAtOnce() {
+    void reportsAllErrorsAtOnce() {
         assertThatThrownBy(() -> Subscription.fromConfig(
                         "p",
                         Map.of(
@@ -59,13 +59,13 @@ class SubscriptionTest {
     }
 
     @Test
-    void leavesAnAbsentFieldOut() {
+    void omitsAbsentFields() {
         assertThat(new Subscription("x", List.of(), OptionalInt.empty(), List.of()).toConfig())
                 .isEmpty();
     }
 
     @Test
-    void compilesToPrefixesThatNoOtherCovers() {
+    void removesRedundantPrefixes() {
         SubscriptionSet set = set(
                 Map.of("metrics", "org.apache.kafka.producer.record,org.apache.kafka.consumer."),
                 Map.of("metrics", "org.apache.kafka.producer.,org.apache.kafka.consumer.fetch", "interval.ms", "5000"),
@@ -77,7 +77,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void letsTheStarSwallowTheRest() {
+    void aWildcardReplacesAllOtherPrefixes() {
         assertThat(set(Map.of("metrics", "a,b"), Map.of("metrics", "*,c"))
                         .compile(ID, CLIENT)
                         .metrics())
@@ -85,7 +85,7 @@ class SubscriptionTest {
     }
 
     @Test
-    void neverExceedsFiveMinutes() {
+    void theIntervalNeverExceedsFiveMinutes() {
         assertThat(set(Map.of("metrics", "a", "interval.ms", "3600000"))
                         .compile(ID, CLIENT)
                         .intervalMs())
@@ -120,14 +120,14 @@ class SubscriptionTest {
     }
 
     @Test
-    void matchesNothingOnWhatTheHostCannotKnow() {
+    void aSelectorOnAnUnknownAttributeNeverMatches() {
         MatchSelector anyAddress = new MatchSelector(ClientAttribute.CLIENT_SOURCE_ADDRESS, ".*");
         assertThat(matches(anyAddress, CLIENT)).isTrue();
         assertThat(anyAddress.test(null)).isEqualTo(MatchSelector.Outcome.UNKNOWN_VALUE);
     }
 
     @Test
-    void takesAnEmptySoftwareNameOrVersionForUnknownAsBrokersDo() {
+    void treatsAnEmptySoftwareNameOrVersionAsUnknownLikeABroker() {
         Client client = Client.of("", "", "");
         assertThat(matches(new MatchSelector(ClientAttribute.CLIENT_SOFTWARE_NAME, "unknown"), client))
                 .isTrue();
@@ -156,14 +156,14 @@ class SubscriptionTest {
     }
 
     @Test
-    void takesAnExhaustedStackForNoMatch() {
+    void treatsAStackOverflowAsNoMatch() {
         MatchSelector recursive = new MatchSelector(ClientAttribute.CLIENT_ID, "(a|b)*");
         assertThat(recursive.test("a".repeat(1_000_000), Long.MAX_VALUE))
                 .isEqualTo(MatchSelector.Outcome.BOUND_EXCEEDED);
     }
 
     @Test
-    void refusesAnExpressionThatPatternCannotParse() {
+    void rejectsAnExpressionThatPatternCannotParse() {
         assertThatThrownBy(() -> new MatchSelector(ClientAttribute.CLIENT_ID, "("))
                 .isInstanceOf(PatternSyntaxException.class);
         assertThatThrownBy(() -> new MatchSelector(ClientAttribute.CLIENT_ID, "(".repeat(200_000)))

@@ -34,7 +34,7 @@ class SubscriptionYamlTest {
     }
 
     @Test
-    void isWrittenAsAPersonWould() throws Exception {
+    void isWrittenInIdiomaticYaml() throws Exception {
         String yaml = """
                 subscriptions:
                   - name: a
@@ -53,7 +53,7 @@ class SubscriptionYamlTest {
     }
 
     @Property(runs = 3000)
-    void whatAFileCanHoldKafkasSyntaxCanToo(Generator random) {
+    void everyValidFileCanBeExpressedInKafkasSyntax(Generator random) {
         for (Subscription subscription : set(random).subscriptions()) {
             assertThat(Subscription.fromConfig(subscription.name(), subscription.toConfig()))
                     .isEqualTo(subscription);

@@ -47,7 +47,7 @@ class TelemetryRecordTest {
     @ParameterizedTest
     @CsvSource({"client_instance_id,other", "node_id,x", "node_id,2147483648", "push_interval_ms,-1", "terminating,yes"
     })
-    void invalidHeadersAreRefused(String key, String value) {
+    void invalidHeadersAreRejected(String key, String value) {
         ConsumerRecord<byte[], byte[]> record = consumed(PUSH);
         record.headers().remove(key).add(key, value.getBytes(StandardCharsets.UTF_8));
 
@@ -55,7 +55,7 @@ class TelemetryRecordTest {
     }
 
     @Test
-    void aRepeatedLabelIsRefused() {
+    void aRepeatedLabelIsRejected() {
         ConsumerRecord<byte[], byte[]> record = consumed(PUSH);
         record.headers().add("principal", null);
 
@@ -63,7 +63,7 @@ class TelemetryRecordTest {
     }
 
     @Test
-    void aRecordWithoutKeyIsRefused() {
+    void aRecordWithoutKeyIsRejected() {
         assertThatThrownBy(() -> TelemetryRecord.parse(new ConsumerRecord<>("t", 0, 0, null, null)))
                 .hasMessageContaining("KEY");
     }

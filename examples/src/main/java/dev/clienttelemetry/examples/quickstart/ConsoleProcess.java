@@ -69,7 +69,7 @@ final class ConsoleProcess implements AutoCloseable {
 
     void printNewFindings(Screen screen) throws IOException, InterruptedException {
         if (!process.isAlive()) {
-            throw new IOException("the console has ended:\n" + process.err());
+            throw new IOException("the console has exited:\n" + process.err());
         }
         for (JsonNode finding : api("findings")) {
             String severity = finding.path("severity").asText();

@@ -108,7 +108,7 @@ public final class GatewayQuickstart implements Callable<Integer> {
 
     private static boolean check(KroxyliciousProxy proxy) throws IOException {
         if (!proxy.isAlive()) {
-            throw new IOException("the proxy has ended:\n" + LogEnd.of(proxy.log(), ""));
+            throw new IOException("the proxy has exited:\n" + LogEnd.of(proxy.log(), ""));
         }
         return true;
     }

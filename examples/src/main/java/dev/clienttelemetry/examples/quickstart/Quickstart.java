@@ -108,7 +108,7 @@ public final class Quickstart implements Callable<Integer> {
             try (ConsoleProcess console = ConsoleProcess.start(path("cli"), cluster)) {
                 awaitSubscriptions(cluster);
                 screen.say("\nConsole: " + console.address());
-                screen.say("  It finds a poison pill and a hot partition in a minute or two.");
+                screen.say("  It will find a poison pill and a hot partition in a minute or two.");
                 screen.say("  Cross-zone traffic: " + console.address().resolve("traffic") + "\n");
                 screen.say("In another terminal, try top, topics, traffic or doctor:");
                 screen.say("  java -jar " + Path.of("").toAbsolutePath().relativize(path("cli"))
@@ -126,7 +126,7 @@ public final class Quickstart implements Callable<Integer> {
     private boolean check(KafkaCluster cluster, ConsoleProcess console) throws IOException, InterruptedException {
         for (KafkaNode broker : cluster.brokers()) {
             if (!broker.isAlive()) {
-                throw new IOException("broker " + broker.id() + " has ended:\n" + LogEnd.of(broker.log(), ""));
+                throw new IOException("broker " + broker.id() + " has exited:\n" + LogEnd.of(broker.log(), ""));
             }
         }
         console.printNewFindings(screen);

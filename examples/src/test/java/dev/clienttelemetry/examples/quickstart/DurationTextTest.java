@@ -25,7 +25,7 @@ class DurationTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "20", "0s", "-1s", "1d", "PT20S"})
-    void refusesWhatIsNoDuration(String wrong) {
+    void rejectsInvalidDurations(String wrong) {
         assertThatThrownBy(() -> text.convert(wrong))
                 .isInstanceOf(TypeConversionException.class)
                 .hasMessageContaining("20s");

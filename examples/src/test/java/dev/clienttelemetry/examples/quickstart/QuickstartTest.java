@@ -48,7 +48,7 @@ class QuickstartTest {
                 "http://us3r:s3cretpw@host:99999",
                 "http://host:4317/?token=s3cretpw"
             })
-    void aWrongEndpointIsNotShownAgain(String wrong) {
+    void anInvalidEndpointIsNotEchoed(String wrong) {
         for (Object quickstart : List.of(new Quickstart(), new GatewayQuickstart())) {
             StringWriter error = new StringWriter();
             CommandLine command = new CommandLine(quickstart).setErr(new PrintWriter(error));
@@ -61,7 +61,7 @@ class QuickstartTest {
     }
 
     @Test
-    void aPathInTheEndpointIsForHttp() {
+    void anEndpointWithAPathRequiresHttp() {
         for (Object quickstart : List.of(new Quickstart(), new GatewayQuickstart())) {
             StringWriter error = new StringWriter();
             CommandLine command = new CommandLine(quickstart).setErr(new PrintWriter(error));
@@ -73,7 +73,7 @@ class QuickstartTest {
     }
 
     @Test
-    void refusesAMalformedVersion() {
+    void rejectsAMalformedVersion() {
         for (Object quickstart : List.of(new Quickstart(), new GatewayQuickstart())) {
             StringWriter error = new StringWriter();
             CommandLine command = new CommandLine(quickstart).setErr(new PrintWriter(error));

@@ -84,7 +84,7 @@ class StrimziResourcesTest {
     }
 
     @Test
-    void whatIsMountedExists() throws IOException {
+    void everyMountedResourceExists() throws IOException {
         Kafka kafka = yaml.treeToValue(documents("kafka.yaml").get(1), Kafka.class);
         Map<String, String> metrics = configMap("metrics.yaml", "kafka-metrics");
         Map<String, String> subscriptions = configMap("client-metrics.yaml", "client-metrics");

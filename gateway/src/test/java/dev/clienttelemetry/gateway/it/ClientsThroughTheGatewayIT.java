@@ -70,7 +70,7 @@ class ClientsThroughTheGatewayIT {
 
     @ParameterizedTest(name = "upstream {0}, clients {1}, header rule {2}")
     @CsvSource({"4.4.0, 4.4.0, true", "3.6.2, 4.4.0, false", "4.4.0, 3.7.2, false", "3.6.2, 3.7.2, true"})
-    void metricsOfProducersAndConsumersArriveAndTheirTrafficIsUnharmed(
+    void clientMetricsArriveAndTrafficIsUnaffected(
             String upstreamVersion, String clientVersion, boolean headerRule, @TempDir Path directory)
             throws Exception {
         KafkaCluster upstream = upstream(upstreamVersion);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class ExampleIT {
     @Test
-    void theExampleSeesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {
+    void theExampleReceivesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {
         Path examples = Path.of("..", "examples").toAbsolutePath();
         List<String> command =
                 new ArrayList<>(List.of(JavaProcess.javaCommand(), "-Xmx256m", "-XX:TieredStopAtLevel=1"));

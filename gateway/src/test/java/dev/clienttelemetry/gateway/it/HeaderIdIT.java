@@ -143,7 +143,7 @@ class HeaderIdIT {
     }
 
     @Test
-    void withAnIdFirstARequestWithoutItOrWithAnotherIsInvalidAndClosesTheConnection() throws Exception {
+    void aMissingOrChangedHeaderIdIsInvalidAndClosesTheConnection() throws Exception {
         for (Uuid wrong : Arrays.asList(NONE, Uuid.ZERO_UUID, OTHER)) {
             try (RawConnection connection = connect()) {
                 connection.call(ID, apiVersions(), 3, new ApiVersionsResponseData());
@@ -156,7 +156,7 @@ class HeaderIdIT {
     }
 
     @Test
-    void withoutAnIdFirstNoneMayCarryOne() throws Exception {
+    void ifTheFirstRequestHasNoIdLaterRequestsMustHaveNone() throws Exception {
         try (RawConnection connection = connect()) {
             connection.call(NONE, apiVersions(), 3, new ApiVersionsResponseData());
             assertThat(listGroups(connection, NONE)).isZero();
@@ -184,7 +184,7 @@ class HeaderIdIT {
     }
 
     @Test
-    void aViolationIsAnsweredInTheRequestsOwnResponse() throws Exception {
+    void aViolationIsReportedInTheResponseToThatRequest() throws Exception {
         try (RawConnection connection = connect()) {
             connection.call(ID, apiVersions(), 3, new ApiVersionsResponseData());
 
@@ -200,7 +200,7 @@ class HeaderIdIT {
     }
 
     @Test
-    void aViolationWithoutAnAnswerClosesTheConnectionToo() throws Exception {
+    void aViolationInARequestWithoutAResponseAlsoClosesTheConnection() throws Exception {
         double before = gateway.prometheus("client_telemetry_gateway_header_violations_total");
         try (RawConnection connection = connect()) {
             connection.call(ID, apiVersions(), 3, new ApiVersionsResponseData());
@@ -284,7 +284,7 @@ class HeaderIdIT {
     }
 
     @Test
-    void anOldClientGetsAnIdAndTheSameOneBack() throws Exception {
+    void anOldClientIsAssignedAnIdAndKeepsIt() throws Exception {
         try (RawConnection connection = connect()) {
             Uuid given = connection
                     .call(

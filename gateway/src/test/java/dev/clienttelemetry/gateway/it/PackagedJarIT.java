@@ -18,7 +18,7 @@ class PackagedJarIT {
     private static final Path JAR = Path.of(System.getProperty("gateway.jar"));
 
     @Test
-    void theJarHoldsThePluginAndTheFilterAndNothingOfTheHosts() throws Exception {
+    void theJarContainsThePluginAndTheFilterButNoHostClasses() throws Exception {
         try (JarFile jar = new JarFile(JAR.toFile())) {
             List<String> classes = jar.stream()
                     .map(ZipEntry::getName)

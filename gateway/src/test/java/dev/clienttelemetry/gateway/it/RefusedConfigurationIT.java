@@ -34,7 +34,7 @@ class RefusedConfigurationIT {
                 "waitingMaxBytes: 134217728 | waitingMaxBytes: must be at most a quarter of the heap",
                 "exporterConfig: secret | exporterConfig must be a map of keys and values, not one value",
             })
-    void theProxyDoesNotStartAndTellsTheKey(String setting, String expected) throws Exception {
+    void theProxyFailsToStartAndNamesTheKey(String setting, String expected) throws Exception {
         Path subscriptions = directory.resolve("subscriptions.yaml");
         Files.writeString(subscriptions, "subscriptions: []\n");
         String configuration = """

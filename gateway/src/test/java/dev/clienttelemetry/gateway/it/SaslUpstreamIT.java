@@ -141,7 +141,7 @@ class SaslUpstreamIT {
 
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("gateways")
-    void aConnectionWithoutAuthenticationIsClosedAndCountsForNothing(RunningGateway gateway) throws Exception {
+    void anUnauthenticatedConnectionIsClosedAndNotCounted(RunningGateway gateway) throws Exception {
         for (First first : First.values()) {
             try (RawConnection subscribing = connect(gateway, first)) {
                 subscribing.send(null, new GetTelemetrySubscriptionsRequestData(), 0);
@@ -161,7 +161,7 @@ class SaslUpstreamIT {
     /** The producer's session expires afterwards, so it authenticates again on the connection that carries its pushes. */
     @ParameterizedTest(autoCloseArguments = false)
     @MethodSource("gateways")
-    void aFloodWithoutAuthenticationLeavesANormalClientsMetricsWhole(RunningGateway gateway) throws Exception {
+    void anUnauthenticatedFloodDoesNotAffectTheMetricsOfOtherClients(RunningGateway gateway) throws Exception {
         AtomicBoolean flooding = new AtomicBoolean(true);
         AtomicInteger closed = new AtomicInteger();
         ExecutorService threads = Executors.newFixedThreadPool(FLOODING_CONNECTIONS);

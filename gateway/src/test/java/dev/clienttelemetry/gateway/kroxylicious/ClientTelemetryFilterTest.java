@@ -75,7 +75,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void withTheRuleOffOnlyApiVersionsAndTheTelemetryRequestsAreDecoded() throws Exception {
+    void withTheRuleDisabledOnlyApiVersionsAndTelemetryRequestsAreDecoded() throws Exception {
         try (FilterHost host = host(false)) {
             for (ApiKeys api : ApiKeys.values()) {
                 for (short version = api.oldestVersion(); version <= api.latestVersion(true); version++) {
@@ -90,7 +90,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void withTheRuleOnEveryRequestWithAV2HeaderIsDecoded() throws Exception {
+    void withTheRuleEnabledEveryRequestWithAV2HeaderIsDecoded() throws Exception {
         try (FilterHost host = host(true)) {
             assertThat(host.filter.shouldHandleRequest(ApiKeys.PRODUCE, (short) 9))
                     .isTrue();
@@ -128,7 +128,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aLabelThatIsOffIsNotExported() throws Exception {
+    void aDisabledLabelIsNotExported() throws Exception {
         Map<String, String> withoutClientId = Map.of("client.telemetry.labels", "client_instance_id");
         FilterHost host = new FilterHost(directory, true, 1, MEBIBYTE, withoutClientId);
         try (host) {
@@ -208,7 +208,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void pushesRefusedForTheirPayloadAreCountedByReason() throws Exception {
+    void pushesRejectedForTheirPayloadAreCountedByReason() throws Exception {
         try (FilterHost host = host(true)) {
             int none = 0;
             int gzip = 1;
@@ -245,7 +245,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aPushThatWaitsTooLongForAWorkerIsAnsweredByThrottling() throws Exception {
+    void aPushThatWaitsTooLongForAWorkerIsThrottled() throws Exception {
         try (FilterHost host = host(true)) {
             PushTelemetryRequestData push = subscribed(host);
             CountDownLatch held = new CountDownLatch(1);
@@ -263,7 +263,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aVersionThatIsNotOfferedIsRefused() throws Exception {
+    void anUnsupportedApiVersionIsRejected() throws Exception {
         try (FilterHost host = host(true)) {
             PushTelemetryRequestData push = subscribed(host);
 
@@ -281,7 +281,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aConnectionHasOnePushWithTheWorkers() throws Exception {
+    void aConnectionHasAtMostOnePushInProgress() throws Exception {
         try (FilterHost host = host(true)) {
             PushTelemetryRequestData push = subscribed(host);
             CountDownLatch held = new CountDownLatch(1);
@@ -302,7 +302,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void withTheRuleOnTheUpstreamDoesNotGetTheHeaderId() throws Exception {
+    void withTheRuleEnabledTheHeaderIdIsNotForwarded() throws Exception {
         try (FilterHost host = host(true)) {
             RequestFilterResult first = host.request(
                             withId(FilterHost.header(ApiKeys.LIST_GROUPS, 3), ID), new ListGroupsRequestData())
@@ -318,7 +318,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aHeaderIdThatCannotBeReadBreaksTheRuleToo() throws Exception {
+    void anUnreadableHeaderIdIsAViolation() throws Exception {
         try (FilterHost host = host(true)) {
             RequestHeaderData header = FilterHost.header(ApiKeys.LIST_GROUPS, 3);
             header.unknownTaggedFields().add(new RawTaggedField(ClientInstanceIdHeader.TAG, new byte[15]));
@@ -332,7 +332,7 @@ class ClientTelemetryFilterTest {
 
     /** Some of Kafka's error responses carry no error, so only a closed connection tells the client. */
     @Test
-    void aViolationClosesTheConnectionWhateverTheHostAnswers() throws Exception {
+    void aViolationClosesTheConnectionRegardlessOfTheErrorResponse() throws Exception {
         try (FilterHost host = host(true)) {
             host.request(withId(FilterHost.header(ApiKeys.LIST_GROUPS, 3), ID), new ListGroupsRequestData())
                     .get();
@@ -353,7 +353,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aReservedIdInTheHeaderBreaksTheRule() throws Exception {
+    void aReservedHeaderIdIsAViolation() throws Exception {
         for (Uuid reserved : Uuid.RESERVED) {
             try (FilterHost host = host(true)) {
                 RequestFilterResult result = host.request(
@@ -388,7 +388,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aConnectionThatTheUpstreamDoesNotServeIsClosedAndNothingOfItCounts() throws Exception {
+    void aConnectionThatTheUpstreamRejectsIsClosedAndNotCounted() throws Exception {
         try (FilterHost host = host(false)) {
             PushTelemetryRequestData push = subscribed(host);
             host.upstream = CompletableFuture.failedFuture(new IOException("closed"));
@@ -410,7 +410,7 @@ class ClientTelemetryFilterTest {
 
     /** A broker answers an unexpected request after SaslHandshake with this error, and then closes the connection. */
     @Test
-    void anAnswerThatRefusesARequestBeforeAuthenticationProvesNothing() throws Exception {
+    void anIllegalSaslStateResponseDoesNotProveAuthentication() throws Exception {
         try (FilterHost host = host(false)) {
             host.upstream = CompletableFuture.completedFuture(
                     new DescribeClusterResponseData().setErrorCode(Errors.ILLEGAL_SASL_STATE.code()));
@@ -453,7 +453,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aConnectionHasTenInstancesAndIsThrottledBeforeTheUpstreamIsAsked() throws Exception {
+    void aConnectionIsLimitedToTenInstancesAndThrottledWithoutAskingTheUpstream() throws Exception {
         try (FilterHost host = host(false)) {
             for (int i = 0; i < 10; i++) {
                 assertThat(subscribed(host).clientInstanceId()).isNotEqualTo(Uuid.ZERO_UUID);
@@ -501,7 +501,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void aClientIdOfTheFirstRequestHoldsForLaterOnesWithoutOne() throws Exception {
+    void laterRequestsWithoutAClientIdUseThatOfTheFirstRequest() throws Exception {
         try (FilterHost host = host(false)) {
             PushTelemetryRequestData push = subscribed(host);
 
@@ -512,7 +512,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void withTheRuleOffHeaderIdsAreIgnored() throws Exception {
+    void withTheRuleDisabledHeaderIdsAreIgnored() throws Exception {
         try (FilterHost host = host(false)) {
             GetTelemetrySubscriptionsResponseData response =
                     (GetTelemetrySubscriptionsResponseData) answer(host.request(
@@ -578,7 +578,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void theTelemetryApisAreOfferedInEachAnswerToApiVersions() throws Exception {
+    void everyApiVersionsResponseAdvertisesTheTelemetryApis() throws Exception {
         try (FilterHost host = host(true)) {
             ApiVersionsResponseData response = FilterHost.apiVersions();
 

@@ -37,7 +37,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void onlyThePathOfTheSubscriptionsHasToBeSet() {
+    void onlyTheSubscriptionsPathIsRequired() {
         GatewaySettings settings = config().settings();
 
         assertThat(settings.subscriptions().path()).isEqualTo("/etc/subscriptions");
@@ -68,7 +68,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void theTopicsClusterHasToBeSet() {
+    void theTopicExporterRequiresBootstrapServers() {
         exporterConfig.put("client.telemetry.exporters", "otlp, topic");
         assertRefused("client.telemetry.producer.bootstrap.servers");
         exporterConfig.put("client.telemetry.producer.bootstrap.servers", "broker1:9092");
@@ -80,7 +80,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void aWrongValueIsRefusedByItsKey() {
+    void anInvalidValueIsRejectedWithItsKey() {
         exporterConfig.put("client.telemetry.subscriptions.path", "/x");
         assertRefused("client.telemetry.subscriptions.path");
         exporterConfig.clear();
@@ -101,7 +101,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void anUnknownKeyIsRefusedWithTheOneThatWasMeant() {
+    void anUnknownKeyIsRejectedWithASuggestion() {
         values.put("telemetryMaxByte", "secret");
         assertThatThrownBy(() -> config().settings())
                 .isInstanceOf(ConfigException.class)
@@ -121,7 +121,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void aValueOfAnotherTypeIsRefusedByItsKey() {
+    void aValueOfTheWrongTypeIsRejectedWithItsKey() {
         List<String> maps = List.of("exporterConfig", "subscriptions", "parameters");
         for (String key : ClientTelemetryGatewayConfig.KEYS) {
             Object before = values.get(key);
@@ -166,7 +166,7 @@ class ClientTelemetryGatewayConfigTest {
         "headerRule, 1, true or false",
         "headerRule, yes, true or false",
     })
-    void aMalformedNumberOrFlagIsRefused(String key, String value, String expected) {
+    void aMalformedNumberOrFlagIsRejected(String key, String value, String expected) {
         values.put(key, value);
 
         assertThatThrownBy(() -> config().settings())
@@ -206,7 +206,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void theDocumentationHasEveryKeyAndNoOther() throws IOException {
+    void theDocumentationListsExactlyTheSupportedKeys() throws IOException {
         List<String> documented = Files.readAllLines(Path.of("..", "src", "site", "markdown", "gateway.md")).stream()
                 .dropWhile(line -> !line.equals("## Settings"))
                 .skip(1)
@@ -229,7 +229,7 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void secretsShowNowhere() {
+    void secretsAreNeverShown() {
         exporterConfig.put("otel.exporter.otlp.headers", "authorization=secret");
         values.put("subscriptions", Map.of("path", "/x", "parameters", Map.of("password", "secret")));
 

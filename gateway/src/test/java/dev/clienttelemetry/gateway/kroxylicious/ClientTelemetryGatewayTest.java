@@ -194,7 +194,7 @@ class ClientTelemetryGatewayTest {
                 "client_telemetry.gateway.refused.requests",
                 "client_telemetry.instances",
             })
-    void nothingIsLeftIfAMeterIsRefusedAndTheNextStartSucceeds(String meter) {
+    void aRejectedMeterLeaksNothingAndTheNextStartSucceeds(String meter) {
         RefusingRegistry registry = new RefusingRegistry(meter);
         Metrics.addRegistry(registry);
         try {
@@ -223,7 +223,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void nothingIsLeftIfThePluginRefusesItsConfiguration() {
+    void anInvalidPluginConfigurationLeaksNothing() {
         values.put("exporterConfig", Map.of("otel.exporter.otlp.protocol", "pigeon"));
 
         assertThatThrownBy(this::initialize).isInstanceOf(PluginConfigurationException.class);
@@ -246,7 +246,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void aProviderThatHangsHoldsBackNoAnswer() throws Exception {
+    void aHangingProviderDoesNotDelayResponses() throws Exception {
         values.put(
                 "subscriptions",
                 Map.of("path", "/any", "provider", CountingProvider.class.getName(), "refreshMs", 100));
@@ -277,7 +277,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void aProviderThatIgnoresInterruptsDoesNotHoldUpTheEnd() throws Exception {
+    void aProviderThatIgnoresInterruptsDoesNotBlockShutdown() throws Exception {
         values.put(
                 "subscriptions",
                 Map.of("path", "/any", "provider", CountingProvider.class.getName(), "refreshMs", 100));
@@ -313,7 +313,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
-    void aSecondGatewayOfOneNameIsRefusedAndTheFirstGoesOn() throws IOException {
+    void aSecondGatewayWithTheSameNameIsRejectedAndTheFirstKeepsRunning() throws IOException {
         ClientTelemetryGateway.Running first = initialize();
         Path file = Files.writeString(directory.resolve("subscriptions.yaml"), "subscriptions: []\n");
         values.put("subscriptions", Map.of("path", file.toString()));

@@ -23,7 +23,7 @@ class ConnectionClientInstanceIdTest {
     private final ConnectionClientInstanceId connection = new ConnectionClientInstanceId(false);
 
     @Test
-    void withAnIdFirstAllLaterOnesMustCarryTheSame() throws Exception {
+    void ifTheFirstRequestHasAnIdLaterRequestsMustHaveTheSame() throws Exception {
         assertThat(connection.check(V2, ID)).isEqualTo(ID);
         assertThat(connection.check(V2, ID)).isEqualTo(ID);
         assertInvalid(connection, OTHER);
@@ -40,7 +40,7 @@ class ConnectionClientInstanceIdTest {
     }
 
     @Test
-    void withoutAnIdFirstNoneMayCarryOne() throws Exception {
+    void ifTheFirstRequestHasNoIdLaterRequestsMustHaveNone() throws Exception {
         for (boolean mayBeOmitted : new boolean[] {false, true}) {
             ConnectionClientInstanceId without = new ConnectionClientInstanceId(mayBeOmitted);
 
@@ -51,7 +51,7 @@ class ConnectionClientInstanceIdTest {
     }
 
     @Test
-    void headersWithoutRoomAreExemptAndDecideNothing() throws Exception {
+    void headersWithoutTaggedFieldsAreIgnored() throws Exception {
         assertThat(connection.check(V1, null)).isEqualTo(Uuid.ZERO_UUID);
         assertThat(connection.check(V2, ID)).isEqualTo(ID);
         assertThat(connection.check(V1, null)).isEqualTo(Uuid.ZERO_UUID);
@@ -77,7 +77,7 @@ class ConnectionClientInstanceIdTest {
     }
 
     @Test
-    void aFieldThatIsNoUuidIsInvalid() {
+    void aFieldThatIsNotAUuidIsInvalid() {
         assertThatThrownBy(() -> ClientInstanceIdHeader.read(header(new RawTaggedField(0, new byte[15]))))
                 .isInstanceOf(InvalidHeaderException.class);
         assertThatThrownBy(() -> ClientInstanceIdHeader.read(header(new RawTaggedField(0, new byte[0]))))

@@ -78,7 +78,7 @@ class HeaderAndBodyIdTest {
     }
 
     @Test
-    void aPushMayHaveAnyIdIfTheHeaderHasNoneElseTheSame() {
+    void theIdOfAPushMustMatchTheHeaderIdIfThereIsOne() {
         assertThat(push(ABSENT, ID_R)).isEqualTo(Errors.NONE);
         assertThat(push(ID_H, ID_H)).isEqualTo(Errors.NONE);
     }

@@ -50,7 +50,7 @@ class OfferedApisTest {
     }
 
     @Test
-    void anErrorStaysAsItIs() {
+    void anErrorResponseIsNotModified() {
         response.setErrorCode(Errors.UNSUPPORTED_VERSION.code());
 
         assertThat(OfferedApis.offerTelemetry(response)).isTrue();

@@ -51,7 +51,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void aZeroIdGetsANewOneUniqueAmongTheLive() {
+    void aZeroIdIsReplacedByAUniqueId() {
         Set<Uuid> given = new HashSet<>();
         for (int i = 0; i < 50; i++) {
             given.add(get(Uuid.ZERO_UUID).clientInstanceId());
@@ -63,7 +63,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void theAnswerSaysAllThatKip714Asks() {
+    void theResponseHasAllFieldsThatKip714Requires() {
         broker.subscribe(
                 subscription("a", "org.apache.kafka.producer.,org.apache.kafka.producer.record.", 20_000),
                 subscription("b", "org.apache.kafka.consumer.", 5_000),
@@ -109,14 +109,14 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void allMetricsAreTheEmptyString() {
+    void anEmptyPrefixRequestsAllMetrics() {
         broker.subscribe(subscription("a", "*", 20_000), subscription("b", "org.apache.kafka.consumer.", 5_000));
 
         assertThat(get(Uuid.ZERO_UUID).requestedMetrics()).containsExactly("");
     }
 
     @Test
-    void librdkafkaThatSeesOnlyTheLastPrefixIsAskedForOneThatCoversAll() {
+    void librdkafkaThatOnlyReadsTheLastPrefixGetsOneCommonPrefix() {
         List<String> prefixes = List.of("org.apache.kafka.producer.", "org.apache.kafka.consumer.coordinator.");
         for (String affected : List.of("2.5.0", "2.8.0", "2.10.0", "2.9.0-RC1")) {
             assertThat(RequestedMetrics.of(prefixes, Client.of("c", "librdkafka", affected)))
@@ -138,7 +138,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void aSelectorOnWhatIsNotKnownMatchesNothing() {
+    void aSelectorOnAnUnknownAttributeNeverMatches() {
         broker.subscribe(
                 subscription("address", "a.", 1_000, "client_source_address=.*"),
                 subscription("port", "p.", 1_000, "client_source_port=.*"));
@@ -232,7 +232,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void errorsComeInKafkasOrder() {
+    void errorsHaveTheSamePrecedenceAsInKafka() {
         Uuid id = get(Uuid.ZERO_UUID).clientInstanceId();
         byte[] tooLarge = new byte[TestBroker.MAX_BYTES + 1];
         PushTelemetryRequestData allWrong = request(id)
@@ -261,7 +261,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void aRefusalByThePluginIsInvalidRecord() {
+    void aRejectionByThePluginReturnsInvalidRecord() {
         Uuid id = get(Uuid.ZERO_UUID).clientInstanceId();
         broker.exportTo(push -> {
             throw new IllegalStateException("no");
@@ -350,7 +350,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void everyRequestProlongsAnInstance() {
+    void everyRequestDelaysTheExpiryOfAnInstance() {
         Uuid id = get(Uuid.ZERO_UUID).clientInstanceId();
         for (int i = 0; i < 10; i++) {
             broker.pass(50_000);
@@ -362,7 +362,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void anExpiredInstanceBeginsAnew() {
+    void anExpiredInstanceStartsWithNewState() {
         Uuid id = get(Uuid.ZERO_UUID).clientInstanceId();
         push(request(id).setTerminating(true));
         broker.pass(60_000);
@@ -371,7 +371,7 @@ class TelemetryRequestsTest {
     }
 
     @Test
-    void beyondTheBoundTheLeastRecentlySeenGoes() {
+    void theLeastRecentlySeenInstanceIsEvictedAtTheLimit() {
         TestBroker small = new TestBroker(2);
         Uuid first = small.requests
                 .subscribe(new GetTelemetrySubscriptionsRequestData(), NO_HEADER_ID, CLIENT)

@@ -33,7 +33,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void aFullBatchGoesAtOnceAndHoldsNoMoreThanItsBound() {
+    void aFullBatchIsSentImmediatelyAndStaysWithinTheSizeLimit() {
         exporter = exporter(9, 8);
         push("a1", "b1", "c1", "d1");
 
@@ -43,7 +43,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void aPushAboveTheBoundGoesAlone() {
+    void aPushAboveTheBatchSizeIsSentAlone() {
         exporter = exporter(9, 8);
         push("a1", "b1234567890", "c1");
 
@@ -55,7 +55,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void asManyRequestsAsAllowedAreInFlight() {
+    void requestsAreSentUpToTheInFlightLimit() {
         exporter = exporter(3, 8);
         push("a1", "b1", "c1", "d1", "e1", "f1", "g1", "h1", "i1", "j1");
 
@@ -70,7 +70,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void theOldestPushIsLookedForInEveryStage() {
+    void theOldestPushIsTrackedAcrossAllStages() {
         assertThat(exporter.oldestAgeNanos()).isZero();
         buffer.offer(Pushes.received(10, clock.getAsLong()));
         clock.advanceMillis(200);
@@ -110,7 +110,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void aClientsPushesAreSentInOrderAlsoWhenTheFirstIsRetried() {
+    void aClientsPushesStayInOrderWhenTheFirstIsRetried() {
         exporter = exporter(3, 8);
         push("a1", "a2", "b1", "a3");
         exporter.step();
@@ -130,7 +130,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void aBacklogOfOneClientGoesTogetherInOrder() {
+    void theBacklogOfOneClientIsSentTogetherAndInOrder() {
         push("a1", "b1", "a2", "a3");
 
         stepAfter(LINGER_MS);
@@ -166,7 +166,7 @@ class BatchingTest extends DeliveryFixture {
     }
 
     @Test
-    void aRequestThatIsTooLargeIsDividedAndLaterOnesAreSmallerForAWhile() {
+    void anOversizedRequestIsSplitAndLaterRequestsAreTemporarilySmaller() {
         exporter = exporter(12, 8);
         push("a1", "b1", "c1", "d1");
         exporter.step();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** How the push is found that a backend refuses or hangs on. */
 class BlameTest extends DeliveryFixture {
     @Test
-    void aRefusedBatchIsSplitAndOnlyTheRefusedPushIsDropped() {
+    void aRejectedBatchIsSplitAndOnlyTheRejectedPushIsDropped() {
         push("a1", "b1", "c1", "d1", "e1", "f1", "g1", "h1");
         stepAfter(LINGER_MS);
         try (CapturedLog log = new CapturedLog()) {
@@ -58,7 +58,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aClientWithARefusedPushIsIsolatedFor30Minutes() {
+    void aClientWithARejectedPushIsIsolatedFor30Minutes() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().answer(CONTENT_REJECTED);
@@ -113,7 +113,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void anEndpointThatAnswersNothingGetsNoMorePartsThanRequestsMayBeInFlight() {
+    void splittingForAnUnresponsiveEndpointStopsAtTheInFlightLimit() {
         for (char client = 'a'; client <= 'z'; client++) {
             push(client + "1");
         }
@@ -134,7 +134,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void halvesOfABatchThatTimedOutTwiceNeedOneTimeoutMore() {
+    void halvesOfABatchThatTimedOutTwiceAreSplitAfterOneMoreTimeout() {
         push("a1", "b1", "c1", "d1");
         stepAfter(LINGER_MS);
         requests.next().answer(TIMEOUT);
@@ -155,7 +155,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void halvesOfABatchThatWasRefusedMayTimeOutOnceAsAnyBatch() {
+    void halvesOfARejectedBatchMayTimeOutOnceLikeAnyBatch() {
         push("a1", "b1", "c1", "d1");
         stepAfter(LINGER_MS);
         requests.next().answer(CONTENT_REJECTED);
@@ -169,7 +169,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aSlowBackendIsNotTakenToRefuseAPush() {
+    void aSlowBackendIsNotMistakenForARejection() {
         push("a1");
         stepAfter(LINGER_MS);
         push("b1");
@@ -192,7 +192,7 @@ class BlameTest extends DeliveryFixture {
 
     @ParameterizedTest
     @EnumSource(names = {"TIMEOUT", "OVER_LIMIT"})
-    void pushesThatAlwaysFailHoldUpNoOthersAndExpire(Outcome failure) {
+    void pushesThatAlwaysFailExpireWithoutBlockingOthers(Outcome failure) {
         exporter = exporter(100, 8, 900_000);
         for (char client = 'a'; client < 'u'; client++) {
             push(client + "!");
@@ -242,7 +242,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aBatchThatTimesOutIsDividedAlsoIfOnlyOneRequestMayBeInFlight() {
+    void aBatchThatTimesOutIsSplitEvenWithAnInFlightLimitOfOne() {
         exporter = exporter(100, 1);
         push("a1", "b1");
         stepAfter(LINGER_MS);
@@ -259,7 +259,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aClientsPushesAreNotDividedForATimeout() {
+    void aClientsPushesAreNotSplitAfterATimeout() {
         push("a1", "a2");
         stepAfter(LINGER_MS);
         for (int i = 0; i < 3; i++) {
@@ -300,7 +300,7 @@ class BlameTest extends DeliveryFixture {
     }
 
     @Test
-    void aRecordThatIsTooLargeIsDroppedForAReasonOfItsOwn() {
+    void anOversizedRecordHasItsOwnDropReason() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().answer(RECORD_TOO_LARGE);

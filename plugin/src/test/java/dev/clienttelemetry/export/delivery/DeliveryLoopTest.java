@@ -116,7 +116,7 @@ class DeliveryLoopTest extends DeliveryFixture {
     }
 
     @Test
-    void aSenderThatThrowsIsAFailedAttempt() {
+    void anExceptionFromTheSenderIsAFailedAttempt() {
         boolean[] broken = {true};
         exporter = exporter(
                 requests.behind((payload, onResult) -> {
@@ -144,7 +144,7 @@ class DeliveryLoopTest extends DeliveryFixture {
     }
 
     @Test
-    void onlyTheFirstAnswerToAnAttemptCounts() {
+    void onlyTheFirstResultOfAnAttemptCounts() {
         exporter = exporter(
                 requests.behind((payload, onResult) -> {
                     onResult.accept(ExportResult.of(ACCEPTED, "", ""));
@@ -164,7 +164,7 @@ class DeliveryLoopTest extends DeliveryFixture {
 
     @ParameterizedTest
     @EnumSource(ExportResult.Outcome.class)
-    void aLogThatThrowsHoldsNothingUp(ExportResult.Outcome outcome) {
+    void aFailingLoggerDoesNotBlockDelivery(ExportResult.Outcome outcome) {
         exporter = exporter(requests, brokenLog());
         push("a1");
         stepAfter(LINGER_MS);
@@ -185,7 +185,7 @@ class DeliveryLoopTest extends DeliveryFixture {
     }
 
     @Test
-    void aLogThatThrowsDoesNotKeepAPartlyRejectedBatch() {
+    void aFailingLoggerDoesNotLeakAPartlyRejectedBatch() {
         exporter = exporter(requests, brokenLog());
         push("a1");
         stepAfter(LINGER_MS);

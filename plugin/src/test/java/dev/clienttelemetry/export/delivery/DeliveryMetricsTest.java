@@ -66,7 +66,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void aWarningOfTheBackendIsLoggedAndAPlainSuccessIsNot() {
+    void aBackendWarningIsLoggedButAPlainSuccessIsNot() {
         push("a1");
         stepAfter(LINGER_MS);
         try (CapturedLog log = new CapturedLog()) {
@@ -87,7 +87,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void moreRejectedPointsThanWereSentCountAsAll() {
+    void theCountOfRejectedPointsIsCappedAtThePointsSent() {
         push("a1");
         stepAfter(LINGER_MS);
 
@@ -113,7 +113,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void anExportLastsFromItsFirstAttemptToItsEndThroughTheWaitsBetween() {
+    void theExportDurationIncludesRetriesAndBackOff() {
         push("a1", "b1");
         stepAfter(LINGER_MS);
         assertThat(buffer.queue.pointsInFlight()).isEqualTo(6);
@@ -174,7 +174,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void partsOfADividedBatchAreExportsThatBeganWithIt() {
+    void partsOfASplitBatchKeepItsStartTime() {
         push("a1", "a2", "b1", "c1");
         stepAfter(LINGER_MS);
         for (int i = 0; !requests.open.isEmpty() && i < 20; i++) {
@@ -196,7 +196,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
     }
 
     @Test
-    void aPartialSuccessIsAnUnsuccessfulExportOfWhichThePartTakenCounts() {
+    void aPartialSuccessIsAFailedExportWhoseAcceptedPointsAreCounted() {
         push("a1", "b1");
         stepAfter(LINGER_MS);
         requests.next().rejected(2);
@@ -211,7 +211,7 @@ class DeliveryMetricsTest extends DeliveryFixture {
 
     @ParameterizedTest
     @EnumSource(ExportResult.Outcome.class)
-    void everyAnswerEndsWithEachPointExportedOnce(ExportResult.Outcome outcome) {
+    void eachPointIsCountedOnceForEveryKindOfResponse(ExportResult.Outcome outcome) {
         push("a1", "a2", "b1");
         stepAfter(LINGER_MS);
         for (int i = 0; buffer.pushes() > 0 && i < 20; i++) {

@@ -42,7 +42,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void backOffGrowsAsOpenTelemetrysPolicySays() {
+    void backOffFollowsOpenTelemetrysRetryPolicy() {
         push("a1");
         stepAfter(LINGER_MS);
         long[] waits = {1000, 1500, 2250, 3375, 5000, 5000};
@@ -57,14 +57,14 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void jitterStaysWithinAFifth() {
+    void jitterStaysWithin20Percent() {
         assertThat(ResultPolicy.backOffNanos(1, 0)).isEqualTo(800_000_000L);
         assertThat(ResultPolicy.backOffNanos(1, 0.9999999)).isBetween(1_199_999_000L, 1_200_000_000L);
         assertThat(ResultPolicy.backOffNanos(5000, 0.5)).isEqualTo(5_000_000_000L);
     }
 
     @Test
-    void whenTheEndpointAsksForPauseNothingIsSentUntilThen() {
+    void nothingIsSentUntilRetryAfterHasElapsed() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().retryAfter(TimeUnit.SECONDS.toNanos(20));
@@ -79,7 +79,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void aShorterPauseDoesNotEndALongerOne() {
+    void aShorterRetryAfterDoesNotEndALongerOne() {
         exporter = exporter(3, 8);
         push("a1", "b1");
         exporter.step();
@@ -95,7 +95,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void anEndpointThatAsksForAnHourIsLookedAtAgainAfterFiveMinutes() {
+    void aRetryAfterOfAnHourIsCappedAtFiveMinutes() {
         exporter = exporter(100, 8, 900_000);
         push("a1");
         stepAfter(LINGER_MS);
@@ -142,7 +142,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void aConnectionThatWentStaleIsReplacedAtOnceButOnlyOnce() {
+    void aStaleConnectionIsRetriedImmediatelyButOnlyOnce() {
         push("a1");
         stepAfter(LINGER_MS);
 
@@ -158,7 +158,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void eachAttemptMayMeetAStaleConnectionOnce() {
+    void eachAttemptRetriesAStaleConnectionOnce() {
         push("a1");
         stepAfter(LINGER_MS);
         requests.next().answer(STALE_CONNECTION);
@@ -175,7 +175,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void oneHangingBatchKeepsNobodyWaitingEvenWithOneRequestInFlight() {
+    void aHangingBatchDoesNotBlockOthersEvenWithAnInFlightLimitOfOne() {
         exporter = exporter(3, 1);
         push("a1", "b1", "c1");
         exporter.step();
@@ -218,7 +218,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void ofABatchThatWaitsForItsNextAttemptTheOldestIsEvictedFirst() {
+    void theOldestPushOfABatchAwaitingRetryIsEvictedFirst() {
         OneExporter small = new OneExporter(11_000, pluginMetrics, clock);
         DeliveryLoop of = exporter(new DeliverySettings(1000, 0, MAX_AGE_MS, 1), small, requests, clock);
         push(small, "a1");
@@ -250,7 +250,7 @@ class RetryTest extends DeliveryFixture {
     }
 
     @Test
-    void anEndpointThatRefusesEverythingIsAskedOnceForEachBatch() {
+    void anEndpointThatRejectsEverythingGetsEachBatchOnce() {
         push("a1", "b1");
         stepAfter(LINGER_MS);
 

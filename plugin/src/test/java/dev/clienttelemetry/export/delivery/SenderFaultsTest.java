@@ -119,7 +119,7 @@ class SenderFaultsTest {
 
     @ParameterizedTest
     @EnumSource(Place.class)
-    void anUnexpectedExceptionCostsNoMemory(Place place) {
+    void anUnexpectedExceptionLeaksNoMemory(Place place) {
         int faultAt = 0;
         Course course;
         do {

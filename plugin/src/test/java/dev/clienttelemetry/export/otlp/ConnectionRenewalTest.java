@@ -68,7 +68,7 @@ class ConnectionRenewalTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aConnectionThatKeepsFailingIsLeft(OtlpProtocol protocol) {
+    void aConnectionThatKeepsFailingIsReplaced(OtlpProtocol protocol) {
         receiver.answerWith(request -> protocol == OtlpProtocol.GRPC
                 ? new Answer.Grpc(Status.UNAVAILABLE, null)
                 : new Answer.Http(503, Map.of(), ""));

@@ -41,7 +41,7 @@ class LibraryLogsTest {
     }
 
     @Test
-    void theSameIsLoggedOnceAMinuteWithACount() {
+    void aRepeatedMessageIsLoggedOnceAMinuteWithACount() {
         LibraryLogs logs = new LibraryLogs(clock);
         LogRecord again = new LogRecord(Level.WARNING, "again");
         again.setLoggerName(OkHttpClient.class.getName());

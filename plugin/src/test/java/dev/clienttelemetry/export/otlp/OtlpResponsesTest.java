@@ -67,7 +67,7 @@ class OtlpResponsesTest {
         "504, TIMEOUT,",
         "505, ENDPOINT_REJECTS, log"
     })
-    void httpStatus(int status, ExportResult.Outcome outcome, String remedy) {
+    void classifiesHttpStatuses(int status, ExportResult.Outcome outcome, String remedy) {
         assertThat(OtlpResponses.http(status, null, "words", NOW))
                 .isEqualTo(ExportResult.of(
                         outcome, Integer.toString(status), "HTTP " + status + ": words" + remedy(remedy)));
@@ -95,7 +95,7 @@ class OtlpResponsesTest {
         "16, UNAUTHENTICATED, ENDPOINT_REJECTS, headers",
         "17, code 17, ENDPOINT_REJECTS, log"
     })
-    void grpcStatus(int code, String name, ExportResult.Outcome outcome, String remedy) {
+    void classifiesGrpcStatuses(int code, String name, ExportResult.Outcome outcome, String remedy) {
         assertThat(OtlpResponses.grpc(code, "words", null))
                 .isEqualTo(ExportResult.of(outcome, name, "gRPC " + name + ": words" + remedy(remedy)));
         assertThat(OtlpResponses.grpc(code, "", null).detail()).isEqualTo("gRPC " + name + remedy(remedy));
@@ -135,12 +135,12 @@ class OtlpResponsesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "soon", "-1", "1.5", "Mon, 30 Foo 2026 12:00:30 GMT", "٣"})
-    void anythingElseIsNoRetryAfter(String value) {
+    void anInvalidRetryAfterIsIgnored(String value) {
         assertThat(OtlpResponses.http(429, value, "", NOW).retryAfterNanos()).isEqualTo(NO_RETRY_AFTER);
     }
 
     @Test
-    void anEndlessRetryAfterIsThatLong() {
+    void aHugeRetryAfterDoesNotOverflow() {
         for (String endless : List.of("1000000000", "99999999999999999999", "Fri, 31 Dec 9999 23:59:59 GMT")) {
             assertThat(OtlpResponses.http(429, endless, "", NOW).retryAfterNanos())
                     .as(endless)
@@ -149,7 +149,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void aWaitThatIsAskedForIsToldAndHowMuchOfItIsWaited() {
+    void theMessageReportsTheRequestedAndTheActualDelay() {
         String info = details(com.google.rpc.RetryInfo.newBuilder()
                 .setRetryDelay(
                         com.google.protobuf.Duration.newBuilder().setSeconds(2).setNanos(1))
@@ -172,7 +172,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void resourceExhaustedAsksForAPauseOnlyWithRetryInfo() {
+    void resourceExhaustedDelaysSendingOnlyWithRetryInfo() {
         String withInfo = details(com.google.rpc.RetryInfo.newBuilder()
                 .setRetryDelay(
                         com.google.protobuf.Duration.newBuilder().setSeconds(2).setNanos(5))
@@ -187,7 +187,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void retryInfoGoesWithOtherRetryableStatusesToo() {
+    void retryInfoAlsoAppliesToOtherRetryableStatuses() {
         String info = details(com.google.rpc.RetryInfo.newBuilder()
                 .setRetryDelay(com.google.protobuf.Duration.newBuilder().setSeconds(3))
                 .build());
@@ -221,7 +221,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void aStatusSaysWhy() {
+    void theMessageOfAStatusIsReported() {
         byte[] status = com.google.rpc.Status.newBuilder()
                 .setCode(8)
                 .setMessage("quota\nof today")
@@ -234,7 +234,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void grpcMessagesArePercentDecodedAndMadeHarmless() {
+    void grpcMessagesArePercentDecodedAndSanitized() {
         assertThat(OtlpResponses.grpcMessage("caf%C3%A9 100% %zz%0Aforged%1b[31m"))
                 .isEqualTo("café 100% %zz forged\\u001b[31m");
         assertThat(OtlpResponses.grpcMessage("a%20b %2g %g2 %6F%F0")).isEqualTo("a b %2g %g2 o\uFFFD");
@@ -259,7 +259,7 @@ class OtlpResponsesTest {
 
     /** A later version of OTLP may put any fields beside those that are known. */
     @Test
-    void fieldsThatAreNotKnownAreLeftOut() {
+    void unknownFieldsAreSkipped() {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()
                 .addField(16, UnknownFieldSet.Field.newBuilder().addFixed32(-1).build())
                 .addField(17, UnknownFieldSet.Field.newBuilder().addFixed64(-1).build())
@@ -305,7 +305,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void aResponseIsToldFromOtherBytes() {
+    void anOtlpResponseIsDistinguishedFromOtherBytes() {
         byte[] response = ExportMetricsServiceResponse.newBuilder()
                 .setPartialSuccess(ExportMetricsPartialSuccess.newBuilder()
                         .setRejectedDataPoints(7)
@@ -337,7 +337,7 @@ class OtlpResponsesTest {
     }
 
     @Test
-    void anyBytesAreReadWithoutHarm() {
+    void arbitraryBytesAreParsedSafely() {
         Random random = new Random(1);
         byte[] valid = ExportMetricsServiceResponse.newBuilder()
                 .setPartialSuccess(ExportMetricsPartialSuccess.newBuilder()

@@ -65,7 +65,7 @@ class OtlpSettingsTest {
         "http/protobuf, https://user:secret@collector.example/otlp, collector.example, 443",
         "http/protobuf, http://[::1]:4318, ::1, 4318"
     })
-    void theServersAddressIsThatOfTheEndpoint(String protocol, String endpoint, String host, int port) {
+    void theServerAddressComesFromTheEndpoint(String protocol, String endpoint, String host, int port) {
         try (OtlpExporter connection = OtlpExporter.open(
                 properties(Map.of("otel.exporter.otlp.protocol", protocol, "otel.exporter.otlp.endpoint", endpoint)))) {
             assertThat(connection.descriptor().address()).isEqualTo(InetSocketAddress.createUnresolved(host, port));
@@ -101,7 +101,7 @@ class OtlpSettingsTest {
                 "otel.metric.export.interval | never | must be a duration",
                 "otel.metric.export.interval | 0 | must be a duration from 1ms to 24h"
             })
-    void anInvalidValueIsRefusedWithItsKeyAndTheValidValues(String key, String value, String remedy) {
+    void anInvalidValueIsRejectedWithItsKeyAndTheValidValues(String key, String value, String remedy) {
         assertThat(messageFor(Map.of(key, value))).contains(key, remedy);
     }
 
@@ -150,7 +150,7 @@ class OtlpSettingsTest {
         "ftp://alice:s3cr3t@collector",
         "alice:s3cr3t@collector:4317"
     })
-    void userAndPasswordInAWrongEndpointAreNotShown(String endpoint) {
+    void credentialsInAnInvalidEndpointAreNotShown(String endpoint) {
         assertThat(messageFor(Map.of("otel.exporter.otlp.endpoint", endpoint.replace("?s3cr3t", "?q"))))
                 .contains("otel.exporter.otlp.endpoint", "collector")
                 .doesNotContain("s3cr3t", "cr3t", "alice");
@@ -167,7 +167,7 @@ class OtlpSettingsTest {
         "http://alice:s3#cr3t@collector",
         "collector:4317?token=s3cr3t"
     })
-    void aQueryIsRefusedAndNotShown(String endpoint) {
+    void aQueryIsRejectedAndNotShown(String endpoint) {
         for (String protocol : List.of("grpc", "http/protobuf")) {
             assertThat(messageFor(
                             Map.of("otel.exporter.otlp.endpoint", endpoint, "otel.exporter.otlp.protocol", protocol)))
@@ -208,7 +208,7 @@ class OtlpSettingsTest {
     }
 
     @Test
-    void theDefaultsAreOpenTelemetrys() {
+    void theDefaultsMatchOpenTelemetry() {
         assertThat(check(Map.of()).toString()).isEqualTo("http://localhost:4317, protocol grpc, compression none");
         try (OtlpExporter grpc = OtlpExporter.open(properties(Map.of()));
                 OtlpExporter http =
@@ -233,7 +233,7 @@ class OtlpSettingsTest {
         "otel.exporter.otlp.endpoint, http://c:1/a/../b%20c;d/é, http://c:1/b%20c;d/%C3%A9/v1/metrics",
         "otel.exporter.otlp.endpoint, https://C.example:443, https://c.example/v1/metrics"
     })
-    void httpPathsAreOpenTelemetrysAndShown(String key, String endpoint, String url) {
+    void httpPathsFollowOpenTelemetryAndAreShown(String key, String endpoint, String url) {
         OtelProperties properties = properties(Map.of("otel.exporter.otlp.protocol", "http/protobuf", key, endpoint));
         try (OtlpExporter connection = OtlpExporter.open(properties);
                 CapturedLog log = new CapturedLog()) {
@@ -295,7 +295,7 @@ class OtlpSettingsTest {
     }
 
     @Test
-    void invalidKeysAndCertificatesAreRefused() throws IOException {
+    void invalidKeysAndCertificatesAreRejected() throws IOException {
         Path nonsense = Files.writeString(directory.resolve("nonsense.pem"), "nonsense");
         Path empty = Files.writeString(directory.resolve("empty.pem"), "");
         Path oldKey = Files.writeString(directory.resolve("old.pem"), "-----BEGIN RSA PRIVATE KEY-----\n");

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OtlpTransportAnswersTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aPartialSuccessIsTold(OtlpProtocol protocol) {
+    void aPartialSuccessIsReported(OtlpProtocol protocol) {
         receiver.answerWith(
                 request -> new dev.clienttelemetry.testing.receiver.Answer.PartialSuccess(3, "too\u001b[31m old"));
 
@@ -41,7 +41,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     }
 
     @Test
-    void httpErrorsAreTold() {
+    void httpErrorsAreReported() {
         receiver.answerWith(request -> new Http(503, Map.of("Retry-After", "7"), "try\nlater"));
 
         ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
@@ -98,7 +98,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                 "200 | application/json | 7 | ENDPOINT_REJECTS",
                 "200 | application/json | {not json | ENDPOINT_REJECTS"
             })
-    void aSuccessIsOneOnlyWithAnAnswerOfOtlp(int status, String type, String body, ExportResult.Outcome outcome)
+    void aSuccessRequiresAnOtlpResponse(int status, String type, String body, ExportResult.Outcome outcome)
             throws IOException {
         try (RawServer server = new RawServer(socket -> {
             RawServer.readRequest(socket.getInputStream());
@@ -140,7 +140,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     /** OkHttp would send these once more by itself. */
     @ParameterizedTest
     @ValueSource(ints = {408, 503, 421})
-    void nothingIsSentTwiceByItself(int status) {
+    void theHttpClientNeverRetriesOnItsOwn(int status) {
         receiver.answerWith(request -> new Http(status, Map.of("Retry-After", "0"), ""));
 
         sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
@@ -150,7 +150,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @ValueSource(ints = {301, 302, 307, 308})
-    void redirectsAreNotFollowedButTold(int status) {
+    void redirectsAreReportedButNotFollowed(int status) {
         receiver.answerWith(
                 request -> new Http(status, Map.of("Location", receiver.httpEndpoint() + "/elsewhere"), ""));
 
@@ -162,14 +162,14 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     }
 
     @Test
-    void anEndlessErrorMessageIsCut() {
+    void anEndlessErrorMessageIsTruncated() {
         receiver.answerWith(request -> new Http(400, Map.of(), "x".repeat(3_000_000)));
 
         assertThat(sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of()).detail()).hasSizeLessThan(400);
     }
 
     @Test
-    void grpcErrorsAreTold() {
+    void grpcErrorsAreReported() {
         receiver.answerWith(request -> new Grpc(Status.UNAVAILABLE.withDescription("über\nload"), null));
 
         assertThat(sendOnce(OtlpProtocol.GRPC, Map.of()))
@@ -177,7 +177,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     }
 
     @Test
-    void retryInfoIsTold() {
+    void retryInfoIsReported() {
         receiver.answerWith(request -> new Grpc(Status.RESOURCE_EXHAUSTED, Duration.ofMillis(2500)));
         ExportResult throttled = sendOnce(OtlpProtocol.GRPC, Map.of());
         receiver.answerWith(request -> new Grpc(Status.RESOURCE_EXHAUSTED, null));
@@ -189,7 +189,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     }
 
     @Test
-    void aMessageLargerThanTheServerTakesIsTooLarge() {
+    void aMessageAboveTheServersLimitIsReportedAsTooLarge() {
         // The server stops reading, and OkHttp looks at the answer only when writing has timed out: a tenth before all.
         try (OtlpExporter connection = open(OtlpProtocol.GRPC, Map.of("otel.exporter.otlp.timeout", "10s"))) {
             connect(connection);

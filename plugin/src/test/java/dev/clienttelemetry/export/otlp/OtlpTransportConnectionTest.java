@@ -74,7 +74,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aNewConnectionThatIsResetAsksForTheProtocol(OtlpProtocol protocol) throws IOException {
+    void aResetOfANewConnectionSuggestsCheckingTheProtocol(OtlpProtocol protocol) throws IOException {
         for (boolean reads : new boolean[] {true, false}) {
             try (RawServer hostile = new RawServer(socket -> {
                         if (reads) {
@@ -99,7 +99,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aConnectionThatEndsAmidAnAnswerHasNoEmptyCause(OtlpProtocol protocol) throws IOException {
+    void aConnectionClosedDuringTheResponseHasANonEmptyCause(OtlpProtocol protocol) throws IOException {
         try (RawServer closing = new RawServer(socket -> {
             socket.getInputStream().read();
             socket.getOutputStream().write("HTTP/".getBytes(StandardCharsets.US_ASCII));
@@ -116,7 +116,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void garbageIsNoAnswer(OtlpProtocol protocol) throws IOException {
+    void garbageIsNotAValidResponse(OtlpProtocol protocol) throws IOException {
         try (RawServer garbage = new RawServer(socket -> {
             socket.getInputStream().read();
             socket.getOutputStream()
@@ -139,7 +139,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aResetConnectionIsTriedAgainLater(OtlpProtocol protocol) throws IOException {
+    void aResetConnectionIsRetriedLater(OtlpProtocol protocol) throws IOException {
         try (RawServer resetting = new RawServer(socket -> {
             socket.getInputStream().read();
             socket.setSoLinger(true, 0);
@@ -155,7 +155,7 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
     }
 
     @Test
-    void aKeptConnectionThatTheServerClosesOnTheNextRequestIsStale() throws IOException {
+    void aReusedConnectionThatTheServerClosesIsStale() throws IOException {
         try (RawServer closing = new RawServer(socket -> {
             RawServer.readRequest(socket.getInputStream());
             socket.getOutputStream()

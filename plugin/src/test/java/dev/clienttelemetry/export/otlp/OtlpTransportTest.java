@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OtlpTransportTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void pushesOneAfterTheOtherAreOneRequest(OtlpProtocol protocol) {
+    void concatenatedPushesFormOneRequest(OtlpProtocol protocol) {
         ExportResult answer = sendOnce(protocol, Map.of("otel.exporter.otlp.headers", "x-tenant=a%20b,x-other=c"));
 
         assertThat(answer).isEqualTo(ExportResult.accepted(0, ""));
@@ -111,7 +111,7 @@ class OtlpTransportTest extends OtlpTransportFixture {
     }
 
     @Test
-    void closingGivesUpWhatIsInFlightAtOnce() {
+    void closingCancelsInFlightRequestsImmediately() {
         receiver.answerWith(request -> new Stall(false));
         OtlpExporter connection = open(OtlpProtocol.GRPC, Map.of());
         List<ExportResult> answers = new CopyOnWriteArrayList<>();
@@ -128,7 +128,7 @@ class OtlpTransportTest extends OtlpTransportFixture {
     }
 
     @Test
-    void closingEndsWritesThatHang() throws IOException {
+    void closingAbortsBlockedWrites() throws IOException {
         try (RawServer deaf = hungServer()) {
             OtlpExporter connection =
                     openAt(OtlpProtocol.GRPC, deaf.endpoint().toString(), Map.of("otel.exporter.otlp.timeout", "600s"));
@@ -217,14 +217,14 @@ class OtlpTransportTest extends OtlpTransportFixture {
     }
 
     @Test
-    void socketsAreWithoutNaglesAlgorithm() throws IOException {
+    void socketsDisableNaglesAlgorithm() throws IOException {
         try (Socket socket = new OtlpSocketFactory(Duration.ofSeconds(1)).createSocket()) {
             assertThat(socket.getTcpNoDelay()).isTrue();
         }
     }
 
     @Test
-    void threadsDoNotGrowWithConnectionsThatComeAndGo() {
+    void connectionChurnDoesNotLeakThreads() {
         for (int i = 0; i < 3; i++) {
             comeAndGo();
         }

@@ -38,7 +38,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     @Execution(ExecutionMode.CONCURRENT)
-    void noAnswerEndsWithTheTimeout(OtlpProtocol protocol) {
+    void aRequestWithoutAResponseTimesOut(OtlpProtocol protocol) {
         try (OtlpExporter connection = open(protocol, SHORT_TIMEOUT)) {
             connect(connection);
             receiver.answerWith(request -> new Stall(false));
@@ -51,7 +51,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void aBodyThatStallsEndsWithTheTimeoutToo() {
+    void aStalledResponseBodyTimesOut() {
         try (OtlpExporter connection = open(OtlpProtocol.HTTP_PROTOBUF, SHORT_TIMEOUT)) {
             connect(connection);
             receiver.answerWith(request -> new Stall(true));
@@ -64,7 +64,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void aBodyThatDripsEndsWithTheTimeoutToo() throws IOException {
+    void aTricklingResponseBodyTimesOut() throws IOException {
         CountDownLatch over = new CountDownLatch(1);
         try (RawServer dripping = new RawServer(socket -> {
             RawServer.readRequest(socket.getInputStream());
@@ -84,7 +84,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     @Execution(ExecutionMode.CONCURRENT)
-    void aServerThatReadsNothingEndsWithTheTimeout(OtlpProtocol protocol) throws IOException {
+    void aRequestThatTheServerNeverReadsTimesOut(OtlpProtocol protocol) throws IOException {
         try (RawServer deaf = new RawServer(socket -> Thread.currentThread().join())) {
             try (OtlpExporter connection = openAt(protocol, deaf.endpoint().toString(), SHORT_TIMEOUT)) {
                 ExportResult answer = send(connection, new Bytes(List.of(push("big", 20_000_000))));
@@ -97,7 +97,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     /** All requests on an HTTP/2 connection wait for a write that hangs. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void aServerThatStopsReadingAmidRequestsHoldsUpNoneBeyondItsTimeout() throws IOException {
+    void allRequestsTimeOutIfTheServerStopsReading() throws IOException {
         try (RawServer deaf = hungServer();
                 OtlpExporter connection =
                         openAt(OtlpProtocol.GRPC, deaf.endpoint().toString(), SHORT_TIMEOUT)) {
@@ -119,7 +119,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     /** Otherwise the requests that fail first would report a broken connection. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    void theTimeoutOfAWriteIsKnownWhenTheOtherUsersOfItsSocketFail() throws IOException {
+    void aWriteTimeoutIsReportedToAllRequestsOnTheSocket() throws IOException {
         OtlpSocketFactory sockets = new OtlpSocketFactory(Duration.ofMillis(100));
         try (RawServer deaf = new RawServer(socket -> Thread.currentThread().join());
                 Socket socket = sockets.createSocket(
@@ -137,7 +137,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
     @Execution(ExecutionMode.CONCURRENT)
-    void aTlsHandshakeWithoutAnAnswerIsExplained(OtlpProtocol protocol) throws IOException {
+    void anUnansweredTlsHandshakeIsExplained(OtlpProtocol protocol) throws IOException {
         try (RawServer quiet = new RawServer(socket -> socket.getInputStream().readAllBytes())) {
             String endpoint = quiet.endpoint().toString().replace("http://", "https://");
             try (OtlpExporter connection = openAt(protocol, endpoint, SHORT_TIMEOUT)) {

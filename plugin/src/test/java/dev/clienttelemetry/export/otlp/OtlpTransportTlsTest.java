@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(180)
 class OtlpTransportTlsTest extends OtlpTransportFixture {
     @Test
-    void status407FromTheEndpointIsARefusal() {
+    void status407FromTheEndpointIsARejection() {
         receiver.answerWith(request -> new Http(407, Map.of(), "who are you?"));
 
         ExportResult answer = sendOnce(OtlpProtocol.HTTP_PROTOBUF, Map.of());
@@ -118,7 +118,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aProxyThatIsNotThereIsNamed(OtlpProtocol protocol) throws IOException {
+    void anUnreachableProxyIsNamed(OtlpProtocol protocol) throws IOException {
         int port;
         try (ServerSocket free = new ServerSocket(0)) {
             port = free.getLocalPort();
@@ -161,7 +161,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
     }
 
     @Test
-    void aRefusalByAProxyNamesTheProxy() throws IOException {
+    void aRejectionByAProxyNamesTheProxy() throws IOException {
         for (String status : List.of("407 Who", "403 No", "502 Gone")) {
             try (RawServer refusing = new RawServer(socket -> {
                 while (readHead(socket)) {

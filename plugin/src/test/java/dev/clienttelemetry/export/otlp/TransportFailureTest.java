@@ -91,7 +91,7 @@ class TransportFailureTest {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void anAnswerArrivesThoughTheLogOfTheEndpointsStateThrows(OtlpProtocol protocol) {
+    void theResultIsDeliveredEvenIfLoggingTheEndpointStateThrows(OtlpProtocol protocol) {
         Reachability reachability = new Reachability("endpoint", logThatThrows(), System::nanoTime);
         OtlpTransport transport = transport(protocol, reachability);
         try {
@@ -109,7 +109,7 @@ class TransportFailureTest {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
-    void aPayloadThatThrowsIsAnAnswerAndTheSenderGoesOn(OtlpProtocol protocol) {
+    void aPayloadThatThrowsFailsOnlyItsRequest(OtlpProtocol protocol) {
         Reachability reachability =
                 new Reachability("endpoint", org.slf4j.LoggerFactory.getLogger("test"), System::nanoTime);
         OtlpTransport transport = transport(protocol, reachability);

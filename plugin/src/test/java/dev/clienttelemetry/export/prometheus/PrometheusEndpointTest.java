@@ -270,7 +270,7 @@ class PrometheusEndpointTest {
     }
 
     @Test
-    void theOldestStalledScrapeGivesWayToAWaitingOne() throws Exception {
+    void theOldestStalledScrapeIsAbortedForAWaitingOne() throws Exception {
         stall(ScrapeThreads.MAX_ACTIVE);
         Socket waiting = connect(REQUEST);
         nanos.set(ScrapeThreads.MAX_DURATION_IF_OTHERS_WAIT.toNanos());
@@ -284,7 +284,7 @@ class PrometheusEndpointTest {
     }
 
     @Test
-    void requestsBeyondTheQueueAreRefused() throws Exception {
+    void requestsBeyondTheQueueAreRejected() throws Exception {
         stall(ScrapeThreads.MAX_ACTIVE);
         List<Socket> more = new ArrayList<>();
         for (int i = 0; i < ScrapeThreads.MAX_WAITING + 5; i++) {

@@ -40,7 +40,7 @@ class IntakeTest {
     }
 
     @Test
-    void principalsGetEqualMemoryAndAnonymousAddressesDivideOneShare() {
+    void principalsGetAFairShareOfMemoryAndAnonymousAddressesSplitOneShare() {
         for (String owner : List.of("mallory", "::1", "alice", "::2", "mallory", "::1")) {
             offer(owner, 200, LARGE);
         }
@@ -52,7 +52,7 @@ class IntakeTest {
     }
 
     @Test
-    void principalsGetEqualTimeAndAnonymousAddressesDivideOneShare() {
+    void principalsGetAFairShareOfTimeAndAnonymousAddressesSplitOneShare() {
         Map<String, Long> micros = Map.of("mallory", 20_000L, "alice", 500L, "::1", 5_000L, "::2", 250L);
         micros.keySet().forEach(owner -> offer(owner, 1000, 1));
 

@@ -142,7 +142,7 @@ class PendingItemsTest {
     }
 
     @Test
-    void aClientThatKeepsChangingItsInstanceIdDoesNotFillTheHeapWithRefusedInstances() throws Exception {
+    void aClientThatKeepsChangingItsInstanceIdDoesNotFillTheHeapWithRejectedInstances() throws Exception {
         for (int i = 1; i <= PendingItems.MAX_ISOLATED + 1; i++) {
             isolate(i, 10);
         }

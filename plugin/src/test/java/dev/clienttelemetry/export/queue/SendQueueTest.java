@@ -63,7 +63,7 @@ class SendQueueTest {
     }
 
     @Test
-    void bytesCountInEveryStageUntilTheBackendHasThem() {
+    void bytesAreChargedInEveryStageUntilDelivery() {
         assertThat(offer()).isTrue();
         assertThat(buffer.bytes()).isEqualTo(COST);
         ReceivedPush raw = take();
@@ -99,7 +99,7 @@ class SendQueueTest {
     }
 
     @Test
-    void aPushOfWhichNothingIsLeftIsFreed() {
+    void aPushThatIsEmptyAfterConversionIsFreed() {
         offer();
         offer();
 
@@ -112,7 +112,7 @@ class SendQueueTest {
     }
 
     @Test
-    void convertedPushesNeverTakeTheReserve() {
+    void convertedPushesNeverUseTheReserve() {
         for (int i = 0; i < 20; i++) {
             offer();
             convert(i);
@@ -126,7 +126,7 @@ class SendQueueTest {
     }
 
     @Test
-    void theReserveIsAnEighthToTheByte() {
+    void theReserveIsExactlyOneEighth() {
         for (int i = 0; i < 13; i++) {
             offer();
             convert(i);
@@ -153,7 +153,7 @@ class SendQueueTest {
     }
 
     @Test
-    void theOldestConvertedGoFirst() {
+    void theOldestConvertedPushesAreEvictedFirst() {
         for (int i = 0; i < 16; i++) {
             offer();
             convert(i);
@@ -186,7 +186,7 @@ class SendQueueTest {
     }
 
     @Test
-    void aPushThatFindsTheRestFullEvictsConvertedOnes() {
+    void aNewPushEvictsConvertedPushesIfTheBufferIsFull() {
         for (int i = 0; i < 14; i++) {
             offer();
             convert(i);
@@ -246,7 +246,7 @@ class SendQueueTest {
     }
 
     @Test
-    void aPushThatTakesAllTheRoomEvictsWhatWaits() {
+    void aPushThatNeedsAllTheMemoryEvictsQueuedPushes() {
         offer();
         convert(1);
 
@@ -309,7 +309,7 @@ class SendQueueTest {
     }
 
     @Test
-    void waitingEndsAsSoonAsEnoughIsReady() throws InterruptedException {
+    void awaitReturnsAsSoonAsEnoughBytesAreReady() throws InterruptedException {
         Thread waiting = waitingFor(2 * PAYLOAD);
         offer();
         convert(1);
@@ -322,7 +322,7 @@ class SendQueueTest {
     }
 
     @Test
-    void waitingEndsForAPushThatGoesAloneUnlessNothingIsToBeSent() throws InterruptedException {
+    void awaitReturnsForAnIsolatedPushUnlessSendingIsSuspended() throws InterruptedException {
         buffer.queue.isolate(pushes.push(1, 0).source(), TimeUnit.DAYS.toNanos(1), clock.getAsLong());
         takeBatch(1);
         Thread waiting = waitingFor(100 * PAYLOAD);
@@ -337,7 +337,7 @@ class SendQueueTest {
     }
 
     @Test
-    void beingWokenEndsOneWaitAlsoIfItIsTheNext() throws InterruptedException {
+    void wakeEndsTheCurrentOrTheNextAwait() throws InterruptedException {
         buffer.queue.wake();
         buffer.queue.await(Long.MAX_VALUE, TimeUnit.DAYS.toNanos(1));
 
@@ -391,7 +391,7 @@ class SendQueueTest {
     }
 
     @Test
-    void anExportBeganWithWhicheverOfItsPushesWasSentFirst() {
+    void anExportStartsWhenItsFirstPushIsSent() {
         long start = clock.getAsLong();
         offer();
         convert(1);
@@ -415,7 +415,7 @@ class SendQueueTest {
     }
 
     @Test
-    void closingCountsWhatWaitsInAllStages() {
+    void closingCountsThePendingPushesOfAllStages() {
         offer();
         convert(1);
         offer();

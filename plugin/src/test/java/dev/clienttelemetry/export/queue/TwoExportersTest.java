@@ -63,7 +63,7 @@ class TwoExportersTest {
     }
 
     @Test
-    void aPushCountsOnceUntilBothHaveIt() {
+    void aPushIsChargedOnceUntilBothExportersHaveDeliveredIt() {
         push(1, PAYLOAD);
         assertThat(budget.bytes()).isEqualTo(COST);
 
@@ -76,7 +76,7 @@ class TwoExportersTest {
     }
 
     @Test
-    void anExporterThatHangsTakesNothingFromOneThatIsWithinItsShare() {
+    void aHangingExporterEvictsNothingFromAnExporterWithinItsShare() {
         take(hung, 3);
         push(0, PAYLOAD);
         push(1, PAYLOAD);
@@ -103,7 +103,7 @@ class TwoExportersTest {
     }
 
     @Test
-    void aBacklogOfConversionTakesNothingFromAnExporterIfThatWouldFreeNothing() {
+    void aConversionBacklogEvictsNothingIfThatWouldFreeNoMemory() {
         for (int i = 0; i < 7; i++) {
             push(i, PAYLOAD);
         }
@@ -120,7 +120,7 @@ class TwoExportersTest {
     }
 
     @Test
-    void onlyAnExporterThatWantsThemGetsInstancesEndsAndTheyAreNoPushes() {
+    void instanceEndsGoOnlyToExportersThatAcceptThemAndAreNotCountedAsPushes() {
         push(1, PAYLOAD);
         budget.add(OutgoingPush.endOf(pushes.instance(1), 0, 0), 0);
 

@@ -67,7 +67,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void aPushIsARecordWithItsBytesAndEverythingThatIsKnownOfTheClient() {
+    void aPushBecomesARecordWithItsPayloadAndClientMetadata() {
         start();
         OutgoingPush push = pushes.push("a");
 
@@ -137,7 +137,7 @@ class TopicExporterTest {
                 .contains("Pushes are kept and retried");
     }
 
-    static Stream<Arguments> whateverIsWrongWithTheTopicPushesAreKeptAndEachChangeIsOneLine() {
+    static Stream<Arguments> pushesAreKeptDuringAnyTopicFailureAndEachChangeIsLoggedOnce() {
         return Stream.of(
                 Arguments.of(new UnknownTopicOrPartitionException("deleted"), "UNKNOWN_TOPIC_OR_PARTITION"),
                 Arguments.of(new NotLeaderOrFollowerException("moved"), "NOT_LEADER_OR_FOLLOWER"),
@@ -148,7 +148,7 @@ class TopicExporterTest {
 
     @ParameterizedTest
     @MethodSource
-    void whateverIsWrongWithTheTopicPushesAreKeptAndEachChangeIsOneLine(RuntimeException failure, String type) {
+    void pushesAreKeptDuringAnyTopicFailureAndEachChangeIsLoggedOnce(RuntimeException failure, String type) {
         start();
         send(pushes.push("a"));
         complete();
@@ -175,7 +175,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void aRecordThatIsTooLargeSaysWhichLimitsToRaise() {
+    void anOversizedRecordNamesTheLimitsToRaise() {
         start();
         send(pushes.push("a"));
         fail(new RecordTooLargeException("The message is 3000000 bytes when serialized."));
@@ -190,7 +190,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void aFullBufferOfTheProducerSaysNothingOfTheTopic() {
+    void aFullProducerBufferDoesNotAffectReachability() {
         start();
         send(pushes.push("a"));
         fail(new BufferExhaustedException("full"));
@@ -200,7 +200,7 @@ class TopicExporterTest {
         assertThat(exporter.reachability().state()).isEqualTo(Reachability.State.UNKNOWN);
     }
 
-    static Stream<RuntimeException> aProducerThatCanBeUsedNoMoreIsReplaced() {
+    static Stream<RuntimeException> aProducerIsReplacedAfterAFatalError() {
         return Stream.of(
                 new ProducerFencedException("by another"),
                 new OutOfOrderSequenceException("lost"),
@@ -209,7 +209,7 @@ class TopicExporterTest {
 
     @ParameterizedTest
     @MethodSource
-    void aProducerThatCanBeUsedNoMoreIsReplaced(RuntimeException failure) {
+    void aProducerIsReplacedAfterAFatalError(RuntimeException failure) {
         start();
         MockProducer<byte[], byte[]> first = topic.last();
         send(pushes.push("a"));
@@ -224,7 +224,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void aProducerThatThrowsIsAFailureToo() {
+    void anExceptionFromTheProducerIsAFailure() {
         start();
         topic.last().sendException =
                 new IllegalStateException("Cannot perform operation after producer has been closed");
@@ -236,7 +236,7 @@ class TopicExporterTest {
 
     /** A producer that keeps asking for its topic would make brokers create it with their defaults. */
     @Test
-    void whileTheTopicIsGoneThereIsNoProducer() {
+    void theProducerIsClosedWhileTheTopicIsMissing() {
         start();
         MockProducer<byte[], byte[]> first = topic.last();
         topic.missing = new UnknownTopicOrPartitionException("the topic telemetry does not exist");
@@ -257,7 +257,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void aClusterThatCannotBeAskedForTheTopicLeavesTheProducer() {
+    void theProducerIsKeptIfTheTopicLookupFails() {
         start();
         topic.missing = new TimeoutException("no answer");
         int before = topic.preparations.get();
@@ -338,7 +338,7 @@ class TopicExporterTest {
     }
 
     @Test
-    void theOwnMetricsAreARecordOfTheBroker() throws Exception {
+    void ownMetricsAreWrittenAsABrokerRecord() throws Exception {
         start();
         byte[] value = {1, 2, 3};
         send(new MetricsSnapshot(ExportItem.Kind.OWN_METRICS, "own", new Owner("", ""), value, 0, 0, 5));

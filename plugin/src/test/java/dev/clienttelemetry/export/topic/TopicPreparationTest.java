@@ -22,7 +22,7 @@ class TopicPreparationTest {
     /** The controller refuses a replica for a broker that is still up during its controlled shutdown. */
     @ParameterizedTest
     @CsvSource({"3, '[3]'", "2, '[3, 2]'", "1, '[3, 2, 1]'"})
-    void neverAsksForFewerReplicasThanBrokersAreUp(int brokersUp, String expected) {
+    void neverRequestsFewerReplicasThanThereAreLiveBrokers(int brokersUp, String expected) {
         List<Short> requested = new ArrayList<>();
         Admin refusing = (Admin) Proxy.newProxyInstance(
                 Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (admin, createTopics, arguments) -> {

@@ -40,7 +40,7 @@ class TopicSettingsTest {
     }
 
     @Test
-    void whatTheOperatorSetsWinsAndLeadsTheOtherTimeout() {
+    void configuredValuesWinAndTheDeliveryTimeoutIsAdjusted() {
         AbstractConfig producer =
                 parsed(Map.of("compression.type", "lz4", "request.timeout.ms", "40000", "buffer.memory", "1048576"));
 
@@ -51,7 +51,7 @@ class TopicSettingsTest {
     }
 
     @Test
-    void theProducersMemoryIsAPartOfThePlugins() {
+    void theProducersMemoryCountsTowardsThePluginsBuffer() {
         assertThat(TopicSettings.producer(Map.of(), 1 << 20)).containsEntry("buffer.memory", "262144");
         assertThatThrownBy(() -> TopicSettings.producer(Map.of("buffer.memory", "16777217"), BUFFER))
                 .isInstanceOf(ConfigException.class)
@@ -72,14 +72,14 @@ class TopicSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acks", "max.block.ms", "key.serializer", "value.serializer", "transactional.id"})
-    void whatThePluginHasToSetIsRefused(String key) {
+    void settingsThatThePluginManagesAreRejected(String key) {
         assertThatThrownBy(() -> TopicSettings.producer(Map.of(key, "1"), BUFFER))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining("client.telemetry.producer." + key);
     }
 
     @Test
-    void theAdminClientReachesTheClusterAsTheProducerDoes() {
+    void theAdminClientUsesTheProducersConnectionSettings() {
         Map<String, Object> admin = settings(Map.of(
                         "bootstrap.servers", "broker:9092",
                         "security.protocol", "SSL",
@@ -97,7 +97,7 @@ class TopicSettingsTest {
     }
 
     @Test
-    void segmentsAreShorterThanWhatIsRetained() {
+    void segmentsAreSmallerThanTheRetention() {
         assertThat(preparation(6 * 3_600_000L, 1L << 30).configs())
                 .containsEntry("retention.ms", "21600000")
                 .containsEntry("segment.ms", "3600000")

@@ -25,7 +25,7 @@ class FreePortsTest {
     private Path directory;
 
     @Test
-    void noTwoProcessesGetOnePort() throws Exception {
+    void twoProcessesNeverGetTheSamePort() throws Exception {
         JavaProcess first = taker("first");
         JavaProcess second = taker("second");
         try {

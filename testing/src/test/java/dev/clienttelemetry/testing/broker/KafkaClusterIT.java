@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class KafkaClusterIT {
 
     @Test
-    void keepsItsDataAndSettingsOverARestartAndNothingAfterItsEnd() throws Exception {
+    void keepsDataAndSettingsAcrossARestartAndDeletesThemOnClose() throws Exception {
         KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                 .property("broker.rack", "jos\u00e9 \u65e5")
                 .jvmOptions("-Xlog:class+load")
@@ -53,7 +53,7 @@ class KafkaClusterIT {
     }
 
     @Test
-    void saysWhyANodeDidNotStart() throws Exception {
+    void reportsWhyANodeDidNotStart() throws Exception {
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                 .property("num.io.threads", "many")
                 .build()) {
@@ -63,7 +63,7 @@ class KafkaClusterIT {
 
     @Test
     @Tag("extended")
-    void hasSeveralBrokersApartFromTheirController() throws Exception {
+    void runsSeveralBrokersWithASeparateController() throws Exception {
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                         .separate(2, 1)
                         .listener("INTERNAL", "PLAINTEXT")

@@ -22,7 +22,7 @@ class KafkaVersionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "4", "4.4", "4.4.0-SNAPSHOT", "../4.4.0", "4.4.0 -X"})
-    void refusesWhatIsNoRelease(String text) {
+    void rejectsInvalidVersions(String text) {
         assertThatThrownBy(() -> KafkaVersion.of(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("'" + text + "'")

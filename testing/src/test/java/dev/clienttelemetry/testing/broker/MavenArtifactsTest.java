@@ -36,7 +36,7 @@ class MavenArtifactsTest {
     }
 
     @Test
-    void whatCannotBeFetchedLeavesNothingOfItsNameBehind() {
+    void aFailedDownloadLeavesNoFiles() {
         System.setProperty(KafkaDistribution.MAVEN_PROPERTY, "false");
 
         assertThatThrownBy(() -> MavenArtifacts.layOut("9.9.9", "<project/>", "Kafka 9.9.9", List.of(), artifact -> {}))

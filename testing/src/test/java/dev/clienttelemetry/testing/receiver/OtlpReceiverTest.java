@@ -82,7 +82,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void refusesAWholeRequestUnlessItIsLenient() throws Exception {
+    void rejectsAWholeRequestUnlessItIsLenient() throws Exception {
         ExportMetricsServiceRequest.Builder request = MESSAGE.toBuilder();
         request.addResourceMetricsBuilder()
                 .addScopeMetricsBuilder()
@@ -102,7 +102,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void handsOverWhatComesByGrpcWithItsHeaders() throws Exception {
+    void passesGrpcRequestsAndHeadersToTheListener() throws Exception {
         receiver = OtlpReceiver.start(received::add);
         Metadata headers = new Metadata();
         headers.put(Metadata.Key.of("x-tenant", Metadata.ASCII_STRING_MARSHALLER), "blue");
@@ -121,7 +121,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void handsOverWhatComesByHttpWithItsHeaders() throws Exception {
+    void passesHttpRequestsAndHeadersToTheListener() throws Exception {
         receiver = OtlpReceiver.start(received::add);
 
         HttpResponse<byte[]> response = post(HttpClient.newHttpClient(), MESSAGE.toByteArray(), "X-Tenant", "blue");
@@ -157,7 +157,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void refusesWhatIsNoOtlp() throws Exception {
+    void rejectsInvalidOtlp() throws Exception {
         receiver = OtlpReceiver.start(received::add);
 
         assertThat(post(HttpClient.newHttpClient(), new byte[] {1, 2, 3}).statusCode())
@@ -166,7 +166,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void refusesWhatIsLargerThanACollectorTakes() throws Exception {
+    void rejectsRequestsAboveTheCollectorsSizeLimit() throws Exception {
         receiver = OtlpReceiver.start(received::add);
         byte[] body = new byte[OtlpReceiver.MAX_HTTP_BODY_BYTES + 1];
 
@@ -174,7 +174,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void answersOverHttpAsTold() throws Exception {
+    void sendsTheConfiguredHttpResponse() throws Exception {
         receiver = OtlpReceiver.start(received::add);
         receiver.answerWith(request -> new Answer.Http(503, Map.of("Retry-After", "7"), "later"));
 
@@ -186,7 +186,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void answersOverGrpcAsTold() throws Exception {
+    void sendsTheConfiguredGrpcResponse() throws Exception {
         receiver = OtlpReceiver.start(received::add);
         receiver.answerWith(request ->
                 new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("later"), Duration.ofMillis(1500)));
@@ -250,7 +250,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void hasToldTheListenerOfAllThatCameWhenItIsClosed() throws Exception {
+    void notifiesTheListenerOfAllRequestsBeforeCloseReturns() throws Exception {
         CountDownLatch beingTold = new CountDownLatch(2);
         CountDownLatch never = new CountDownLatch(1);
         Thread closing = Thread.currentThread();
@@ -312,7 +312,7 @@ class OtlpReceiverTest {
     }
 
     @Test
-    void asksNothingOfTheClientWithPlainTls(@TempDir Path directory) throws Exception {
+    void requiresNoClientCertificateWithPlainTls(@TempDir Path directory) throws Exception {
         Certificates certificates = new Certificates(directory);
         receiver = OtlpReceiver.builder()
                 .listener(received::add)

@@ -54,7 +54,7 @@ class StrictBackendTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("faults")
-    void refusesARequestWithOneFault(String reason, Consumer<Metric.Builder> fault) {
+    void rejectsARequestWithOneFault(String reason, Consumer<Metric.Builder> fault) {
         assertThat(refusal(new StrictBackend(false), fault)).get().asString().contains(reason);
     }
 
