@@ -35,13 +35,13 @@
             <artifactId>kafka-client-telemetry-cli</artifactId>
             <version>${project.version}</version>
         </dependency>
-        <!-- The console sends with it. The plugin excludes it, and Maven takes the plugin's exclusion for both. -->
+        <!-- The console needs this to export. The plugin excludes it, and Maven applies that exclusion to both. -->
         <dependency>
             <groupId>io.opentelemetry</groupId>
             <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
             <scope>runtime</scope>
         </dependency>
-        <!-- Its OTLP receiver takes what the whole path sends. -->
+        <!-- Provides the OTLP receiver for the WholePath benchmark. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry-testing</artifactId>

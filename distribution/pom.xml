@@ -11,7 +11,7 @@
     </parent>
 
     <artifactId>kafka-client-telemetry-distribution</artifactId>
-    <!-- A jar without classes: the image's plugin passes over modules of packaging pom. -->
+    <!-- This is a jar without classes, because the image plugin skips modules with packaging pom. -->
     <packaging>jar</packaging>
     <name>Kafka Client Telemetry: distribution</name>
     <description>The archives and the image that operators install.</description>
@@ -184,7 +184,7 @@
                     </to>
                     <container>
                         <format>OCI</format>
-                        <!-- An image of files: nothing in it can be run. -->
+                        <!-- The image only contains files, and cannot be run. -->
                         <entrypoint>INHERIT</entrypoint>
                         <labels>
                             <org.opencontainers.image.title>kafka-client-telemetry</org.opencontainers.image.title>
@@ -246,7 +246,7 @@
                         </configuration>
                     </execution>
                     <execution>
-                        <!-- The image's plugin asks for it, empty as it is. -->
+                        <!-- The image plugin requires this even though it is empty. -->
                         <id>classes</id>
                         <phase>prepare-package</phase>
                         <goals>

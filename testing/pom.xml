@@ -94,12 +94,12 @@
                 <directory>src/main/resources</directory>
             </resource>
             <resource>
-                <!-- What KafkaDistribution runs Maven with. -->
+                <!-- KafkaDistribution runs Maven with these files. -->
                 <directory>kafka</directory>
                 <targetPath>dev/clienttelemetry/testing/broker</targetPath>
             </resource>
             <resource>
-                <!-- What KroxyliciousProxy runs Maven and the proxy with. -->
+                <!-- KroxyliciousProxy runs Maven and the proxy with these files. -->
                 <directory>kroxylicious</directory>
                 <targetPath>dev/clienttelemetry/testing/proxy</targetPath>
             </resource>

@@ -7,7 +7,7 @@
     </formats>
     <baseDirectory>${archive.source}</baseDirectory>
     <fileSets>
-        <!-- By name, so that nothing else that lies in a checkout gets in. -->
+        <!-- These are listed by name, so that other files in a checkout are not included. -->
         <fileSet>
             <directory>..</directory>
             <outputDirectory>/</outputDirectory>

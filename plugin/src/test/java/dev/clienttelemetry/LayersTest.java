@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What ARCHITECTURE.md says of the packages. */
+/** Enforces the package dependencies that ARCHITECTURE.md describes. */
 class LayersTest {
     private static final String ROOT = "dev.clienttelemetry";
 
-    /** Each, with its subpackages, may use only those after it. */
+    /** Each layer, including its subpackages, may only use the layers listed after it. */
     private static final List<String> LAYERS = List.of(
             "reporter",
             "pipeline",
@@ -110,7 +110,7 @@ class LayersTest {
                 .check(PLUGIN);
     }
 
-    /** Kafka before 4.2 does not have KIP-1217's types, and some later one will not have KIP-714's. */
+    /** Kafka before 4.2 does not have KIP-1217's types, and some later version will not have KIP-714's. */
     @Test
     void eachKafkaInterfaceIsUsedOnlyByItsReporter() {
         String reporter = ROOT + ".reporter.ClientTelemetryReporter";

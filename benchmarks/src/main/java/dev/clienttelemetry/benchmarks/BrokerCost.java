@@ -14,7 +14,7 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** What a broker and its plugin have used so far, read over JMX. */
+/** Reads over JMX the resources that a broker and its plugin have used so far. */
 final class BrokerCost implements AutoCloseable {
     private final JMXConnector connector;
     private final MBeanServerConnection server;
@@ -44,7 +44,7 @@ final class BrokerCost implements AutoCloseable {
             return total * 1e9 / nanos;
         }
 
-        /** Returns how much of one core was used. */
+        /** Returns the fraction of one core that was used. */
         double cpuShare() {
             return (double) cpuNanos / nanos;
         }
@@ -65,7 +65,7 @@ final class BrokerCost implements AutoCloseable {
                 plugin("ClientMetricsRequestBytes,exporter=otlp"));
     }
 
-    /** Collects the broker's garbage and returns the bytes that are left. */
+    /** Runs a garbage collection in the broker and returns the used heap in bytes. */
     long heapAfterCollection() throws IOException {
         MemoryMXBean memory = ManagementFactory.newPlatformMXBeanProxy(
                 server, ManagementFactory.MEMORY_MXBEAN_NAME, MemoryMXBean.class);

@@ -30,9 +30,9 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /**
- * Starts brokers by turns without the plugin and with each of the jars given. Prints the medians of the time from the start of the
- * JVM until Kafka says that it has started, and of the classes and threads when the plugin's warm-up is over. Arguments: {@code RUNS
- * JAR...}.
+ * Measures a broker's startup without the plugin and with each of the given jars, in alternation. It prints the median
+ * time from the start of the JVM until Kafka logs that it has started, and the median numbers of classes and threads
+ * after the plugin's warm-up. Arguments: {@code RUNS JAR...}.
  */
 public final class BrokerStart {
     private static final String STARTED = "Kafka Server started";
@@ -43,7 +43,7 @@ public final class BrokerStart {
 
     private record Start(long millis, long classes, int threads) {}
 
-    /** Measures and prints. */
+    /** Runs the measurement and prints the results. */
     public static void main(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
         Map<String, List<Start>> starts = new LinkedHashMap<>();
@@ -63,7 +63,7 @@ public final class BrokerStart {
                 .fullSize()
                 .jmx()
                 .jars(plugin);
-        // As a broker runs, not as tests start it.
+        // These are a production broker's options, not those that tests use.
         builder.jvmOptions(
                 "-XX:-UseSerialGC",
                 "-XX:+UseG1GC",
@@ -94,7 +94,7 @@ public final class BrokerStart {
         return ManagementFactory.getPlatformMXBean(beans, type);
     }
 
-    /** Returns the time of Kafka's line, in milliseconds since 1970. */
+    /** Returns the timestamp of Kafka's startup log line, in milliseconds since the epoch. */
     private static long startedAt(String log) {
         String line =
                 log.lines().filter(text -> text.contains(STARTED)).findFirst().orElseThrow();

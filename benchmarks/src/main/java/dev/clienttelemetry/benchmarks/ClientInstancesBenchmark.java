@@ -30,8 +30,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What it costs a request thread that a push's client instance is remembered, beside one look-up in a ConcurrentHashMap.
- * The worker expires once a second, as in a broker. To be run with one thread and with several (-t).
+ * Measures what it costs a request thread to track the client instance of a push, compared with one lookup in a
+ * ConcurrentHashMap. The worker expires instances once a second, as in a broker. Run it with one thread and with
+ * several (-t).
  */
 @State(Scope.Benchmark)
 @BenchmarkMode({Mode.AverageTime, Mode.SampleTime})
@@ -44,9 +45,7 @@ public class ClientInstancesBenchmark {
     private static final Client CLIENT =
             new Client("orders", "apache-kafka-java", "4.4.0", "10.0.0.1", "50000", "User:a", "PLAINTEXT", "PLAINTEXT");
 
-    /**
-     * How many instances push in turn: one, almost as many as fit into the budget, and more than fit.
-     */
+    /** The number of instances that push in turn: one, almost as many as fit into the budget, and more than fit. */
     @Param({"1", "16384", "20000"})
     public int pushing;
 
@@ -55,12 +54,12 @@ public class ClientInstancesBenchmark {
     private ClientInstances instances;
     private ScheduledExecutorService worker;
 
-    /** Where a thread is in the turn; threads begin apart from each other. */
+    /** A thread's position in the list of instances. Threads start at different positions. */
     @State(Scope.Thread)
     public static class Turn {
         private int next;
 
-        /** Starts anywhere. */
+        /** Starts at an arbitrary position. */
         @Setup(Level.Trial)
         public void start() {
             next = (int) (Thread.currentThread().getId() * 7919);
@@ -72,7 +71,7 @@ public class ClientInstancesBenchmark {
         }
     }
 
-    /** Has every instance push once. */
+    /** Pushes once for every instance. */
     @Setup
     public void setUp() {
         TelemetryMetrics metrics = new TelemetryMetrics();
@@ -94,13 +93,13 @@ public class ClientInstancesBenchmark {
         worker.shutdownNow();
     }
 
-    /** The least that knowing a client by its id can cost. */
+    /** Measures the baseline, which is the minimum cost of looking up a client by its id. */
     @Benchmark
     public Client lookUp(Turn turn) {
         return map.get(ids[turn.next(pushing)]);
     }
 
-    /** What a push does. */
+    /** Measures the work that one push causes. */
     @Benchmark
     public ClientInstance pushed(Turn turn) {
         UUID id = ids[turn.next(pushing)];

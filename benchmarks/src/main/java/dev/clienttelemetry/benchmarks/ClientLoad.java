@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         })
 public final class ClientLoad implements Callable<Integer> {
     private static final Duration IDLE = Duration.ofSeconds(10);
-    /** For the last clients' first pushes, and what waits for company. */
+    /** The time to wait for the last clients' first pushes, and for batches that are still lingering. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
 
     @ArgGroup(multiplicity = "1")
@@ -57,7 +57,7 @@ public final class ClientLoad implements Callable<Integer> {
     @Option(names = "--help", usageHelp = true, description = "Show this text.")
     private boolean help;
 
-    /** Either a broker of its own or the user's. */
+    /** The broker to measure, which is either started by the benchmark or provided by the user. */
     private static final class Target {
         @Option(
                 names = "--plugin",
@@ -87,7 +87,7 @@ public final class ClientLoad implements Callable<Integer> {
 
     ClientLoad() {}
 
-    /** Runs the command and ends the JVM with its exit code. */
+    /** Runs the command and exits with its exit code. */
     public static void main(String[] arguments) {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
         System.exit(new CommandLine(new ClientLoad()).execute(arguments));
@@ -120,7 +120,7 @@ public final class ClientLoad implements Callable<Integer> {
         }
     }
 
-    /** Measures the broker while it idles, and for a push interval after each client has pushed once. */
+    /** Measures the broker while it is idle, and then for one push interval after each client has pushed once. */
     private int measure(String bootstrapServer, String jmxUrl) throws IOException {
         try (BrokerCost broker = new BrokerCost(jmxUrl)) {
             long idleHeap = broker.heapAfterCollection();

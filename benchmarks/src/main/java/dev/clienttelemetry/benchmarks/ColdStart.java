@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The plugin in a fresh process: what the first call of {@code exportMetrics} takes, and then, second by second at a given
- * rate, what a push costs and how many are dropped. The receiver decodes nothing, so that nearly all CPU time is the plugin's.
- * At a rate that is too high it shows what a push costs under overload.
+ * Measures the plugin in a fresh process. It reports the duration of the first call of {@code exportMetrics}, and then,
+ * for each second at the given rate, the cost of a push and the number of dropped pushes. The receiver decodes nothing,
+ * so that nearly all CPU time is the plugin's. If the rate is too high, it shows the cost of a push under overload.
  *
  * <p>{@code java -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.ColdStart
  * SECONDS_BEFORE_THE_FIRST_PUSH PUSHES_PER_SECOND SECONDS}

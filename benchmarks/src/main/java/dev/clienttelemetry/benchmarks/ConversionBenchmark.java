@@ -27,8 +27,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Check, labels, coalescing and conversion on one core, beside the usual way. Every method pays for {@link #copy}, the
- * request thread's copy with its times moved on.
+ * Measures validation, labelling, coalescing and conversion on one core, compared with decoding and re-encoding. Every
+ * method includes the cost of {@link #copy}, which makes the request thread's copy and advances its timestamps.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
@@ -45,7 +45,7 @@ public class ConversionBenchmark {
     @Param({CONSUMER, PRODUCER, LIBRDKAFKA})
     public String payload;
 
-    /** How many clients push in turn: with many, their state is not in the processor's cache. */
+    /** The number of clients that push in turn. With many clients, their state does not fit into the CPU cache. */
     @Param({"1", "1000"})
     public int clients;
 
@@ -55,7 +55,7 @@ public class ConversionBenchmark {
     private DecodeAndEncode usual;
     private long number;
 
-    /** Lets the clients appear. */
+    /** Creates the clients' state. */
     @Setup
     public void setUp() {
         pushes = new RecordedPush(payload);
@@ -68,13 +68,13 @@ public class ConversionBenchmark {
         usual = new DecodeAndEncode(Host.CLIENT, "Px0sS1ppeIcAAAAAAAAAAA", "1");
     }
 
-    /** What all the others pay too. */
+    /** Measures the copy, which all other methods include. */
     @Benchmark
     public byte[] copy() {
         return next();
     }
 
-    /** The check alone. */
+    /** Measures validation alone. */
     @Benchmark
     public byte[] check() throws MalformedPushException {
         byte[] push = next();
@@ -82,7 +82,7 @@ public class ConversionBenchmark {
         return push;
     }
 
-    /** All that this project does to a push before it is sent. */
+    /** Measures all the processing of a push before it is sent. */
     @Benchmark
     public ConvertedPush convert() throws MalformedPushException {
         ClientInstance instance = instances[(int) (number % clients)];

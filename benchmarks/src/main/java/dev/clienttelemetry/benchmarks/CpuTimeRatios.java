@@ -10,8 +10,9 @@ import java.util.Arrays;
 import java.util.concurrent.Callable;
 
 /**
- * The same comparisons as {@link Ratios}, by the CPU time of the measuring thread and with the candidates by turns, so
- * that other load on the machine falls on all alike and waiting for a processor does not count. Medians of many rounds.
+ * Makes the same comparisons as {@link Ratios}, but measures the thread's CPU time and alternates between the
+ * candidates. Other load on the machine therefore affects all candidates alike, and time spent waiting for a processor
+ * is not counted. The results are medians of many rounds.
  *
  * <p>{@code java -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.CpuTimeRatios}
  */

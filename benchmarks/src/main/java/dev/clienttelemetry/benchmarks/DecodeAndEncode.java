@@ -14,8 +14,9 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 
 /**
- * The usual way, and the baseline of the ratios: the official generated classes parse the push, attributes are added to
- * each resource, and the result is serialized. It neither coalesces nor makes anything cumulative.
+ * Implements the conventional approach, which is the baseline of the ratios. It parses the push with the official
+ * generated classes, adds attributes to each resource, and serializes the result. It neither coalesces nor converts
+ * deltas.
  */
 final class DecodeAndEncode {
     private final List<KeyValue> attributes;

@@ -35,9 +35,9 @@ import org.openjdk.jmh.annotations.Warmup;
 import org.openjdk.jmh.infra.Blackhole;
 
 /**
- * What {@code exportMetrics} costs the broker's request thread, beside a plain copy of the payload. The worker and the
- * sender run as in a broker; between bursts the benchmark waits until the worker has nothing to do, so that the buffer
- * never fills and no push takes the short way out.
+ * Measures what {@code exportMetrics} costs the broker's request thread, compared with a plain copy of the payload. The
+ * worker and the sender run as in a broker. Between bursts the benchmark waits until the worker is idle, so that the
+ * buffer never fills and no push is dropped, which would be cheaper.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -61,7 +61,7 @@ public class ExportMetricsBenchmark {
     private List<Thread> workers;
     private long number;
 
-    /** Starts the plugin, and a receiver that reads and forgets. */
+    /** Starts the plugin and a receiver that discards its requests. */
     @Setup
     public void setUp() throws IOException {
         pushes = new RecordedPush(payload);
@@ -85,7 +85,7 @@ public class ExportMetricsBenchmark {
                 .toList();
     }
 
-    /** Stops both. */
+    /** Stops the plugin and the receiver. */
     @TearDown
     public void tearDown() {
         plugin.close();
@@ -93,7 +93,10 @@ public class ExportMetricsBenchmark {
         threads.shutdownNow();
     }
 
-    /** Brings the next pushes of as many clients, in buffers as the network gave them, once the workers are idle. */
+    /**
+     * Waits until the workers are idle, and prepares the next burst of pushes in buffers like those of the network
+     * layer.
+     */
     @Setup(Level.Invocation)
     public void nextBurst() {
         long round = number++;
@@ -103,7 +106,7 @@ public class ExportMetricsBenchmark {
         workers.forEach(ExportMetricsBenchmark::awaitIdle);
     }
 
-    /** Waits until a worker has looked for pushes after the last one came, and sleeps again because there are no more. */
+    /** Waits until a worker has polled for pushes after the last one arrived, and has gone back to sleep. */
     private static void awaitIdle(Thread worker) {
         long before = THREADS.getThreadCpuTime(worker.getId());
         long last;
@@ -115,7 +118,7 @@ public class ExportMetricsBenchmark {
         } while (now == before || now != last || worker.getState() != Thread.State.TIMED_WAITING);
     }
 
-    /** The least that any plugin has to do: the host's buffer is not its own to keep. */
+    /** Measures the baseline. Every plugin has to copy the payload, because it may not keep the host's buffer. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void copy(Blackhole hole) {
@@ -131,7 +134,7 @@ public class ExportMetricsBenchmark {
         return copy;
     }
 
-    /** The plugin's part in the request. */
+    /** Measures the plugin's share of the request. */
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void exportMetrics() {

@@ -21,7 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** What every benchmark assumes of the host: its default settings and a client as brokers see one. */
+/** Provides what all benchmarks assume about the host: the default settings, and a client as a broker sees it. */
 final class Host {
     static final String CLUSTER_ID = "MkU3OEVBNTcwNTJENDM2Qk";
 

@@ -26,7 +26,7 @@ import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 
-/** The plugin as a broker loads it, and pushes handed to it as a broker hands them over. */
+/** Loads the plugin and passes pushes to it in the same way as a broker. */
 final class LoadedPlugin implements AutoCloseable {
     private final ClientTelemetryReporter reporter = new ClientTelemetryReporter();
     private final ClientTelemetryExporter exporter;
@@ -44,7 +44,7 @@ final class LoadedPlugin implements AutoCloseable {
                 new KafkaMetricsContext("kafka.server", Map.of("kafka.cluster.id", "cluster", "kafka.node.id", "1")));
         exporter = reporter.clientTelemetryExporter();
         context = context();
-        // A broker has loaded it long before the first push.
+        // A broker has loaded this class long before the first push.
         new Push(Uuid.ONE_UUID, ByteBuffer.allocate(0));
     }
 
@@ -53,7 +53,7 @@ final class LoadedPlugin implements AutoCloseable {
         exporter.exportMetrics(context, new Push(new Uuid(0x3f1d2c4b5a697887L, instance + 1), payload));
     }
 
-    /** Returns what the plugin counted. */
+    /** Returns the plugin's own metrics. */
     TelemetryMetrics metrics() {
         return reporter.metrics();
     }

@@ -27,7 +27,7 @@ public final class Overload {
     private static final int WARM_UP_PUSHES = 200_000;
     private static final long PHASE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** So many pending pushes fit the buffer, also if none is converted. */
+    /** This many pending pushes fit into the buffer even if none is converted. */
     private static final int SHORT_BACKLOG = 1000;
 
     private final RecordedPush recorded = new RecordedPush(ConversionBenchmark.CONSUMER);

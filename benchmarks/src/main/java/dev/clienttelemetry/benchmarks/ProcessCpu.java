@@ -7,7 +7,7 @@ package dev.clienttelemetry.benchmarks;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** The CPU time of this process, the JVM's own threads included. */
+/** Reads the CPU time of this process, including the JVM's own threads. */
 final class ProcessCpu {
     private static final OperatingSystemMXBean SYSTEM =
             ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.locks.LockSupport;
 
-/** Pushes of many clients in turn, at a rate, on the calling thread. */
+/** Pushes for many clients in turn at a fixed rate, on the calling thread. */
 final class PushRate {
     private final LoadedPlugin plugin;
     private final RecordedPush pushes;
@@ -23,7 +23,7 @@ final class PushRate {
         this.clients = clients;
     }
 
-    /** Pushes for some seconds; returns how many it took, which is more where the rate was not reached. */
+    /** Pushes for some seconds and returns the elapsed seconds, which are more if the rate was not reached. */
     double drive(int perSecond, int seconds) {
         int total = perSecond * seconds;
         nanosPerPush = new long[total];
@@ -46,7 +46,7 @@ final class PushRate {
         return number;
     }
 
-    /** Returns what one call of {@code exportMetrics} took in the last run, in microseconds, at a quantile. */
+    /** Returns a quantile of the duration of {@code exportMetrics} in the last run, in microseconds. */
     double micros(double quantile) {
         long[] sorted = nanosPerPush.clone();
         Arrays.sort(sorted);

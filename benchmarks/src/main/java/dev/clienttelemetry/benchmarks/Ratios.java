@@ -22,7 +22,7 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /**
- * Runs the benchmarks that compare and prints the ratios as the tables of README.md.
+ * Runs the comparative benchmarks and prints their ratios in the format of the tables in README.md.
  *
  * <p>{@code java -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.Ratios}
  */
@@ -47,7 +47,7 @@ public final class Ratios {
         }
     }
 
-    /** Runs for some minutes; takes JMH's options, such as {@code -f 1 -i 3}. */
+    /** Runs for several minutes. It accepts JMH's options, such as {@code -f 1 -i 3}. */
     public static void main(String[] args) throws RunnerException, CommandLineOptionException {
         ChainedOptionsBuilder options = new OptionsBuilder()
                 .parent(new CommandLineOptions(args))
@@ -108,7 +108,7 @@ public final class Ratios {
                 .length;
     }
 
-    /** JMH counts all threads' memory, so the worker's too; this is the calling thread's alone. */
+    /** Measures the allocation of the calling thread alone. JMH counts all threads, including the worker. */
     private static double exportAllocation() {
         RecordedPush pushes = new RecordedPush(ConversionBenchmark.CONSUMER);
         com.sun.management.ThreadMXBean threads =

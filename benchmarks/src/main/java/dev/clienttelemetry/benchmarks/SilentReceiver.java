@@ -28,9 +28,9 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /**
- * A receiver that answers, then accepts and never answers, then answers again: the heap must stay flat, a push must cost
- * its caller what it costs in the good case, and in the end every push is either delivered or counted as dropped.
- * Pushes, receiver and plugin share this process, so its heap has to hold all three.
+ * Runs the plugin against a receiver that responds, then hangs, and then responds again. The heap must stay flat, the
+ * cost of a push for its caller must not rise, and in the end every push must be either delivered or counted as
+ * dropped. The pushes, the receiver and the plugin share this process, so its heap has to hold all three.
  *
  * <p>{@code java -Xmx256m -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.SilentReceiver
  * PUSHES_PER_SECOND SECONDS}
@@ -41,7 +41,7 @@ public final class SilentReceiver {
 
     private SilentReceiver() {}
 
-    /** Runs once, prints what came out, and ends with 1 where a push is unaccounted for. */
+    /** Runs once, prints the results, and exits with 1 if a push is unaccounted for. */
     public static void main(String[] args) throws IOException, JMException {
         int perSecond = Integer.parseInt(args[0]);
         int seconds = Integer.parseInt(args[1]);
@@ -103,7 +103,7 @@ public final class SilentReceiver {
         }
     }
 
-    /** Reads what the plugin itself counts, where an operator does. */
+    /** Reads the plugin's own count of dropped pushes in the same way as an operator. */
     private static long dropped() throws JMException {
         return ((Number) ManagementFactory.getPlatformMBeanServer()
                         .getAttribute(

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.protocol.Errors;
 
-/** Many clients, each with a connection of its own, whose pushes are spread over the push interval. */
+/** Simulates many clients, each with its own connection, whose pushes are spread over the push interval. */
 final class SimulatedClients implements AutoCloseable {
     private static final int THREADS = 16;
     private static final int CLIENTS_OF_AN_APPLICATION = 20;
@@ -34,7 +34,7 @@ final class SimulatedClients implements AutoCloseable {
         this.clients = clients;
     }
 
-    /** Connects all of them; two of three push what a consumer does, the others what a producer does. */
+    /** Connects all clients. Two thirds of them push a consumer's metrics, and the rest push a producer's. */
     static SimulatedClients connect(String bootstrapServer, int number) throws IOException {
         RecordedPush consumer = new RecordedPush(ConversionBenchmark.CONSUMER);
         RecordedPush producer = new RecordedPush(ConversionBenchmark.PRODUCER);
@@ -48,12 +48,12 @@ final class SimulatedClients implements AutoCloseable {
         return new SimulatedClients(clients);
     }
 
-    /** Returns what the cluster's subscription asks for. */
+    /** Returns the push interval of the cluster's subscription. */
     Duration pushInterval() {
         return Duration.ofMillis(clients.get(0).pushIntervalMillis());
     }
 
-    /** Lets all clients push until the end. */
+    /** Starts all clients, which push until they are closed. */
     void start() {
         long start = System.nanoTime();
         for (int thread = 0; thread < Math.min(THREADS, clients.size()); thread++) {
@@ -63,7 +63,7 @@ final class SimulatedClients implements AutoCloseable {
     }
 
     private void pushInTurn(int first, long start) {
-        // A broker refuses a push that comes before the interval is over, also if the one before it was late.
+        // A broker rejects a push that arrives before the interval has elapsed, even if the previous push was late.
         long interval = pushInterval().toNanos() / 100 * 105;
         for (long round = 0; !closed; round++) {
             for (int i = first; i < clients.size(); i += THREADS) {
@@ -91,7 +91,7 @@ final class SimulatedClients implements AutoCloseable {
         return accepted.get();
     }
 
-    /** Returns how many pushes the broker refused or did not answer. */
+    /** Returns the number of pushes that the broker rejected or did not answer. */
     long refused() {
         return refused.get();
     }
@@ -99,7 +99,7 @@ final class SimulatedClients implements AutoCloseable {
     @Override
     public void close() throws IOException {
         closed = true;
-        // Ends the pauses.
+        // Wakes the threads from their pauses.
         threads.shutdownNow();
         try {
             threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS);

@@ -138,7 +138,7 @@ public final class Soak {
             startLoad();
             long start = System.nanoTime();
             for (int minute = 1; minute <= minutes; minute++) {
-                // Between the bursts of the other scrapers.
+                // This runs between the bursts of the other scrapers.
                 produceUntil(producer, start + TimeUnit.SECONDS.toNanos(60L * minute - 15));
                 scrapeCounter();
                 produceUntil(producer, start + TimeUnit.MINUTES.toNanos(minute));
@@ -170,7 +170,7 @@ public final class Soak {
     }
 
     private void startLoad() throws IOException {
-        // First, so that the series with the longest lines fill the attacker's limit.
+        // This comes first, so that the series with the longest lines fill the attacker's limit.
         for (int i = 0; i < 10; i++) {
             push(HostilePushes.MANY_TOPICS, false);
         }
@@ -195,7 +195,7 @@ public final class Soak {
         for (int i = 0; i < 5; i++) {
             String format = FORMATS.get(i % FORMATS.size());
             String encoding = i < FORMATS.size() ? "gzip" : "identity";
-            // Shortly before the heap is measured.
+            // This runs shortly before the heap is measured.
             repeat("scraper", 58, 60, () -> {
                 try (InputStream in = scrape(format, encoding)) {
                     in.transferTo(OutputStream.nullOutputStream());

@@ -22,9 +22,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The whole path at a given rate: pushes of many clients are handed to the plugin as a broker does, and an OTLP receiver
- * made from the official classes takes and decodes what comes out, everything in this process. Nothing is dropped if
- * the receiver has got as many points as the pushes hold.
+ * Measures the whole export path at a given rate, within one process. Pushes of many clients are passed to the plugin
+ * as in a broker, and an OTLP receiver built from the official classes decodes the output. Nothing was dropped if the
+ * receiver got as many points as the pushes contained.
  *
  * <p>{@code java -cp benchmarks/target/benchmarks.jar dev.clienttelemetry.benchmarks.WholePath grpc|http/protobuf
  * PUSHES_PER_SECOND SECONDS}
@@ -36,7 +36,7 @@ public final class WholePath {
 
     private WholePath() {}
 
-    /** Runs once, prints what came out, and ends with 1 where a push was dropped or the rate was not reached. */
+    /** Runs once, prints the results, and exits with 1 if a push was dropped or the rate was not reached. */
     public static void main(String[] args) throws IOException {
         String protocol = args[0];
         int perSecond = Integer.parseInt(args[1]);
@@ -86,8 +86,9 @@ public final class WholePath {
     }
 
     /**
-     * Begins with code that is not compiled yet: what that costs is told, but not counted. Ends with a second in which nothing
-     * was dropped: a client whose last push was lost begins new sequences with the next, with zero points that count.
+     * Warms up the JIT compiler. The cost of this phase is printed but not counted. It ends with a second in which
+     * nothing was dropped, because a client whose last push was lost starts new sequences, whose zero points would be
+     * counted.
      */
     private static void warmUp(LoadedPlugin plugin, PushRate rate, int perSecond) {
         ReasonCounter<PushDropReason> dropped =
@@ -107,7 +108,7 @@ public final class WholePath {
                 rate.pushed(), before, dropped.total(PushDropReason.CONVERSION_BACKLOG), bySecond);
     }
 
-    /** Waits until nothing has come for as long as a push may wait for company and a request may take. */
+    /** Waits until nothing has arrived for the linger time plus the time that a request may take. */
     private static void awaitEnd(LongAdder points) {
         long before = -1;
         while (points.sum() != before) {
@@ -128,7 +129,7 @@ public final class WholePath {
     private static long count(ReceivedRequest request) {
         long count = 0;
         for (ResourceMetrics resource : request.message().getResourceMetricsList()) {
-            // The plugin's own metrics come too.
+            // The plugin's own metrics arrive too.
             if (resource.getResource().getAttributesList().stream()
                     .noneMatch(a -> a.getKey().equals("client_instance_id"))) {
                 continue;

@@ -1,5 +1,5 @@
 /**
- * What a push costs at each stage and altogether, with the payloads of real clients, beside what the usual way of
- * decoding it costs.
+ * Measures the cost of a push in each stage and in total, with the payloads of real clients, and compares it with
+ * conventional decoding.
  */
 package dev.clienttelemetry.benchmarks;

@@ -24,7 +24,7 @@ record Dashboard(String name, String title, String description, List<Variable> v
      */
     record Variable(String name, String label, String expression) {}
 
-    /** Panels side by side. */
+    /** A row of panels. */
     record Row(String title, List<Panel> panels) {}
 
     static Row row(String title, Panel... panels) {

@@ -168,7 +168,7 @@ final class GrafanaJson {
         ObjectNode custom = defaults.putObject("custom");
         ArrayNode overrides = json.putArray("overrides");
         if (panel.type() == Panel.Type.TIMESERIES) {
-            // Points come once in a push interval.
+            // Points arrive once per push interval.
             custom.put("spanNulls", 600_000).put("fillOpacity", 5).put("lineWidth", 1);
             if (panel.targets().stream().anyMatch(target -> target.legend().contains("{{client_application}}"))) {
                 defaults.putArray("links").add(instancesLink(panel, "__field.labels"));
@@ -227,7 +227,7 @@ final class GrafanaJson {
         return json;
     }
 
-    /** One row for each set of labels, with the value of each query in a column. */
+    /** Configures a table with one row for each set of labels, and one column for each query. */
     private static ArrayNode tableColumns(Panel panel) {
         ArrayNode transformations = JSON.arrayNode();
         transformations.addObject().put("id", "merge").putObject("options");

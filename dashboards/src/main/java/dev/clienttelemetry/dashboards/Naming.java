@@ -19,7 +19,9 @@ import java.util.regex.Pattern;
  * the series of a histogram. {@code @application.} selects an application metric. Labels have their OpenTelemetry names.
  */
 enum Naming {
-    /** Prometheus' default translation, which VictoriaMetrics has by {@code -opentelemetry.usePrometheusNaming}. */
+    /**
+     * Prometheus' default translation, which VictoriaMetrics enables with {@code -opentelemetry.usePrometheusNaming}.
+     */
     PROMETHEUS("prometheus") {
         @Override
         String metric(String name, String series, String selector) {

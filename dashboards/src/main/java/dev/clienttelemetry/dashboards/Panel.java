@@ -45,14 +45,14 @@ record Panel(Type type, String title, String description, String unit, List<Targ
      */
     record Target(String expression, String legend) {}
 
-    /** Selects the applications that the variables select, in place of {@code APPLICATION} in a query. */
+    /** Replaces {@code APPLICATION} in a query, and matches the applications selected by the variables. */
     private static final String APPLICATION =
             "cluster_id=~\"$cluster\",principal=~\"$principal\",client_application=~\"$application\"";
 
-    /** Selects the brokers that the variables select, in place of {@code PLUGIN} in a query. */
+    /** Replaces {@code PLUGIN} in a query, and matches the brokers selected by the variables. */
     private static final String PLUGIN = "kafka.cluster.id=~\"$cluster\"";
 
-    /** Selects the console's series, which have no principal, in place of {@code CONSOLE} in a query. */
+    /** Replaces {@code CONSOLE} in a query, and matches the console's series, which have no principal. */
     private static final String CONSOLE = "cluster_id=~\"$cluster\",client_application=~\"$application\"";
 
     static Panel graph(String title, String unit, String description) {
@@ -67,7 +67,7 @@ record Panel(Type type, String title, String description, String unit, List<Targ
         return new Panel(Type.TABLE, title, description, unit, List.of());
     }
 
-    /** Returns this panel with another query. */
+    /** Returns a copy of this panel with an additional query. */
     Panel query(String legend, String expression) {
         List<Target> more = new ArrayList<>(targets);
         String complete = expression

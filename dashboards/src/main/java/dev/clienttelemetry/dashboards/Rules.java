@@ -20,7 +20,7 @@ final class Rules {
             groups:
             """;
 
-    // The harmful versions of harmful-versions.txt.
+    // These patterns match the versions in harmful-versions.txt.
     static final String JAVA_VERSIONS = "2[.]8[.].*|3[.][0-8][.].*|3[.]9[.][01]|4[.][01][.][01]";
     static final String STREAMS_VERSIONS = "4[.][01][.].*|4[.][23][.]0";
     static final String LIBRDKAFKA_VERSIONS = "2[.][5-9][.].*|2[.]10[.]0";
@@ -129,7 +129,7 @@ final class Rules {
                     "client_telemetry:pushing_share:ratio < 0.8 * quantile_over_time(0.5,"
                             + " client_telemetry:pushing_share:ratio[1h] offset 1h)"));
 
-    /** Alerts on applications. They need no series of instances. */
+    /** Alerts on applications. They do not need per-instance series. */
     static final List<Rule> CLIENTS = List.of(
             Rule.alert(
                     "KafkaConsumerLagGrowing",

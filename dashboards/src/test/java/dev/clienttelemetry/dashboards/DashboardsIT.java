@@ -70,7 +70,7 @@ class DashboardsIT {
                         victoria, directory.resolve("underscores"), "-opentelemetry.usePrometheusNaming");
                 Prometheus prometheus = Prometheus.start(Prometheus.binaries(), directory, "127.0.0.1:" + port);
                 BrokerWithPlugin broker = startBroker(subscriptions, port);
-                TroubledClients clients = new TroubledClients(broker)) {
+                FaultyClients clients = new FaultyClients(broker)) {
             broker.receiver().answerWith(request -> forward(request.message().toByteArray(), dots, underscores));
             eventually(() -> {
                 try (RawClient client = javaClient(broker)) {

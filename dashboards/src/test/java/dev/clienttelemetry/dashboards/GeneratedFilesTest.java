@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class GeneratedFilesTest {
     private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath();
 
-    /** Names that a Java consumer pushes with a topic and without, see data.md. */
+    /** Names that a Java consumer pushes both with and without a topic. See data.md. */
     private static final Pattern TWO_FORMS = Pattern.compile("@consumer\\.fetch\\.manager\\."
             + "(bytes\\.consumed|fetch\\.size|records\\.consumed|records\\.per\\.request|records\\.lag\\.max|records\\.lead\\.min)"
             + "[a-z.]*(?!\\{[^}]*topic!?=\"\")[{\\[)]");

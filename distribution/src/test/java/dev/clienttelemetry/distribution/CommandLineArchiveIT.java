@@ -43,7 +43,7 @@ class CommandLineArchiveIT {
     private static KafkaProducer<String, String> producer;
     private static String connection;
 
-    /** Stands for the login module of a managed cluster, which is not in the archive. */
+    /** Simulates the login module of a managed cluster, which is not in the archive. */
     public static final class VendorLoginModule extends PlainLoginModule {}
 
     @BeforeAll

@@ -42,11 +42,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The archives as an operator uses them: by the commands and settings of README. */
+/** Tests the archives as an operator uses them, with the commands and settings of the README. */
 class DistributionIT {
     private static final String JAR = "kafka-client-telemetry-" + VERSION + ".jar";
 
-    /** The version to go back to, {@code none} before the first release. */
+    /** The version to downgrade to, or {@code none} before the first release. */
     private static final String LAST_RELEASE = System.getProperty("last.release.version");
 
     private static final ProducerRecord<String, String> RECORD = new ProducerRecord<>("orders", "value");
@@ -161,14 +161,14 @@ class DistributionIT {
         Files.move(newer, installed);
     }
 
-    /** Returns the last release's jar; before the first release there is only the one that is tested. */
+    /** Returns the last release's jar. Before the first release, it returns the jar under test. */
     private static Path lastRelease(Path tested) throws IOException {
         return LAST_RELEASE.equals("none")
                 ? tested
                 : MavenArtifacts.jar("dev.clienttelemetry", "kafka-client-telemetry", LAST_RELEASE);
     }
 
-    /** Returns the archive's example with every setting that it has, also those that are commented out. */
+    /** Returns the archive's example with all its settings enabled, including those that are commented out. */
     private static String example(Path config) throws IOException {
         return Files.readString(config.resolve("client-telemetry.properties")).replaceAll("(?m)^#(?=\\S)", "");
     }

@@ -375,7 +375,7 @@ class FleetIT {
                 .containsOnly("advice");
     }
 
-    /** Records really fail while the only broker is away, because the status producers of Connect do not retry. */
+    /** Sends do fail while the only broker is down, because the status producers of Connect do not retry. */
     private void assertOnlyWarnsOfSendErrors(Integer... exitCodes) throws Exception {
         JsonNode report = clientMetrics(List.of(exitCodes), "doctor", "--fail-on", "critical");
         assertThat(report.get("findings"))

@@ -36,7 +36,7 @@ final class Operator {
         throw new AssertionError(page + " has no block with " + text);
     }
 
-    /** Follows README's first two steps on a broker, with another push interval. */
+    /** Follows the first two steps of the README on a broker, but with a different push interval. */
     static void install(KafkaNode broker, String interval) throws Exception {
         Files.createDirectories(broker.directory().resolve("config"));
         run(broker.directory(), block(README, "cp kafka-client-telemetry"));

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** README's installation, from the archive and without the command line, until README's query has data in VictoriaMetrics. */
+/**
+ * Follows the README's installation from the archive, without the command line, until the README's query returns data
+ * from VictoriaMetrics.
+ */
 @Tag("extended")
 @EnabledIf(value = "hasVictoriaMetrics", disabledReason = "VictoriaMetrics is not installed: see CONTRIBUTING.md")
 class ReadmeIT {
@@ -77,7 +80,9 @@ class ReadmeIT {
         }
     }
 
-    /** Brokers and the application log in with SASL. The listener without security is for the test's own administration. */
+    /**
+     * The brokers and the application authenticate with SASL. The test uses the plaintext listener for administration.
+     */
     @Test
     void onASecuredClusterTheLogNamesEachMissingStepOfTheLinkedPage() throws Exception {
         try (KafkaCluster cluster = securedCluster()) {

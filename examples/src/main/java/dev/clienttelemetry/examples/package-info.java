@@ -1,5 +1,5 @@
 /**
- * The quickstart: a real broker as its own process, real clients, an OTLP receiver made from the official artifacts.
- * Knows nothing of the plugin's classes: the jar is a file to it, as it is to a broker.
+ * Contains the quickstart, which runs a real broker in its own process, real clients, and an OTLP receiver built from
+ * the official artifacts. It uses none of the plugin's classes, and only handles the jar as a file.
  */
 package dev.clienttelemetry.examples;

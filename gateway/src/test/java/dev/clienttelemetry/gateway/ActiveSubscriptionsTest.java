@@ -60,13 +60,16 @@ class ActiveSubscriptionsTest {
                 scheduler);
     }
 
-    /** Waits until what is there now has been read, and what came of that: the next reading but one has begun then. */
+    /**
+     * Waits until the current contents have been read and applied, which is certain once the second read from now has
+     * begun.
+     */
     private static void awaitTaken() {
         int before = CountingProvider.READINGS.get();
         await().atMost(SOON).until(() -> CountingProvider.READINGS.get() >= before + 3);
     }
 
-    /** The usual one, which counts how often it has been read. */
+    /** The default provider, extended to count its reads. */
     public static final class CountingProvider implements ConfigProvider {
         static final AtomicInteger READINGS = new AtomicInteger();
 
@@ -108,7 +111,7 @@ class ActiveSubscriptionsTest {
             assertThat(present.get()).isNotSameAs(first);
 
             SubscriptionSet second = present.get();
-            // The same in other words.
+            // This is an equivalent file with different text.
             write("subscriptions:\n  - {name: b, metrics: ['m.']}\n");
             awaitTaken();
             assertThat(present.get()).isSameAs(second);
@@ -228,7 +231,7 @@ class ActiveSubscriptionsTest {
         }
     }
 
-    /** Supplies a subscription named as the file says, and throws where it says that. */
+    /** Supplies one subscription whose name is read from the file, or throws if the file asks for that. */
     public static class ProviderOfOneName implements ConfigProvider {
         static final String OUT_OF_MEMORY = "out of memory";
         static final String THROWN = "thrown";
@@ -236,7 +239,7 @@ class ActiveSubscriptionsTest {
 
         @Override
         public void configure(Map<String, ?> configuration) {
-            // The path comes with each request.
+            // The path is passed with each request.
         }
 
         @Override

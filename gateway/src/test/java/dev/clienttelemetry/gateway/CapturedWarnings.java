@@ -13,19 +13,19 @@ import org.apache.logging.log4j.core.LoggerContext;
 import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Property;
 
-/** The messages that are logged at WARN or ERROR while a test runs. */
+/** Captures the messages that are logged at WARN or ERROR while a test runs. */
 public final class CapturedWarnings extends AbstractAppender implements AutoCloseable {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final LoggerContext context = (LoggerContext) LogManager.getContext(false);
 
-    /** Begins to capture. */
+    /** Starts capturing. */
     public CapturedWarnings() {
         super("captured warnings", null, null, true, Property.EMPTY_ARRAY);
         start();
         context.getRootLogger().addAppender(this);
     }
 
-    /** Returns them, as far as they have come. */
+    /** Returns the messages captured so far. */
     public List<String> lines() {
         return lines;
     }

@@ -11,7 +11,9 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import org.junit.jupiter.api.Test;
 
-/** The host's types stay in the package that is named after it, and the protocol knows nothing of what is above it. */
+/**
+ * Checks that Kroxylicious' types stay in the package named after it, and that the protocol depends on no higher layer.
+ */
 class PackageLayersTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 
 class WorkersTest {
     private static final int PAYLOAD_BYTES = 100;
-    /** What {@link Workers} takes a request to need besides. */
+    /** The overhead that {@link Workers} charges for each request. */
     private static final int REQUEST_BYTES = 1024;
 
-    /** Their time is told by hand: no test waits for a deadline. */
+    /** The test fires these deadlines itself, so that it never waits for one. */
     private final List<Runnable> deadlines = new ArrayList<>();
 
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
@@ -202,7 +202,7 @@ class WorkersTest {
         assertThat(timer.getQueue()).isEmpty();
     }
 
-    /** The pool starts its threads with the work, and the process may have as many as it may have. */
+    /** The pool starts its threads on demand, and the process may have reached its thread limit. */
     @Test
     void workWithoutAThreadIsRejectedWithoutALeak() throws Exception {
         AtomicBoolean noThread = new AtomicBoolean(true);

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/** Whatever clients do, the increase of what is sent is the sum of what they pushed, each push once. */
+/**
+ * Checks that the exported increase equals the sum of the pushed deltas, with each push counted once, whatever clients
+ * do.
+ */
 class ApplicationExactnessTest {
     private static final int STEPS = 400;
 
@@ -63,7 +66,7 @@ class ApplicationExactnessTest {
                 fixture.terminate(process.instance, next(process, random));
                 processes.remove(process);
             } else if (kind == 16) {
-                // Expired; then a push of it that was on its way.
+                // The instance expires, and then a push that was still in flight arrives.
                 fixture.end(process.instance);
                 fixture.push(process.instance, next(process, random));
                 processes.remove(process);
@@ -124,7 +127,7 @@ class ApplicationExactnessTest {
         pushed.merge(process.application + " " + name + " " + topic, delta, Double::sum);
     }
 
-    /** Sends, and compares the gauges of the interval. */
+    /** Exports an interval and compares its gauges. */
     private void check(ApplicationFixture fixture) {
         Map<String, double[]> found = new HashMap<>();
         ApplicationFixture.values(fixture.endInterval()).forEach((series, value) -> {

@@ -203,7 +203,7 @@ final class ApplicationFixture {
         }
     }
 
-    /** Returns the exported values of a name and attributes, of one application after the other. */
+    /** Returns the exported values for a name and attributes, ordered by application. */
     List<Double> sent(String name, Attributes attributes) {
         List<Double> found = new ArrayList<>();
         sent.forEach((series, values) -> {
@@ -214,7 +214,7 @@ final class ApplicationFixture {
         return found;
     }
 
-    /** Returns the increase of a series as backends derive it: a fall is a restart at zero. */
+    /** Returns the increase of a series as backends compute it, where a decrease is a counter reset. */
     static double increase(List<Double> values) {
         double increase = 0;
         double previous = values.get(0);

@@ -130,7 +130,7 @@ class ApplicationMetricsTest {
         fixture.push(instance, new TestPush(100).delta("c", 5));
         assertThat(fixture.metrics.pointsDropped().total(PointDropReason.REPEAT))
                 .isEqualTo(1);
-        // A clock that was set back, and another push at the same time.
+        // The clock was set back, so a different push has the same time.
         fixture.push(instance, new TestPush(50).delta("c", 5));
         fixture.push(instance, new TestPush(50).delta("c", 6));
         fixture.endInterval();
@@ -283,7 +283,7 @@ class ApplicationMetricsTest {
         assertThat(keys.get(1)).isEqualTo(keys.get(0)).hasSameHashCodeAs(keys.get(0));
     }
 
-    /** So that a gRPC server takes it. */
+    /** The batches must be small enough for a gRPC server to accept them. */
     @Test
     void anApplicationWithManySeriesIsSentInSeveralBatches() {
         ClientInstance instance = fixture.instance("app");

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The minimum and maximum of a gauge cover all instances, also if these push less often than intervals end. */
+/**
+ * Checks that the minimum and maximum of a gauge cover all instances, even those that push less often than the export
+ * interval.
+ */
 class RecentExtremeTest {
     private static final String LAG = "org.apache.kafka.consumer.fetch.manager.records.lag";
 

@@ -25,7 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The limit of an owner's exported series, with default settings. It is compared with the lines of a real scrape. */
+/**
+ * Tests the limit on an owner's exported series with default settings, and compares it with the lines of a real scrape.
+ */
 class SeriesLimitTest {
     private static final int DEFAULT_LIMIT = 100_000;
     private static final int SMALL_LIMIT = 2000;
@@ -159,7 +161,7 @@ class SeriesLimitTest {
                 .isLessThan(maxBytes);
     }
 
-    /** The promise of operations.md. */
+    /** operations.md documents this capacity. */
     @Test
     void tenThousandInstancesOfAThousandApplicationsFitUnderOnePrincipal() {
         List<byte[]> pushes =

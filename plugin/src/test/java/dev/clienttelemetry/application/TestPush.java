@@ -21,7 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A push, made with the official classes. */
+/** Builds a push with the official classes. */
 final class TestPush {
     private final long time;
     private final Resource.Builder resource = Resource.newBuilder();
@@ -45,7 +45,7 @@ final class TestPush {
         return this;
     }
 
-    /** Adds a delta; attributes are keys and values in turn. */
+    /** Adds a delta. The attributes are alternating keys and values. */
     TestPush delta(String name, double value, String... attributes) {
         metrics.add(metric(name)
                 .setSum(Sum.newBuilder()
@@ -88,7 +88,7 @@ final class TestPush {
                 .build();
     }
 
-    /** As Java clients do: one resource for each metric. */
+    /** Encodes the push with one resource for each metric, as Java clients do. */
     byte[] bytes() {
         MetricsData.Builder data = MetricsData.newBuilder();
         for (Metric metric : metrics) {

@@ -180,7 +180,7 @@ class ClientSettingsTest {
                 .hasMessageStartingWith("Invalid address broker2 in client.telemetry.admin.bootstrap.servers: ");
     }
 
-    /** To resolve names and to log in takes time, and what is missing may be there later. */
+    /** Resolving names and authenticating take time, and something that is missing at startup may appear later. */
     @Test
     void noClientIsCreatedAtStartup() {
         ClientSettings.check(

@@ -143,7 +143,7 @@ class AllowListTest {
 
     private MetricsData export(MetricsData push) {
         MetricsData exported = fixture.convert(push);
-        assertThat(backend.refusal(exported, fixture.nanos)).isEmpty();
+        assertThat(backend.rejection(exported, fixture.nanos)).isEmpty();
         return exported;
     }
 

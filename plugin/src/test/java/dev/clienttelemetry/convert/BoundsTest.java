@@ -102,7 +102,7 @@ class BoundsTest {
         table.expire(110);
         assertThat(table.size()).isEqualTo(1_500);
         assertThat(table.bytes()).isLessThanOrEqualTo(96L * 1_500);
-        // Against the order of the rows, in which the next one would be found without looking for it.
+        // The order is reversed, because in row order the next row would be found without a lookup.
         for (int i = 2_999; i >= 0; i--) {
             int row = table.find(i, ~i * 31L);
             if (i % 2 == 0) {
@@ -150,7 +150,7 @@ class BoundsTest {
                         .getSerializedSize())
                 .sum();
         assertThat(labels)
-                .as("64 KiB, but for what is no longer enough for one more resource")
+                .as("64 KiB, minus a remainder too small for another resource")
                 .isBetween(65_536 - labels / converted.getResourceMetricsCount(), 65_536);
     }
 
@@ -172,7 +172,7 @@ class BoundsTest {
 
     @Test
     void aPushWithTooManyResourcesIsTruncated() {
-        // Longer than the labels, which are bounded by the push's length.
+        // This is longer than the labels, which are bounded by the length of the push.
         String longValue = "x".repeat(500);
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < 1_100; i++) {
@@ -195,7 +195,7 @@ class BoundsTest {
         }
         for (String schemaUrl : new String[] {"", "u"}) {
             fixture.newInstance();
-            // The schema's address belongs behind the metrics.
+            // The schema URL must come after the metrics.
             ByteString scope = ScopeMetrics.newBuilder()
                     .setSchemaUrl(schemaUrl)
                     .build()

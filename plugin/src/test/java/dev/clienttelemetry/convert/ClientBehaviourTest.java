@@ -25,24 +25,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Clients push in their own ways; whichever it is, a counter increases in the backend by the deltas that arrived, and a
- * sequence restarts only if something is missing.
+ * Checks that, for each kind of client, a counter in the backend increases by the deltas that arrived, and that a
+ * sequence restarts only if data is missing.
  */
 class ClientBehaviourTest {
     private static final int COUNTERS = 3;
     private static final int MAX_PUSHES = 30;
 
-    /** How clients push. */
+    /** The ways in which clients push. */
     enum Behaviour {
-        /** Every counter in every push; gauges without a start. */
+        /** Sends every counter in every push. Gauges have no start time. */
         JAVA(true, true, false, true),
-        /** Every counter and a gauge in every push, all with a start. */
+        /** Sends every counter and a gauge in every push, all with a start time. */
         LIBRDKAFKA(true, true, true, true),
-        /** No start in the first push; counters only if something was added; gauges with a start. */
+        /**
+         * Omits the start time in the first push, and sends counters only if they increased. Gauges have a start time.
+         */
         FRANZ_GO(false, false, true, true),
-        /** The same, of a client without gauges: its pushes may have no metric. */
+        /** The same for a client without gauges, whose pushes may contain no metric. */
         FRANZ_GO_WITHOUT_GAUGES(false, false, false, true),
-        /** Up to 1.21.3 its counters do not say that they are monotonic. */
+        /** Up to 1.21.3, franz-go does not mark its counters as monotonic. */
         FRANZ_GO_1_21(false, false, true, false);
 
         private final boolean firstStart;
@@ -107,7 +109,7 @@ class ClientBehaviourTest {
         assertThat(fixture.metrics.sequenceRestarts().total()).isZero();
     }
 
-    /** If a push is lost, its deltas are; the others all count. */
+    /** The deltas of a lost push are lost, but all other deltas are counted. */
     @Property
     void receivedDeltasCountOnceHoweverManyPushesAreLost(Generator random) {
         Behaviour behaviour = random.oneOf(Behaviour.values());
@@ -184,7 +186,7 @@ class ClientBehaviourTest {
         assertThat(increase.total()).isEqualTo(arrived);
     }
 
-    /** A counter of franz-go that was left out while a push was lost restarts, and one that was not goes on. */
+    /** A franz-go counter restarts if it was omitted while a push was lost. Otherwise it continues. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void aCounterOmittedAroundALostPushRestarts(int leftOut) {
@@ -192,7 +194,7 @@ class ClientBehaviourTest {
         Behaviour client = Behaviour.FRANZ_GO;
         fixture.convert(client.push(0, 10_000, true, List.of(1, 1, 1)));
         fixture.convert(client.push(10_000, 12_000, false, List.of(1, 1, 1)));
-        // The push of 14,000 is lost.
+        // The push at 14,000 is lost.
         long time = 14_000;
         for (int i = 0; i < leftOut; i++) {
             fixture.convert(client.push(time, time + 2000, false, List.of(1, 0, 0)));

@@ -165,7 +165,7 @@ class CoalescingTest {
         return builder.build();
     }
 
-    /** Differences that make another series. */
+    /** Returns differences that identify a different series. */
     static Stream<Named<Consumer<ResourceMetrics.Builder>>> differencesOfSeries() {
         return Stream.of(
                 difference("resource attribute", rm -> rm.getResourceBuilder().addAttributes(attribute("a", "1"))),
@@ -208,7 +208,7 @@ class CoalescingTest {
         return resource.getScopeMetricsBuilder(0).getMetricsBuilder(0);
     }
 
-    /** A push of one metric repeatedly, each time a second later; of some it is changed. */
+    /** Returns a push that repeats one metric, each time a second later. Some of the repetitions are modified. */
     private static MetricsData alternating(Consumer<ResourceMetrics.Builder> change, boolean... changed) {
         MetricsData.Builder push = MetricsData.newBuilder();
         for (int i = 0; i < changed.length; i++) {

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Which pushes share cumulative state, and when it ends. Times are milliseconds. */
+/** Tests which pushes share cumulative state, and when that state is dropped. Times are in milliseconds. */
 final class ConversionStateTest {
     private final ConverterFixture fixture = new ConverterFixture();
 

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** A converter with a clock that stands still unless told, one client, and the official classes at both ends. */
+/** A converter for one client with a manual clock. The official classes encode its input and decode its output. */
 final class ConverterFixture {
     static final long MS = 1_000_000;
     /** The initial time of the clock in milliseconds, and so the timestamp of the first push. */

@@ -25,7 +25,7 @@ import java.util.Map;
 final class DecodedPoints {
     private DecodedPoints() {}
 
-    /** Everything of a metric but its points, with attributes in one order: equal for what is the same metric. */
+    /** The identity of a metric, which is everything except its points. The attributes are sorted. */
     record MetricIdentity(ByteString resource, ByteString scope, ByteString metric, List<Message> shown) {
         @Override
         public boolean equals(Object other) {
@@ -46,7 +46,7 @@ final class DecodedPoints {
         }
     }
 
-    /** Attributes of a point, in one order. */
+    /** The sorted attributes of a point. */
     record Attributes(List<KeyValue> sorted) {
         static Attributes of(Message point) {
             return new Attributes(DecodedPoints.sorted(DecodedPoints.attributes(point)));
@@ -79,7 +79,10 @@ final class DecodedPoints {
             boolean monotonic,
             Attributes attributes) {}
 
-    /** Returns the points of each series in their order, wherever in the push they are, with what they are under. */
+    /**
+     * Returns the points of each series in order, wherever they are in the push, together with their enclosing
+     * messages.
+     */
     static Map<Series, List<Map.Entry<MetricIdentity, Message>>> bySeries(MetricsData data) {
         Map<Series, List<Map.Entry<MetricIdentity, Message>>> all = new LinkedHashMap<>();
         for (ResourceMetrics resource : data.getResourceMetricsList()) {

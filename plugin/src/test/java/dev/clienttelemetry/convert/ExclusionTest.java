@@ -78,7 +78,7 @@ class ExclusionTest {
                 new Exclusion(IncludedMetrics.ALL, List.of(), List.of("topic"), Unrestricted.EXCLUSION.redaction());
         MetricsData converted = fixture.convert(CONSUMER);
 
-        // The zero before, and the sum.
+        // These are the zero point and the sum.
         assertThat(sums(converted, CONSUMED)).containsExactly(0.0, 12_900.0);
     }
 

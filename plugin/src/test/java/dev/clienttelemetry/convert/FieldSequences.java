@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Pushes in which one message consists of every short sequence of some fields. The messages that most of a push consists
- * of are checked and read on short ways, which look for fields at fixed distances: what is not there, or is there by
- * chance, is a matter of single bytes, which random data seldom hits.
+ * Generates pushes in which one message consists of every short sequence of some fields. The most common messages are
+ * validated and read on fast paths that look for fields at fixed offsets. Bugs in those paths depend on single bytes,
+ * which random data seldom hits.
  */
 enum FieldSequences {
     RESOURCE_METRICS(
@@ -39,7 +39,7 @@ enum FieldSequences {
             "4a00",
             "62070a016b12021801",
             "7801",
-            // Bits of numbers above 31 are those of lower ones.
+            // In a bit mask, field numbers above 31 wrap around to the bits of lower numbers.
             "880200"),
     SUM(
             4,
@@ -59,11 +59,13 @@ enum FieldSequences {
             "0a12" + Fields.TIME + Fields.DOUBLE,
             "0a00",
             "0a021001",
-            // Unknown fields that are like points and attributes.
+            // These unknown fields resemble points and attributes.
             "7a12" + Fields.TIME + Fields.DOUBLE,
             "3a00",
             "7a8000"),
-    /** Some exemplars, labels as they once were, attributes and unknown fields are as long as times and values. */
+    /**
+     * Some of the exemplars, deprecated labels, attributes and unknown fields have the same length as times and values.
+     */
     POINT(
             3,
             Fields.START,
@@ -155,10 +157,10 @@ enum FieldSequences {
     }
 
     /**
-     * Returns a push for each sequence. They come a second after each other, and so do their points.
+     * Returns a push for each sequence. The pushes and their points are one second apart.
      *
-     * @param most the number of fields of the longest
-     * @param times how often the message, or that around it where it may come only once, comes in the push
+     * @param most the maximum number of fields in a sequence
+     * @param times how often the message occurs in the push, or its parent if the message may occur only once
      */
     List<byte[]> pushes(int most, int times) {
         List<byte[]> pushes = new ArrayList<>();
@@ -173,7 +175,7 @@ enum FieldSequences {
         return pushes;
     }
 
-    /** Returns a push for each sequence of two fields at most and for each length that it may be cut to. */
+    /** Returns a push for each sequence of at most two fields, truncated to each possible length. */
     List<byte[]> cutPushes() {
         Set<String> cut = new LinkedHashSet<>();
         for (String sequence : sequences(2)) {

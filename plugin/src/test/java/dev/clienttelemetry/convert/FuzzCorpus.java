@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The inputs that fuzzing found worth keeping. Their files have one on each line. */
+/** Reads the inputs that the fuzzer has kept. Their files have one input per line. */
 public final class FuzzCorpus {
     private FuzzCorpus() {}
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The increase of a counter in a backend that looks at values only, as Prometheus does: the sum over its series of each
- * value minus the one before, or of the value alone if it is less. A series' first value counts for nothing.
+ * Computes the increase of a counter as Prometheus does, from the values alone. For each series it adds the difference
+ * from the previous value, or the value itself after a reset. The first value of a series is not counted.
  */
 final class Increase {
     private final String name;

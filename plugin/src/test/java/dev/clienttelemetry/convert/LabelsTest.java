@@ -178,7 +178,7 @@ class LabelsTest {
         assertForged(label.key().replace("_", "\u00e4"));
         assertForged(label.key().replace("_", "\u20ac"));
         assertForged(label.key().replace("_", "\ud83d\ude00"));
-        // Some translations to Prometheus' names make one underscore of several, and trim them.
+        // Some translations to Prometheus names collapse repeated underscores, and trim leading and trailing ones.
         assertForged(label.key().replace("_", "__"));
         assertForged(label.key().replace("_", ".-\u00e4_\u20ac"));
         assertForged(label.key().replace("_", "_".repeat(400)));

@@ -285,7 +285,7 @@ class NamesAndAttributesTest {
             byte[] bytes = converter
                     .convert(instances.pushed(1, ++pushes, client, 0, false), client, payload, NOW)
                     .bytes();
-            assertThat(new StrictBackend(false).refusal(ExportMetricsServiceRequest.parseFrom(bytes), NOW))
+            assertThat(new StrictBackend(false).rejection(ExportMetricsServiceRequest.parseFrom(bytes), NOW))
                     .isEmpty();
             return MetricsData.parseFrom(bytes);
         } catch (Exception e) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The structural check against protobuf's own parser and against rules read off the schema. */
+/** Compares the structural validation with protobuf's own parser and with rules derived from the schema. */
 class PushCheckPropertyTest {
     @Property
     void officialEncodingsAreAccepted(Generator random) {
@@ -155,7 +155,7 @@ class PushCheckPropertyTest {
         assertThat(refusal(data.toByteArray())).isEmpty();
     }
 
-    /** Where values can nest. */
+    /** The places where values can be nested. */
     enum Place {
         RESOURCE_ATTRIBUTE(3),
         SCOPE_ATTRIBUTE(4),

@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Conversion against the plain reference. */
+/** Compares the converter with a simple reference implementation. */
 class PushConverterPropertyTest {
     private static final Client CLIENT = new Client(
             "orders", "apache-kafka-java", "4.4.0", "192.0.2.7", "50123", "User:alice", "PLAINTEXT", "SASL_SSL");
@@ -61,7 +61,10 @@ class PushConverterPropertyTest {
         PushFuzz.fuzzerTestOneInput(data.toByteArray());
     }
 
-    /** A regression: temporality behind monotonicity, points behind both, with and without a name. */
+    /**
+     * This is a regression test for temporality after monotonicity, with the points after both, with and without a
+     * name.
+     */
     @Test
     void theFieldsOfASumMayComeInAnyOrder() throws InvalidProtocolBufferException {
         String point = "0a1b" + "11000032b491d4b318" + "1900caccef91d4b318" + "31" + "0700000000000000";
@@ -81,7 +84,7 @@ class PushConverterPropertyTest {
     void everySequenceOfFieldsMatchesTheReference() throws InvalidProtocolBufferException {
         for (FieldSequences place : FieldSequences.values()) {
             for (int times = 1; times <= 2; times++) {
-                // One life for all of them, which shows which are the same series.
+                // All pushes come from one client instance, which shows which of them belong to the same series.
                 Scene scene = new Scene(defaults(Temporality.CUMULATIVE));
                 ClientInstance instance = scene.pushed(false);
                 for (byte[] payload : place.pushes(4 - times, times)) {
@@ -203,7 +206,7 @@ class PushConverterPropertyTest {
         }
     }
 
-    /** A converter beside its reference, each with its state. */
+    /** A converter and its reference implementation, each with its own state. */
     private static final class Scene {
         private final ConversionSettings settings;
         private final TelemetryMetrics metrics = new TelemetryMetrics();
@@ -313,8 +316,9 @@ class PushConverterPropertyTest {
         }
 
         /**
-         * There are no more resources, scopes and metrics than changes in the input: one for each time that a resource or scope
-         * differs from the one before, or a metric from the latest one of its name and type in the scope.
+         * Asserts that the output has no more resources, scopes and metrics than there are changes in the input. A
+         * change is a resource or scope that differs from the previous one, or a metric that differs from the latest
+         * one with its name and type in the scope.
          */
         private void assertCoalesced(MetricsData data, MetricsData actual) {
             Turns resources = new Turns();
@@ -353,8 +357,8 @@ class PushConverterPropertyTest {
         }
 
         /**
-         * The bound that operators can reckon with: the payload, labels and 64 bytes for each resource that results,
-         * 16 bytes for each delta without a start time, zero points apart.
+         * Asserts the size bound that operators can rely on. Apart from zero points, the output is at most the payload,
+         * plus the labels and 64 bytes for each output resource, plus 16 bytes for each delta without a start time.
          */
         private void assertNoLargerThanAllowed(
                 byte[] payload,
@@ -378,7 +382,7 @@ class PushConverterPropertyTest {
                     .count();
             long zeros = 0;
             for (NumberDataPoint zero : reference.zeros) {
-                // A zero point can lengthen the lengths of its sum, metric, scope and resource too.
+                // A zero point can also add bytes to the length fields of its sum, metric, scope and resource.
                 zeros += CodedOutputStream.computeMessageSize(1, zero);
             }
             assertThat((long) push.bytes().length)

@@ -93,7 +93,7 @@ public final class PushFuzz {
 
     static void requireAccepted(StrictBackend backend, ConvertedPush push, long nowEpochNanos) {
         try {
-            backend.refusal(ExportMetricsServiceRequest.parseFrom(push.bytes()), nowEpochNanos)
+            backend.rejection(ExportMetricsServiceRequest.parseFrom(push.bytes()), nowEpochNanos)
                     .ifPresent(reason -> require(false, "a strict backend refuses the output: " + reason));
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(e);

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Replays the inputs that fuzzing found worth keeping, one a line. */
+/** Replays the corpus of {@link PushFuzz}, which has one input per line. */
 class PushFuzzTest {
 
     @Test
@@ -27,6 +27,6 @@ class PushFuzzTest {
             valid += WireRules.fault(input).isEmpty() ? 1 : 0;
         }
         assertThat(valid).as("inputs that are accepted").isGreaterThan(50);
-        assertThat(inputs.size() - valid).as("inputs that are refused").isGreaterThan(50);
+        assertThat(inputs.size() - valid).as("inputs that are rejected").isGreaterThan(50);
     }
 }

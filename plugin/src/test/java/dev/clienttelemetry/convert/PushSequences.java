@@ -16,7 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Generators of a client's life as its broker sees it: pushes whose intervals join, and everything that breaks them. */
+/**
+ * Generates the pushes of a client as its broker sees them: contiguous intervals, and every event that interrupts them.
+ */
 final class PushSequences {
     private static final long SECOND = RandomPushes.SECOND;
     static final int SERIES = 4;
@@ -79,21 +81,22 @@ final class PushSequences {
         TERMINATING
     }
 
-    /** One point of one series: how its interval lies, how long it is, and its delta. */
+    /** One point of one series, with the position and length of its interval and its delta. */
     record Step(Interval interval, int milliseconds, NumberDataPoint delta) {}
 
     /** One push. */
     record Push(Event event, List<Step> steps, boolean grouped) {}
 
-    /** A client's life in which now and then something happens. */
+    /** Generates the pushes of a client with occasional events. */
     static List<Push> steadyPushes(Generator random) {
         Supplier<Interval> intervals = () -> random.chance(0.05) ? random.oneOf(ANY) : Interval.JOINED;
         return random.list(1, 20, () -> push(random, event(random, 0.06), intervals, 0.05));
     }
 
     /**
-     * A client's life in phases, since what breaks sequences seldom comes alone: a clock that is set back twice before a
-     * series' first point was sent takes three pushes in a row that independent draws next to never make.
+     * Generates the pushes of a client in phases, so that disruptive events come in bursts. For example, setting a
+     * clock back twice before a series' first point is sent takes three consecutive pushes, which independent draws
+     * almost never produce.
      */
     static List<Push> hostilePushes(Generator random) {
         return random.list(1, 8, () -> phase(random)).stream()
@@ -138,7 +141,7 @@ final class PushSequences {
         return (random.nextBoolean() ? point.setAsDouble(value / 8.0) : point.setAsInt(value)).build();
     }
 
-    /** A client that lives through pushes. */
+    /** The state of a client across its pushes. */
     static final class Life {
         private final long[] last = new long[SERIES];
         private final long[] previousStart = new long[SERIES];
@@ -179,8 +182,8 @@ final class PushSequences {
             return data.build();
         }
 
-        // Two series of one metric told apart by their attributes, one of another metric, and one that is not
-        // monotonic.
+        // There are two series of one metric with different attributes, one series of another metric, and one that is
+        // not monotonic.
         private static Metric metric(int series, NumberDataPoint point) {
             Metric.Builder metric = Metric.newBuilder()
                     .setName(series < 2 ? "record.send.total" : series == 2 ? "byte.total" : "queue.size");

@@ -207,7 +207,10 @@ final class RandomPoints {
         return withUnknownFields(exemplar).build();
     }
 
-    /** Mostly a few seconds apart, so that intervals of one series join, repeat and overlap within a push. */
+    /**
+     * Returns times that are mostly a few seconds apart, so that intervals of one series touch, repeat and overlap
+     * within a push.
+     */
     private long time() {
         return switch (random.weighted(30, 2, 1)) {
             case 0 -> EPOCH + random.between(1, 8) * SECOND;

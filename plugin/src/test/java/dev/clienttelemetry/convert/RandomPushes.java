@@ -21,8 +21,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Generates any {@code MetricsData}. A push is put together from a few resources, scopes, metrics and attribute
- * sets that come again and again, since what repeats is what coalescing and series are about.
+ * Generates arbitrary {@code MetricsData}. A push is assembled from a few resources, scopes, metrics and attribute sets
+ * that occur repeatedly, because repetition is what exercises coalescing and series state.
  */
 final class RandomPushes {
     /** A time in the past as clients send it, in nanoseconds since 1970. */
@@ -38,7 +38,7 @@ final class RandomPushes {
         this.points = new RandomPoints(random);
     }
 
-    /** Returns a push in which everything may occur that the schema allows. */
+    /** Returns a push that may contain anything that the schema allows. */
     MetricsData any() {
         Parts parts = new Parts(
                 random.list(1, 3, this::resource),
@@ -51,15 +51,15 @@ final class RandomPushes {
     }
 
     /**
-     * Returns a push of few series whose points come again and again, later each time, by turns under what differs in something
-     * that is not part of a series' identity.
+     * Returns a push with few series whose points repeat at increasing times. They alternate between variants that
+     * differ only in fields outside the identity of a series.
      */
     MetricsData alternatingSeries() {
         Parts parts = new Parts(
                 random.list(1, 2, this::plainResource),
                 random.list(1, 2, this::plainScope),
                 random.list(1, 3, () -> metric("a", "b")));
-        // Few variants in one push, so that each comes again.
+        // A push has few variants, so that each of them repeats.
         List<Variant> variants = new ArrayList<>(random.subset(Variant.class, 1, 3));
         variants.add(Variant.NONE);
         return parts.assemble(picks(variants));
@@ -78,7 +78,7 @@ final class RandomPushes {
                         random.chance(0.6)));
     }
 
-    /** A resource, scope and metric of a push's parts; whether they differ in something; whether time went on before. */
+    /** A choice of resource, scope and metric from a push's parts, with their variant and whether time has advanced. */
     private record Pick(
             int resource, int scope, int metric, boolean ownResourceMetrics, Variant variant, boolean later) {}
 
@@ -208,7 +208,7 @@ final class RandomPushes {
             return data.build();
         }
 
-        /** Moves the times of points on, but for those that are none of an ordinary clock. */
+        /** Advances the times of points, except for those that no ordinary clock would produce. */
         private static Metric later(Metric metric, long nanos) {
             return DecodedPoints.withPoints(
                     metric,

@@ -79,7 +79,7 @@ class RealPushesTest {
 
     @Test
     void aPushWithNothingToMergeBecomesCumulativeWithoutModifyingThePayload() throws Exception {
-        // Of which something is left out: that is over with this push.
+        // Some points of this push are dropped, which does not affect later pushes.
         ClientInstance other = Unrestricted.instances(() -> 0).pushed(1, 3, client, 0, false);
         converter.convert(
                 other, client, RecordedPush.current("java-4.4.0-consumer-1").get(0), now);
@@ -127,7 +127,7 @@ class RealPushesTest {
         return result.build();
     }
 
-    /** Returns what a push and {@link #later} are together: twice the delta. */
+    /** Returns the combination of a push and {@link #later}, which has twice the delta. */
     private static MetricsData twoIntervals(MetricsData push) {
         MetricsData.Builder both = push.toBuilder();
         for (ScopeMetrics.Builder scope : both.getResourceMetricsBuilder(0).getScopeMetricsBuilderList()) {

@@ -43,7 +43,7 @@ final class ReferenceConversion {
     private static final long SECOND = 1000 * MILLISECOND;
     private static final long DAY = 86_400 * SECOND;
 
-    // What was counted. Where two reasons hold for one point, either may be given.
+    // These are the counts by reason. If two reasons apply to one point, either may be reported.
     final List<Set<PointDropReason>> dropped = new ArrayList<>();
     final Map<SequenceRestart, Long> restarts = new EnumMap<>(SequenceRestart.class);
     /** The forged attributes of valid points, and those of the whole push. */
@@ -111,7 +111,7 @@ final class ReferenceConversion {
         List<BigInteger> previousTimes = List.of();
         /** The latest time in the previous push; null if that push had no point. */
         BigInteger end = BigInteger.ZERO;
-        /** Since this time no push is missing. */
+        /** No push has been missing since this time. */
         BigInteger unbrokenSince = BigInteger.ZERO;
 
         BigInteger lostUntil;

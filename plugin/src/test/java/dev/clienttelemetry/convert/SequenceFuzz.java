@@ -38,7 +38,10 @@ public final class SequenceFuzz {
 
     private long nanos = RandomPushes.EPOCH;
     private final TelemetryMetrics metrics = new TelemetryMetrics();
-    /** So many that none is evicted: of one that is, no state is kept, and with this clock it may be the newest. */
+    /**
+     * The capacity is large enough that no instance is evicted. An evicted instance loses its state, and with this
+     * clock even the newest could be evicted.
+     */
     private final ClientInstances instances = Unrestricted.instances(() -> 0);
 
     private final PushConverter converter = new PushConverter(
@@ -73,7 +76,7 @@ public final class SequenceFuzz {
         new SequenceFuzz(bytes).run();
     }
 
-    /** Runs an input and returns how many of its points were sent for series that had sent one before. */
+    /** Runs an input, and returns the number of exported points whose series had been exported before. */
     static int run(byte[] bytes) {
         SequenceFuzz fuzz = new SequenceFuzz(bytes);
         fuzz.run();
@@ -191,7 +194,7 @@ public final class SequenceFuzz {
         }
     }
 
-    /** Returns the names of sums that were not deltas when they came, which pass unchanged. */
+    /** Returns the names of sums that did not arrive as deltas, and which therefore pass unchanged. */
     private static Set<String> cumulative(MetricsData data) {
         Set<String> names = new HashSet<>();
         for (ResourceMetrics resource : data.getResourceMetricsList()) {

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/** Replays the lives of clients that fuzzing found worth keeping, one a line. */
+/** Replays the corpus of {@link SequenceFuzz}, which has one sequence of pushes per line. */
 class SequenceFuzzTest {
 
     @Test

@@ -86,7 +86,7 @@ class SequencesTest {
     void switchingToAnotherBrokerAndBackIsAGap() {
         pushed(delta(1000, 2000, 5L));
         pushed(delta(2000, 3000, 5L));
-        // The intervals up to 5000 went elsewhere.
+        // The intervals up to 5000 went to another broker.
         assertThat(pushed(delta(5000, 6000, 9L))).containsExactly("0", "9");
         assertThat(restarts(SequenceRestart.GAP)).isEqualTo(1);
     }
@@ -197,7 +197,7 @@ class SequencesTest {
         assertThat(pushed(c.build(), a.build())).as("not finite").containsExactly("15.0");
         c.setAsDouble(1).setStartTimeUnixNano(4000 * MS).setTimeUnixNano(5000 * MS);
         a.setAsDouble(Double.NaN).setStartTimeUnixNano(4000 * MS).setTimeUnixNano(5000 * MS);
-        // The zero is as long as what is left out, so that nothing changes its size.
+        // The zero point is as long as the dropped point, so that the size does not change.
         MetricsData converted = convert(push(
                 ConverterFixture.gauge("g", delta(4000, 5000, 1L)),
                 counter("sent.total", a.build(), c.build()),
@@ -260,7 +260,7 @@ class SequencesTest {
     @Test
     void aSeriesThatWasOmittedWhileAPushWasLostIsAGap() {
         pushed(delta(1000, 2000, 5L));
-        // The push of 3000 is lost.
+        // The push at 3000 is lost.
         convert(push(ConverterFixture.gauge("g", delta(3000, 4000, 1L))));
         assertThat(pushed(delta(4000, 5000, 7L))).containsExactly("0", "7");
         assertThat(restarts(SequenceRestart.GAP)).isEqualTo(1);

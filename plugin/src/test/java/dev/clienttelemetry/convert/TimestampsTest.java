@@ -380,7 +380,7 @@ class TimestampsTest {
 
     private MetricsData export(MetricsData push) {
         MetricsData exported = fixture.convert(push);
-        assertThat(backend.refusal(exported, fixture.nanos)).isEmpty();
+        assertThat(backend.rejection(exported, fixture.nanos)).isEmpty();
         increase.add(exported);
         return exported;
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** One fault put into a message that has none, and the names under which it may be refused. */
+/** A fault to inject into a valid message, with the reasons for which the result may be rejected. */
 enum WireFault {
     TRUNCATED_LENGTH(RejectionReason.TRUNCATED) {
         @Override
@@ -217,14 +217,14 @@ enum WireFault {
         names = EnumSet.of(name, others);
     }
 
-    /** Puts the fault into one message; returns false, and leaves the message alone, where it has no place for it. */
+    /** Injects the fault into one message. If it does not apply, returns false and leaves the message unchanged. */
     abstract boolean putInto(WireMessage message, Random random);
 
     Set<RejectionReason> names() {
         return names;
     }
 
-    /** Puts the fault somewhere into a message or what is under it; returns false if there is no place. */
+    /** Injects the fault into a message or one of its descendants. Returns false if it applies to none of them. */
     boolean putAnywhere(WireMessage root, Random random) {
         List<WireMessage> all = root.all();
         Collections.shuffle(all, random);

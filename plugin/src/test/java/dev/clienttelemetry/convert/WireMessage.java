@@ -18,8 +18,8 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /**
- * A message as the list of fields that lie on the wire. Official serializers write one form of many legal ones; this
- * writes the others, and forms that are not legal.
+ * Represents a message as its list of fields on the wire. Official serializers write only one of many legal encodings.
+ * This class can write the others, and illegal ones too.
  */
 final class WireMessage {
     static final int VARINT = 0;
@@ -66,7 +66,7 @@ final class WireMessage {
         return fields;
     }
 
-    /** Returns this message and all messages under it. */
+    /** Returns this message and all its descendants. */
     List<WireMessage> all() {
         List<WireMessage> all = new ArrayList<>();
         collect(all);
@@ -83,9 +83,10 @@ final class WireMessage {
     }
 
     /**
-     * Rewrites the fields into another legal form with the same meaning: in any order (the elements of one repeated
-     * field keep theirs), repeated scalars packed, in pieces or one by one, varints longer than they need to be, negative
-     * int32 in five bytes as well as in ten, and scalars that are zero written out. Equal messages get different forms, too.
+     * Rewrites the fields into another legal encoding with the same meaning. Fields are reordered, although the
+     * elements of a repeated field keep their order. Repeated scalars are packed, packed in pieces or unpacked. Varints
+     * may be overlong, a negative int32 may take five or ten bytes, and zero scalars may be written explicitly. Equal
+     * messages can get different encodings.
      */
     WireMessage rewritten(Random random) {
         WireMessage form = new WireMessage(descriptor);

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The rules of the structural check, read off the schema's descriptors: slow, general, and with no line in common with
- * what it judges. Numbers that do not fit (a tag over 32 bits, any varint over 64) are faults too, although protobuf's
- * Java parser cuts them off: other parsers refuse them.
+ * Implements the rules of the structural validation from the schema's descriptors. It is slow and general, and shares
+ * no code with the implementation under test. Numbers that overflow (a tag over 32 bits, any varint over 64) are faults
+ * too. Protobuf's Java parser truncates them, but other parsers reject them.
  */
 final class WireRules {
     private static final int MAX_DEPTH = 32;

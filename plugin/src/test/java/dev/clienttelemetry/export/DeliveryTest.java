@@ -43,7 +43,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Buffer, sender and wire together, with real time and a receiver made from the official stubs. */
+/**
+ * Tests the buffer, the sender and the transport together, in real time and with a receiver built from the official
+ * stubs.
+ */
 @Timeout(240)
 @SuppressWarnings("try")
 class DeliveryTest {
@@ -52,7 +55,7 @@ class DeliveryTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final OneExporter buffer = new OneExporter(64 << 20, metrics, System::nanoTime);
     private final Pushes pushes = new Pushes(System::nanoTime);
-    /** What arrived and was accepted, for each client instance in the order of arrival. */
+    /** The accepted pushes of each client instance, in order of arrival. */
     private final Map<String, List<Long>> accepted = new ConcurrentHashMap<>();
 
     private OtlpExporter connection;
@@ -72,14 +75,17 @@ class DeliveryTest {
         Map<String, String> server = new ConcurrentHashMap<>(more);
         server.put("otel.exporter.otlp.protocol", protocol == Transport.GRPC ? "grpc" : "http/protobuf");
         server.put("otel.exporter.otlp.endpoint", "http://127.0.0.1:" + port);
-        // What is answered later than that comes twice.
+        // A request that is answered later than this is sent twice.
         server.putIfAbsent("otel.exporter.otlp.timeout", "60s");
         connection = OtlpExporter.open(OtelProperties.of(server, Map.of(), Map.of()));
         exporter = new DeliveryLoop(new DeliverySettings(batchMaxBytes, 20, 900_000, 8), buffer.queue, connection);
         exporter.start("client-telemetry-sender-test");
     }
 
-    /** A push whose only point tells the client instance by its metric's name and the push's number by its value. */
+    /**
+     * Returns a push with one point, whose metric name identifies the client instance and whose value is the push's
+     * number.
+     */
     private void push(int instance, long number) {
         byte[] bytes = ExportMetricsServiceRequest.newBuilder()
                 .addResourceMetrics(ResourceMetrics.newBuilder()
@@ -199,7 +205,8 @@ class DeliveryTest {
 
     @Test
     void anOutageIsSurvivedAndLoggedOnce() throws IOException {
-        // Not of the system's choice: while nobody listens there, that could give it to a connection of anybody's.
+        // This is not an ephemeral port, because the system could give that to another connection while the receiver is
+        // down.
         int port = FreePorts.next();
         try (OtlpReceiver first = receiverAt(port)) {
             assertThat(first.httpPort()).isEqualTo(port);
@@ -265,7 +272,7 @@ class DeliveryTest {
 
             DeliveryLoop.close(List.of(exporter), Duration.ofMillis(800));
 
-            // The sender's end may come after the time for closing.
+            // The sender thread may finish after the close timeout.
             assertNoThreadsOfOurs();
             assertThat(metrics.exporter("otlp").pushesDropped().total(PushDropReason.SHUTDOWN))
                     .isEqualTo(30);

@@ -15,7 +15,7 @@ import dev.clienttelemetry.instance.Unrestricted;
 import java.nio.charset.StandardCharsets;
 import java.util.function.LongSupplier;
 
-/** Client instances named by a letter, and their pushes. */
+/** Creates pushes of client instances that are named by a letter. */
 public final class Pushes {
     private static final ClientInstance ANY = Unrestricted.instances(System::nanoTime)
             .pushed(1, 1, new Client(null, null, null, null, null, null, null, null), 0, false);
@@ -52,7 +52,7 @@ public final class Pushes {
     }
 
     public OutgoingPush push(long instance, int size) {
-        // A client without texts, so that all pushes of one size cost the same.
+        // The client has no strings, so that all pushes of one size are charged the same.
         return new OutgoingPush(
                 ExportItem.Kind.PUSH,
                 instance(instance),

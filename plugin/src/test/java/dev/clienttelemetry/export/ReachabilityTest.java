@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 class ReachabilityTest {
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final CapturedLog log = new CapturedLog();
     private final Reachability reachability =
             new Reachability("OTLP endpoint http://collector:4317", LoggerFactory.getLogger(Reachability.class), clock);

@@ -278,7 +278,7 @@ class ClientInstancesTest {
         assertThat(budget.bytes()).isZero();
     }
 
-    /** Adds instances with ids from 0 until one is refused. */
+    /** Adds instances with ids from 0 until one is rejected. */
     private List<ClientInstance> fill(Client client) {
         List<ClientInstance> accepted = new ArrayList<>();
         while (true) {

@@ -6,7 +6,7 @@ package dev.clienttelemetry.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +14,7 @@ class HostClockTest {
     private static final long MINUTE = 60_000;
     private static final long START = 1_800_000_000_000L;
 
-    private final SetClock monotonic = new SetClock();
+    private final ManualClock monotonic = new ManualClock();
     private long wallMillis = START;
     private final HostClock clock = new HostClock(() -> wallMillis, monotonic);
 

@@ -29,7 +29,7 @@ class BrokerEnvironmentIT {
     private static final byte GZIP = 1;
     private static final byte ZSTD = 4;
     private static final byte[] PUSH = new RecordedPush("java-4.4.0-producer-1").push(0);
-    /** Below a file, so that nothing can create it. */
+    /** This path is below a regular file, so it cannot be created. */
     private static final String MISSING = "server.properties/tmp";
 
     private static BrokerWithPlugin broker;
@@ -39,7 +39,7 @@ class BrokerEnvironmentIT {
         broker = BrokerWithPlugin.builder()
                 .cluster(cluster -> cluster.jvmOptions(
                         "-Djava.io.tmpdir=" + MISSING, "--limit-modules=java.se,jdk.unsupported,jdk.management"))
-                // What Kafka's images make of the variables for a Service named kafka-client-telemetry.
+                // Kafka's images derive these settings from the variables of a Service named kafka-client-telemetry.
                 .property("client.telemetry.port", "tcp://10.0.0.7:9464")
                 .property("client.telemetry.port.9464.tcp.addr", "10.0.0.7")
                 .property("client.telemetry.service.host", "10.0.0.7")

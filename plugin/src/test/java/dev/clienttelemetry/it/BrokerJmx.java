@@ -17,7 +17,7 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
-/** A broker's metrics, read over JMX as a monitoring does. */
+/** Reads a broker's metrics over JMX, as a monitoring system does. */
 final class BrokerJmx implements AutoCloseable {
     private static final String OURS = "kafka.server:type=ClientMetrics,name=";
 
@@ -29,12 +29,15 @@ final class BrokerJmx implements AutoCloseable {
         this.server = connector.getMBeanServerConnection();
     }
 
-    /** Connects to a node of a cluster that was made with JMX. */
+    /** Connects to a node of a cluster that has JMX enabled. */
     static BrokerJmx of(KafkaNode node) throws IOException {
         return new BrokerJmx(JMXConnectorFactory.connect(new JMXServiceURL(node.jmxUrl())));
     }
 
-    /** Returns one of our values, of exporters that of otlp; 0 if there is none by that name. */
+    /**
+     * Returns one of the plugin's values, or 0 if it does not exist. For a per-exporter metric, it uses the otlp
+     * exporter.
+     */
     double ours(String name) throws IOException, JMException {
         String found = isThere(OURS + name) ? name : name + ",exporter=otlp";
         return isThere(OURS + found) && value(OURS + found, "Value") instanceof Number number
@@ -42,7 +45,10 @@ final class BrokerJmx implements AutoCloseable {
                 : 0;
     }
 
-    /** Returns our names; of each key besides the name only the key, in alphabetical order. */
+    /**
+     * Returns the names of the plugin's MBeans, each with its other keys in alphabetical order and without their
+     * values.
+     */
     Set<String> ours() throws IOException, JMException {
         Set<String> names = new TreeSet<>();
         for (ObjectName name : server.queryNames(new ObjectName("kafka.server:type=ClientMetrics,*"), null)) {
@@ -57,12 +63,12 @@ final class BrokerJmx implements AutoCloseable {
         return names;
     }
 
-    /** Returns whether there is an MBean by a name, or by a pattern. */
+    /** Returns whether an MBean matches a name or a pattern. */
     boolean isThere(String name) throws IOException, MalformedObjectNameException {
         return !server.queryNames(new ObjectName(name), null).isEmpty();
     }
 
-    /** Returns an attribute; null where its MBean is gone. */
+    /** Returns an attribute, or null if its MBean no longer exists. */
     Object value(String name, String attribute) throws IOException, JMException {
         try {
             return server.getAttribute(new ObjectName(name), attribute);

@@ -15,8 +15,8 @@ import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 import org.apache.kafka.server.telemetry.ClientTelemetryReceiver;
 
 /**
- * A second plugin in the broker, with the older interface, that reads each push to its end without a copy of the buffer's
- * position. Runs within the broker's process, so it uses nothing but Kafka.
+ * A second plugin with the older interface, which consumes the buffer of each push without duplicating it. It runs in
+ * the broker's process, so it only depends on Kafka.
  */
 @SuppressWarnings({"deprecation", "removal"})
 public final class BufferReadingReceiver implements MetricsReporter, ClientTelemetry, ClientTelemetryReceiver {

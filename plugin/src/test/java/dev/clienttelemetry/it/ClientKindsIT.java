@@ -54,7 +54,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each kind of client: what arrives of a counter is what the client counted itself. */
+/** Checks for each kind of client that the exported counters equal the client's own values. */
 @ExtendWith(SharedBroker.class)
 @Execution(ExecutionMode.CONCURRENT)
 class ClientKindsIT {
@@ -180,7 +180,7 @@ class ClientKindsIT {
         }
     }
 
-    /** Needs kcat, whose path the environment variable has; see CONTRIBUTING.md. */
+    /** This test needs kcat, whose path is taken from an environment variable. See CONTRIBUTING.md. */
     @Test
     @EnabledIfEnvironmentVariable(named = "KCAT", matches = ".+")
     void librdkafka() throws Exception {
@@ -209,7 +209,7 @@ class ClientKindsIT {
         }
     }
 
-    /** franz-go itself cannot run here: its recorded pushes go to the broker one after the other. */
+    /** franz-go itself cannot run here, so the test replays its recorded pushes to the broker. */
     @Test
     void franzGo() throws Exception {
         String orders = "my.app.orders.total";
@@ -218,7 +218,7 @@ class ClientKindsIT {
             client.subscribe();
             for (byte[] push : RecordedPush.current("franz-go-user-1", "franz-go-user-2", "franz-go-user-3")) {
                 sum += delta(MetricsData.parseFrom(push), orders);
-                // The broker refuses a push that comes before the interval is over.
+                // The broker rejects a push that arrives before the interval has elapsed.
                 await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> client.push(push) == Errors.NONE);
             }
             double total = sum;
@@ -314,7 +314,7 @@ class ClientKindsIT {
                 .until(() -> (read[0] += poll.get().count()) == RECORDS);
     }
 
-    /** Waits, while the client goes on, until a counter has arrived with the value that the client itself shows. */
+    /** Keeps the client running until a counter has arrived with the client's own value. */
     private void awaitCounted(
             Uuid id, Supplier<Map<MetricName, ? extends Metric>> metrics, String group, String name, Runnable goOn) {
         String pushed = ("org.apache.kafka." + group.replace("-metrics", "") + "." + name).replace('-', '.');

@@ -29,7 +29,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What arrives of real clients, and of one that lies, with nothing set but the endpoint. */
+/** Tests the exported metrics of real clients and of a client that forges labels. Only the endpoint is configured. */
 @ExtendWith(SharedBroker.class)
 class ClientMetricsIT {
     private static final Duration ID_TIMEOUT = Duration.ofSeconds(30);
@@ -118,10 +118,10 @@ class ClientMetricsIT {
         try (RawClient liar = new RawClient(broker.cluster().bootstrapServers(), "liar")) {
             liar.subscribe();
 
-            assertThat(liar.push(Lies.payload())).isEqualTo(Errors.NONE);
+            assertThat(liar.push(ForgedLabels.payload())).isEqualTo(Errors.NONE);
 
             String id = liar.clientInstanceId().toString();
-            ReceivedPoint point = broker.awaitPoint(liar.clientInstanceId(), Lies.METRIC);
+            ReceivedPoint point = broker.awaitPoint(liar.clientInstanceId(), ForgedLabels.METRIC);
             assertThat(point.resource())
                     .containsEntry("client_instance_id", id)
                     .containsEntry("client_id", "liar")
@@ -137,7 +137,7 @@ class ClientMetricsIT {
                             .filter(resource -> resource.toString().contains(id))
                             .map(Object::toString))
                     .isNotEmpty()
-                    .noneMatch(text -> text.contains(Lies.LIE))
+                    .noneMatch(text -> text.contains(ForgedLabels.FORGED_VALUE))
                     .allMatch(text -> text.contains("scope.honest"));
         }
     }
@@ -147,7 +147,7 @@ class ClientMetricsIT {
         try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "not-as-said")) {
             client.subscribe();
 
-            assertThat(client.push(RawClient.gzip(Lies.payload()))).isEqualTo(Errors.INVALID_RECORD);
+            assertThat(client.push(RawClient.gzip(ForgedLabels.payload()))).isEqualTo(Errors.INVALID_RECORD);
         }
     }
 
@@ -183,9 +183,9 @@ class ClientMetricsIT {
             client.subscribe();
 
             assertThat(client.push(new byte[0])).isEqualTo(Errors.NONE);
-            assertThat(client.push(Lies.payload(), (byte) 0, true)).isEqualTo(Errors.NONE);
+            assertThat(client.push(ForgedLabels.payload(), (byte) 0, true)).isEqualTo(Errors.NONE);
 
-            broker.awaitPoint(client.clientInstanceId(), Lies.METRIC);
+            broker.awaitPoint(client.clientInstanceId(), ForgedLabels.METRIC);
         }
     }
 
@@ -205,7 +205,7 @@ class ClientMetricsIT {
         assertThat(broker.node().standardError()).doesNotContain("telemetry", "OpenTelemetry", "okhttp");
     }
 
-    /** Waits for a push that was made after everything that was done so far. */
+    /** Waits for a push that covers everything that the test has done so far. */
     private void awaitWholePush(Uuid id) {
         broker.awaitNextPush(id);
         broker.awaitNextPush(id);
@@ -215,7 +215,7 @@ class ClientMetricsIT {
         return broker.points(id).stream().map(ReceivedPoint::name).collect(Collectors.toSet());
     }
 
-    /** What KIP-714 calls those of a client's metrics that have a value. */
+    /** Returns the KIP-714 names of the client's metrics that have a value. */
     private static List<String> namesWithValues(Map<MetricName, ? extends Metric> metrics, String group) {
         return metrics.values().stream()
                 .filter(metric -> metric.metricName().group().equals(group))

@@ -35,8 +35,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs released Java clients that cannot load zstd, under the recommended subscriptions and under a subscription to everything. The
- * system property {@code matrix.clients} has their versions; {@code -Pmatrix} sets those on both sides of each boundary.
+ * Runs released Java clients that cannot load zstd, under the recommended subscriptions and under a subscription to
+ * everything. The system property {@code matrix.clients} lists their versions. {@code -Pmatrix} selects the versions on
+ * both sides of each boundary.
  */
 @Tag("extended")
 class ClientVersionsIT {

@@ -36,7 +36,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A running broker from which the reporter is removed and to which it is added again, and what else lives in its JVM. */
+/**
+ * Tests removing the reporter from a running broker and adding it again, and its effect on the rest of the broker's
+ * JVM.
+ */
 class DynamicReporterIT {
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
     private static final String STARTED = "Kafka Client Telemetry ";
@@ -51,7 +54,7 @@ class DynamicReporterIT {
         broker = BrokerWithPlugin.builder()
                 .interval(Duration.ofMillis(100))
                 .property("client.telemetry.batch.linger.ms", "50")
-                // What is answered later than that comes twice.
+                // A request that is answered later than this is sent twice.
                 .property("otel.exporter.otlp.timeout", "60000")
                 .cluster(cluster -> cluster.jmx()
                         .environment("OTEL_SDK_DISABLED", "true")
@@ -110,7 +113,7 @@ class DynamicReporterIT {
             }
 
             assertThat(duplicates()).isEmpty();
-            // Threads that are told to end take a moment for it.
+            // Threads take a moment to exit after they have been stopped.
             await().untilAsserted(() -> {
                 assertThat(threads("client-telemetry")).isEqualTo(threadsBefore);
                 assertThat(total(threads("Ok")))
@@ -172,14 +175,14 @@ class DynamicReporterIT {
         return (int) threads.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Counts the broker's threads whose names begin with a text, by name without numbers. */
+    /** Counts the broker's threads whose names have a prefix, grouped by name without numbers. */
     private static Map<String, Long> threads(String beginning) throws IOException {
         ThreadMXBean threads = ManagementFactory.newPlatformMXBeanProxy(
                 jmx.getMBeanServerConnection(), ManagementFactory.THREAD_MXBEAN_NAME, ThreadMXBean.class);
         return Arrays.stream(threads.dumpAllThreads(false, false))
                 .map(ThreadInfo::getThreadName)
                 .filter(name -> name.startsWith(beginning))
-                // Those that send come and go with the load.
+                // The number of sender threads varies with the load.
                 .filter(name -> !name.startsWith("client-telemetry-send-"))
                 .map(name -> name.replaceAll("[0-9.:]+", "#"))
                 .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What only a backend that speaks gRPC says, behind a real broker; and how many requests it gets at a time. */
+/** Tests gRPC-specific backend responses and the number of concurrent requests, with a real broker. */
 class GrpcBackendIT {
     private static final int IN_FLIGHT = 8;
     private static final int BATCH_BYTES = 64 * 1024;
@@ -76,18 +76,18 @@ class GrpcBackendIT {
             broker.awaitNextPush(id);
             AtomicInteger refused = new AtomicInteger();
             broker.receiver().answerWith(request -> {
-                if (!has(request, Lies.METRIC)) {
+                if (!has(request, ForgedLabels.METRIC)) {
                     return Answer.ACCEPT;
                 }
                 refused.incrementAndGet();
-                return new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("the lies are too large"), null);
+                return new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("the forged push is too large"), null);
             });
             poison.subscribe();
 
-            assertThat(poison.push(Lies.payload())).isEqualTo(Errors.NONE);
+            assertThat(poison.push(ForgedLabels.payload())).isEqualTo(Errors.NONE);
 
             await().atMost(BrokerWithPlugin.ARRIVAL)
-                    .until(() -> broker.node().log().contains("the lies are too large"));
+                    .until(() -> broker.node().log().contains("the forged push is too large"));
             broker.awaitNextPush(id);
             int afterItsDrop = refused.get();
             broker.awaitNextPush(id);

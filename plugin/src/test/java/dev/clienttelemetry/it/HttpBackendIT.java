@@ -24,8 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A backend that misbehaves, behind a real broker; a controller in a process of its own; KIP-714's reporter on a Kafka that
- * has KIP-1217 too.
+ * Tests a misbehaving HTTP backend with a real broker. The cluster has a separate controller, and uses KIP-714's
+ * reporter on a Kafka that also supports KIP-1217.
  */
 class HttpBackendIT {
     private static BrokerWithPlugin broker;
@@ -67,14 +67,14 @@ class HttpBackendIT {
             broker.awaitNextPush(id);
             broker.receiver()
                     .answerWith(request -> hasLies(request)
-                            ? new Answer.Http(400, Map.of(), "lies are not stored here")
+                            ? new Answer.Http(400, Map.of(), "forged pushes are not stored here")
                             : Answer.ACCEPT);
             poison.subscribe();
 
-            assertThat(poison.push(Lies.payload())).isEqualTo(Errors.NONE);
+            assertThat(poison.push(ForgedLabels.payload())).isEqualTo(Errors.NONE);
 
             await().atMost(BrokerWithPlugin.ARRIVAL)
-                    .until(() -> broker.node().log().contains("lies are not stored here"));
+                    .until(() -> broker.node().log().contains("forged pushes are not stored here"));
             broker.awaitNextPush(id);
             broker.awaitNextPush(id);
         }
@@ -115,6 +115,6 @@ class HttpBackendIT {
     }
 
     private static boolean hasLies(ReceivedRequest request) {
-        return request.points().stream().anyMatch(point -> point.name().equals(Lies.METRIC));
+        return request.points().stream().anyMatch(point -> point.name().equals(ForgedLabels.METRIC));
     }
 }

@@ -54,7 +54,9 @@ class KilledBrokerIT {
                         .isEqualTo(ProducerCounts.recordsSent(producer)));
     }
 
-    /** Adds up the last values of the counter's sequences, each of which begins at 0: one for each broker. */
+    /**
+     * Adds up the last values of the counter's sequences. There is one sequence for each broker, and each starts at 0.
+     */
     private static double increase(List<ReceivedPoint> points) {
         Map<List<Object>, Double> sequences = new HashMap<>();
         points.stream()

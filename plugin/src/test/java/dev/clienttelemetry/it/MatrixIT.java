@@ -36,8 +36,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The packaged jar on brokers of several versions, with clients of the broker's own version and of the newest. The build runs the
- * oldest and the newest version, with {@code -Pmatrix} all, which also writes the page {@code compatibility.md}.
+ * Runs the packaged jar on brokers of several versions, with clients of the broker's own version and of the newest. The
+ * build runs the oldest and the newest version. {@code -Pmatrix} runs all versions, and also updates
+ * {@code compatibility.md}.
  */
 class MatrixIT {
     private static final Pattern COUNTED = Pattern.compile("counted (\\d+) (\\d+)\\R");
@@ -67,7 +68,7 @@ class MatrixIT {
     private static final String FIXED_SNAPPY = "1.1.10.12";
     private static final List<String> ROWS = new ArrayList<>();
 
-    /** One broker. */
+    /** The results for one broker. */
     private record Row(String kafka, String reporter, Path java) {
         int jdk() {
             return java == null ? Runtime.version().feature() : feature(java);
@@ -98,7 +99,7 @@ class MatrixIT {
         return rows.stream();
     }
 
-    /** What each Kafka's documentation says. */
+    /** Returns whether a Kafka version supports a JDK, according to Kafka's documentation. */
     private static boolean supports(KafkaVersion kafka, int jdk) {
         return jdk <= 21 || (jdk <= 25 && kafka.isAtLeast(4, 2));
     }
@@ -196,7 +197,9 @@ class MatrixIT {
         }
     }
 
-    /** Has clients of a version send and read, and compares what arrives of their counters with what they counted. */
+    /**
+     * Produces and consumes with clients of a version, and compares the exported counters with the clients' own values.
+     */
     private static void exchange(BrokerWithPlugin broker, String version) throws Exception {
         String topic = "matrix-" + version;
         Path output = Files.createTempFile("matrix-client", ".log");
@@ -268,7 +271,7 @@ class MatrixIT {
         return List.copyOf(missing);
     }
 
-    /** Lines of warnings and errors that name the plugin or its settings. */
+    /** Returns the warnings and errors that mention the plugin or its settings. */
     private static List<String> suspicious(String log) {
         return log.lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
@@ -304,7 +307,7 @@ class MatrixIT {
         }
     }
 
-    /** Puts the rows into the page, which ends with its table, in the place of those that it has of the same versions. */
+    /** Writes the rows into the table at the end of the page, replacing existing rows for the same versions. */
     @AfterAll
     static void writeThePage() throws IOException {
         if (PAGE.isEmpty()) {

@@ -19,7 +19,9 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
-/** Kafka 3.7, the first that has client telemetry: it hands pushes over as the client compressed them. */
+/**
+ * Tests Kafka 3.7, the first version with client telemetry. It passes pushes to the plugin without decompressing them.
+ */
 class OldBrokerIT {
     private static final byte GZIP = 1;
     private static final byte SNAPPY = 2;
@@ -51,17 +53,17 @@ class OldBrokerIT {
                         .containsEntry("client_id", "new-client")
                         .containsEntry("broker_id", "1")
                         .containsEntry("cluster_id", broker.clusterId())
-                        .as("3.7 does not tell the port")
+                        .as("3.7 does not provide the port")
                         .doesNotContainKey("client_source_port");
             }
             assertThat(broker.node().log().lines().filter(line -> line.contains("Kafka Client Telemetry ")))
                     .hasSize(1);
             byte[] tooLarge = RawClient.gzip(new byte[100_001]);
             assertThat(pushOnce(broker, tooLarge, GZIP)).isEqualTo(Errors.NONE);
-            assertThat(pushOnce(broker, Arrays.copyOf(RawClient.gzip(Lies.payload()), 60), GZIP))
+            assertThat(pushOnce(broker, Arrays.copyOf(RawClient.gzip(ForgedLabels.payload()), 60), GZIP))
                     .isEqualTo(Errors.INVALID_RECORD);
-            assertThat(pushOnce(broker, Lies.payload(), (byte) 0)).isEqualTo(Errors.NONE);
-            broker.awaitPoint(point -> point.name().equals(Lies.METRIC));
+            assertThat(pushOnce(broker, ForgedLabels.payload(), (byte) 0)).isEqualTo(Errors.NONE);
+            broker.awaitPoint(point -> point.name().equals(ForgedLabels.METRIC));
             assertThat(pushOnce(broker, Files.readAllBytes(FRANZ_GO), SNAPPY)).isEqualTo(Errors.NONE);
             broker.awaitPoint(point -> point.scope().equals("kgo"));
             broker.awaitPoint(point -> point.name().equals("client_telemetry.push.dropped")

@@ -56,8 +56,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The metrics about the plugin in JMX and at the OTLP receiver, while known traffic runs. One broker for all, so that the
- * minute after which its client instances expire passes once; hence the order.
+ * Tests the plugin's own metrics in JMX and at the OTLP receiver under known traffic. The tests are ordered and share
+ * one broker, so that they wait only once for the minute after which client instances expire.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnMetricsIT {
@@ -79,8 +79,7 @@ class OwnMetricsIT {
     static void start(@TempDir Path directory) throws Exception {
         Path subscriptions = Files.writeString(
                 directory.resolve(
-                        "subscriptions.properties"), // An interval in which two pushes are too many also when the
-                // second is slow to come.
+                        "subscriptions.properties"), // The interval is long enough that a second push is throttled even if it is delayed.
                 "names=all\nall.metrics=*\nall.interval.ms=20000\n");
         payload = Files.readAllBytes(PAYLOADS.resolve("java-4.4.0-consumer-1.otlp"));
         broker = BrokerWithPlugin.builder()
@@ -94,7 +93,8 @@ class OwnMetricsIT {
                 .property("config.providers.subscriptions.class", FileConfigProvider.class.getName())
                 .property("client.telemetry.subscriptions.provider", "subscriptions")
                 .property("client.telemetry.subscriptions.path", subscriptions.toString())
-                // What is meant for an OpenTelemetry agent in the broker's process must not touch us.
+                // Settings that are meant for an OpenTelemetry agent in the broker's process must not affect the
+                // plugin.
                 .cluster(cluster -> cluster.jmx()
                         .environment("OTEL_SDK_DISABLED", "true")
                         .environment("OTEL_METRICS_EXPORTER", "none")
@@ -197,7 +197,7 @@ class OwnMetricsIT {
 
         assertThat(jmx.ours("ClientMetricsThrottleCount") - before).isEqualTo(2);
         awaitAtReceiver("client_telemetry.throttled.requests", Map.of(), before + 2);
-        // What the documentation offers for what is not counted.
+        // This is the documented alternative for values that the plugin does not count.
         assertThat(jmx.isThere(
                         "kafka.network:type=RequestMetrics,name=RequestsPerSec,request=GetTelemetrySubscriptions,*"))
                 .isTrue();
@@ -209,13 +209,14 @@ class OwnMetricsIT {
         Map<String, Double> before =
                 ours("ClientMetricsPushDroppedCount", "ClientMetricsPushDroppedCount,reason=buffer_full");
         broker.receiver().answerWith(request -> new Answer.Stall(false));
-        // Converted they are a third of their size: twice what the buffer holds.
+        // Conversion shrinks these pushes to a third, which is still twice what the buffer holds.
         for (int i = 0; i < 6 * (1 << 20) / payload.length; i++) {
             assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
         }
 
         awaitJmx("ClientMetricsBackendReachable", 0);
-        // The first request of pushes need not be the first to time out: own metrics are sent too.
+        // The first request with pushes may not be the first to time out, because the plugin's own metrics are sent
+        // too.
         await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
             assertThat(since(before, "ClientMetricsPushDroppedCount,reason=buffer_full"))
                     .isPositive();
@@ -227,8 +228,7 @@ class OwnMetricsIT {
             assertThat(jmx.ours("ClientMetricsPointInFlightCount")).isPositive();
         });
 
-        // Of what was in a request, too, something is to be dropped, which takes a push in the time between two
-        // attempts.
+        // A push that was already in a request must be dropped too, which requires a new push between two attempts.
         await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> {
             assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
             return jmx.ours("ClientMetricsPointFailedCount,reason=timeout") > 0;
@@ -269,8 +269,8 @@ class OwnMetricsIT {
         for (List<String> row : MetricsPage.rows("## All metrics")) {
             documentedMBeans.addAll(MetricsPage.codes(row.get(1)));
             List<String> otel = MetricsPage.codes(row.get(2));
-            // In OpenTelemetry failures are counted by the histogram of their durations, and what has no value is
-            // absent.
+            // In OpenTelemetry, failures are counted by the histogram of their durations, and a metric without a value
+            // is absent.
             boolean absent = row.get(2).contains("(its count)")
                     || row.get(2).contains("gateway only")
                     || row.get(4).contains("before the first error");
@@ -351,7 +351,7 @@ class OwnMetricsIT {
         assertThat(resource.get("kafka.cluster.id")).hasSize(22);
     }
 
-    /** While the instances of the other broker wait for their end. */
+    /** This test runs while the other broker's instances are waiting to expire. */
     @ParameterizedTest
     @Order(7)
     @CsvSource({"3.7.2, false", "3.9.2, true"})
@@ -382,7 +382,7 @@ class OwnMetricsIT {
             } else {
                 assertThat(olderJmx.ours()).doesNotContainAnyElementsOf(ofTheGroup);
             }
-            // What the documentation offers instead.
+            // This is the documented alternative.
             assertThat(olderJmx.isThere("kafka.network:type=RequestMetrics,name=ErrorsPerSec,request=PushTelemetry,"
                             + "error=THROTTLING_QUOTA_EXCEEDED"))
                     .isTrue();
@@ -399,7 +399,7 @@ class OwnMetricsIT {
 
         assertThat(jmx.ours("ClientMetricsInstanceEndedCount,reason=expired")).isGreaterThan(20);
         assertThat(jmx.ours("ClientMetricsInstanceEndedCount,reason=evicted")).isZero();
-        // Each worker drops the series of its instances with its own next tick.
+        // Each worker drops the series of its instances at its own next tick.
         await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(jmx.ours("ClientMetricsSeriesCount"))
                 .isZero());
     }
@@ -414,14 +414,14 @@ class OwnMetricsIT {
         await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> !jmx.ours().isEmpty());
 
         assertThat(jmx.ours("ClientMetricsPushCount")).isZero();
-        // The broker hands pushes to a plugin somewhat later than it configures it.
+        // The broker starts passing pushes to a plugin shortly after it has configured the plugin.
         await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> {
             assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
             return jmx.ours("ClientMetricsPushCount") == 1;
         });
         assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
         assertThat(jmx.ours("ClientMetricsPushCount")).isEqualTo(2);
-        // The broker told its metrics to the new instance when it was added.
+        // The broker passed its existing metrics to the new reporter when it was added.
         assertThat(jmx.ours()).contains("ClientMetricsInstanceCount", "ClientMetricsThrottleCount");
     }
 
@@ -477,7 +477,7 @@ class OwnMetricsIT {
                             ? metric.getSum().getDataPointsList()
                             : metric.getGauge().getDataPointsList();
                     for (NumberDataPoint point : points) {
-                        // The port is another one with each run.
+                        // The port differs in each run.
                         Map<String, String> found = map(point.getAttributesList());
                         found.remove("server.port");
                         if (found.equals(attributes)) {
@@ -490,7 +490,7 @@ class OwnMetricsIT {
         return latest;
     }
 
-    /** Each once: what is answered too late for the plugin comes again. */
+    /** Counts each point once, because the plugin resends a request that is answered too late. */
     private static long pointsOfClients() {
         return broker.points(point -> !point.resource().containsKey("kafka.node.id")).stream()
                 .map(point ->

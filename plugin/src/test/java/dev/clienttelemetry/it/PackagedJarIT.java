@@ -81,12 +81,12 @@ class PackagedJarIT {
                 .contains("Protocol Buffers " + bundledProtobuf())
                 .contains("SnakeYAML Engine " + versionOf(org.snakeyaml.engine.v2.api.Load.class));
         assertThat(bundledPackages())
-                .as("bundled packages, each of a work that NOTICE names")
+                .as("bundled packages, each from a library that NOTICE lists")
                 .containsExactlyInAnyOrder(
                         "io.opentelemetry", "io.prometheus", "kotlin", "okhttp3", "okio", "org.snakeyaml");
     }
 
-    /** Prometheus' client has its version in a package. */
+    /** Prometheus' client has the version in a package name. */
     private static String bundledProtobuf() {
         Pattern versioned = Pattern.compile(".*/com_google_protobuf_([0-9_]+)/Utf8\\.class");
         return names(".class").stream()
@@ -143,8 +143,8 @@ class PackagedJarIT {
     }
 
     /**
-     * Shade changes every string that begins like a package it renames. That is right for the names of classes and of
-     * properties, and wrong for what goes over the wire.
+     * The Shade plugin changes every string that starts like a relocated package. That is correct for the names of
+     * classes and properties, but wrong for strings that are sent over the wire.
      */
     @Test
     void shadingChangesOnlyClassAndPropertyNames() throws Exception {
@@ -153,7 +153,7 @@ class PackagedJarIT {
         for (String name : names(".class")) {
             if (name.startsWith("dev/clienttelemetry/shaded/kotlin/")
                     || name.startsWith("dev/clienttelemetry/shaded/io/prometheus/")) {
-                // Of these, no string reaches the wire.
+                // None of these strings is sent over the wire.
                 continue;
             }
             for (String text : strings(name)) {
@@ -168,7 +168,7 @@ class PackagedJarIT {
         assertThat(renamed)
                 .as("renamed strings that name no class of the jar; is the new one a name on the wire?")
                 .containsExactlyInAnyOrder(
-                        // Classes that are looked for and may be missing.
+                        // These are optional classes that are looked up by name.
                         "io.opentelemetry.api.incubator.ExtendedOpenTelemetry",
                         "io.opentelemetry.api.incubator.common.ContextAttributes",
                         "io.opentelemetry.api.incubator.internal.ObfuscatedExtendedOpenTelemetry",
@@ -182,7 +182,8 @@ class PackagedJarIT {
                         "io.opentelemetry.api.",
                         "io.opentelemetry.context.",
                         "okhttp3.",
-                        // A logger and system properties: those of an agent in the same JVM are not meant for us.
+                        // These are a logger and system properties. Those of an agent in the same JVM must not affect
+                        // the plugin.
                         "io.opentelemetry.usage",
                         "io.opentelemetry.context.contextStorageProvider",
                         "io.opentelemetry.context.contextStorageProvider property set but no matching class could be"
@@ -226,7 +227,7 @@ class PackagedJarIT {
         return entry.substring(0, entry.length() - ".class".length()).replace('/', '.');
     }
 
-    /** The version in the name of the jar that a class of the tests' own class path comes from. */
+    /** Returns the version in the name of the jar that provides a class on the test class path. */
     private static String versionOf(Class<?> bundled) throws URISyntaxException {
         String file = new File(bundled.getProtectionDomain()
                         .getCodeSource()
@@ -238,7 +239,7 @@ class PackagedJarIT {
         return version.group(1);
     }
 
-    /** A class loader with the packaged jar, Kafka with its codecs and SLF4J, and nothing else but the JDK. */
+    /** Returns a class loader with only the packaged jar, Kafka and its codecs, SLF4J and the JDK. */
     private static URLClassLoader brokerLoader() throws Exception {
         List<URL> path = new ArrayList<>();
         path.add(Path.of(jar.getName()).toUri().toURL());

@@ -64,7 +64,7 @@ final class PlainApplication {
         }
     }
 
-    /** A client gets its id with its subscription, also with an empty one. */
+    /** A client gets its id with its subscription, even if the subscription is empty. */
     private boolean hasSubscriptions() {
         return consumer.clientInstanceId(Duration.ZERO) != null
                 && (producer == null || producer.clientInstanceId(Duration.ZERO) != null);

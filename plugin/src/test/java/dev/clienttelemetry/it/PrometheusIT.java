@@ -76,7 +76,7 @@ class PrometheusIT {
                     .satisfies(labels -> assertThat(labels)
                             .containsEntry("service_name", "kafka-client-telemetry")
                             .containsEntry("kafka_cluster_id", broker.clusterId()));
-            // By their created timestamps, counters begin at zero.
+            // The created timestamps make counters start at zero.
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(prometheus
                             .query("min_over_time(client_telemetry_push_received_total[1h])")
                             .values())
@@ -98,8 +98,8 @@ class PrometheusIT {
             await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(
                             prometheus.query(percentile + " >= 0").values())
                     .hasSize(1));
-            // Only advice on style: Kafka's names have units such as "ns", and the suffix of histograms prevents
-            // collisions.
+            // These are only style warnings. Kafka's names have units such as "ns", and the suffix of histograms
+            // prevents collisions.
             assertThat(promtoolFinds(binaries, directory, port).lines())
                     .allMatch(line -> line.startsWith("kafka_application_org_apache_kafka_")
                             && (line.endsWith("abbreviated units") || line.endsWith("include type 'histogram'")));
@@ -111,7 +111,7 @@ class PrometheusIT {
                         .contains("ClientMetricsPluginExportCount", "kafka_server_client_metrics_instance_count")
                         .doesNotContain("client_instance_id");
             }
-            // Accepted and not sent.
+            // The pushes are accepted but not sent anywhere.
             assertThat(broker.requests()).isEmpty();
 
             assertAbandonedScrapesFreeTheirConnections(port);
@@ -150,14 +150,14 @@ class PrometheusIT {
                   </plugin></plugins></build>
                 </project>
                 """;
-        Path jar = MavenArtifacts.layOut("jmx-exporter", pom, "jmx_exporter", List.of(), name -> {})
+        Path jar = MavenArtifacts.install("jmx-exporter", pom, "jmx_exporter", List.of(), name -> {})
                 .resolve("libs/jmx_prometheus_javaagent-1.0.1.jar");
         Path config =
                 Files.writeString(directory.resolve("jmx.yaml"), "includeObjectNames: ['kafka.server:type=?lient*,*']");
         return "-javaagent:" + jar + "=localhost:" + port + ":" + config;
     }
 
-    /** Such a family is several messages in protobuf. */
+    /** A large family is split into several protobuf messages. */
     private static void assertLargeFamilyArrives(BrokerWithPlugin broker, Prometheus prometheus) throws IOException {
         try (RawClient client = new RawClient(broker.cluster().bootstrapServers(), "wide")) {
             client.subscribe();

@@ -20,8 +20,8 @@ import org.apache.kafka.server.telemetry.ClientTelemetryExporterProvider;
 import org.apache.kafka.server.telemetry.ClientTelemetryPayload;
 
 /**
- * A second plugin in the broker, beside the one that is tested: writes every push to a file as the broker received it.
- * Runs within the broker's process, so it uses nothing but Kafka; {@link RecordedPushes} reads the file.
+ * A second plugin that runs alongside the plugin under test, and writes every push to a file as the broker received it.
+ * It runs in the broker's process, so it only depends on Kafka. {@link RecordedPushes} reads the file.
  */
 public final class PushRecorder implements MetricsReporter, ClientTelemetryExporterProvider, ClientTelemetryExporter {
     /** The key of the file's name in {@code server.properties}. */
@@ -29,7 +29,7 @@ public final class PushRecorder implements MetricsReporter, ClientTelemetryExpor
 
     private Path file;
 
-    /** Made by the broker. */
+    /** Created by the broker. */
     public PushRecorder() {}
 
     @Override
@@ -48,7 +48,7 @@ public final class PushRecorder implements MetricsReporter, ClientTelemetryExpor
         byte[] bytes = new byte[data.remaining()];
         data.get(bytes);
         try (DataOutputStream out = new DataOutputStream(new FileOutputStream(file.toFile(), true))) {
-            // One write, so that only the last record can be incomplete for a reader.
+            // A single write ensures that only the last record of the file can be incomplete.
             ByteBuffer whole = ByteBuffer.allocate(Long.BYTES * 2 + Integer.BYTES + bytes.length);
             whole.putLong(payload.clientInstanceId().getMostSignificantBits());
             whole.putLong(payload.clientInstanceId().getLeastSignificantBits());

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
-/** What an OTLP receiver got, as counters that can be compared with {@link RecordedPushes}. */
+/** Converts the points at an OTLP receiver to counters that can be compared with {@link RecordedPushes}. */
 final class ReceivedCounters {
-    /** What the plugin adds by default. */
+    /** The labels that the plugin adds by default. */
     static final Set<String> LABELS = Set.of(
             "client_instance_id",
             "client_id",

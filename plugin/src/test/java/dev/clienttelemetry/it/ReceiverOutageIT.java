@@ -24,14 +24,15 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A backend that is away for a while loses nothing of what was counted meanwhile. */
+/** Checks that a temporary backend outage loses no counter increments. */
 class ReceiverOutageIT {
 
     @Test
     void afterAnOutageTheTotalsEqualThePushedDeltas(@TempDir Path directory) throws Exception {
         RecordedPushes recorded = new RecordedPushes(directory);
         Queue<ReceivedRequest> after = new ConcurrentLinkedQueue<>();
-        // Not of the system's choice: while nobody listens there, that could give it to a connection of anybody's.
+        // This is not an ephemeral port, because the system could give that to another connection while the receiver is
+        // down.
         int port = FreePorts.next();
         try (BrokerWithPlugin broker =
                 recorded.broker().receiver(receiver -> receiver.grpcPort(port)).start()) {

@@ -29,7 +29,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.apache.kafka.common.Uuid;
 
-/** The pushes that a {@link PushRecorder} in a broker has written down. */
+/** Reads the pushes that a {@link PushRecorder} in a broker has recorded. */
 final class RecordedPushes {
     private final Path file;
     private final Path jar;
@@ -40,7 +40,7 @@ final class RecordedPushes {
         this.jar = jar(directory);
     }
 
-    /** Returns what a broker is made with whose pushes are recorded, by a reporter before ours. */
+    /** Returns a builder for a broker whose pushes are recorded by a reporter that is listed before ours. */
     BrokerWithPlugin.Builder broker() {
         return BrokerWithPlugin.builder()
                 .property(
@@ -54,7 +54,9 @@ final class RecordedPushes {
                 .cluster(cluster -> cluster.jars(BrokerWithPlugin.pluginJar(), jar));
     }
 
-    /** Waits, while the workload goes on, until so many more pushes of both its clients were recorded. */
+    /**
+     * Keeps the workload running until the given number of further pushes has been recorded for both of its clients.
+     */
     void awaitMore(Workload workload, Uuid producer, Uuid consumer, int pushes, Duration patience) {
         long producerPushes = count(producer) + pushes;
         long consumerPushes = count(consumer) + pushes;
@@ -68,9 +70,9 @@ final class RecordedPushes {
     record Push(Uuid clientInstanceId, MetricsData data) {}
 
     /**
-     * What tells the counters of a run apart.
+     * The identity of a counter within a run.
      *
-     * @param attributes of the resource and of the point, as clients sent them
+     * @param attributes the attributes of the resource and of the point, as clients sent them
      */
     record Counter(Uuid clientInstanceId, String name, Map<String, String> attributes) {}
 
@@ -132,7 +134,7 @@ final class RecordedPushes {
         return times;
     }
 
-    /** Returns the deltas of a counter in the order in which they were pushed, to see in a failed run. */
+    /** Returns the deltas of a counter in push order, to help diagnose a failed run. */
     List<Delta> deltas(Counter counter) {
         List<Delta> deltas = new ArrayList<>();
         forEachDelta((other, delta) -> {

@@ -17,7 +17,7 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker with a second plugin that reads the buffer, which Kafka passes to both, to its end. */
+/** Tests a broker with a second plugin that consumes the buffer that Kafka passes to both plugins. */
 class SecondPluginIT {
     @TempDir
     Path directory;

@@ -45,8 +45,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker whose listeners ask for SCRAM over TLS and for client certificates, with an authorizer and no ACLs but those that the
- * documentation tells to add. The listener without security is for the test's own administration.
+ * Tests a broker whose listeners require SCRAM over TLS or client certificates. It has an authorizer, and only the
+ * documented ACLs. The test uses the plaintext listener for administration.
  */
 class SecuredClusterIT {
     private static final String OPEN = "OPEN";
@@ -152,7 +152,7 @@ class SecuredClusterIT {
                 .get();
     }
 
-    /** Runs each command {@code kafka-acls.sh} of a page, only with the address of this broker. */
+    /** Runs each {@code kafka-acls.sh} command of a page, with the address replaced by that of this broker. */
     private static void addDocumentedAcls(String page, String bootstrapServers) throws IOException {
         String text = Files.readString(PAGES.resolve(page)).replaceAll("\\\\\\R\\s*", "");
         List<String> commands = Pattern.compile("kafka-acls\\.sh (.*)")
@@ -170,7 +170,10 @@ class SecuredClusterIT {
         }
     }
 
-    /** Has a producer send records, compares what arrives with what it counted, and returns its id. */
+    /**
+     * Sends records with a producer, compares the exported count with the producer's own, and returns its client
+     * instance id.
+     */
     private static String push(BrokerWithPlugin broker, String principal, Map<String, Object> security) {
         try (KafkaProducer<String, String> producer = broker.producer("secured", security)) {
             Stream.of("one", "two", "three").forEach(value -> producer.send(new ProducerRecord<>(RECORDS, value)));

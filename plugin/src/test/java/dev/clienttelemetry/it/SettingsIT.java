@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A wrong setting stops a real broker, and its log says why. All settings are tested without a broker elsewhere. */
+/**
+ * Checks that an invalid setting stops a real broker, and that the log explains why. Unit tests cover the individual
+ * settings.
+ */
 class SettingsIT {
     private static final String REPORTERS = "org.apache.kafka.common.metrics.JmxReporter," + BrokerWithPlugin.REPORTER;
 
@@ -60,7 +63,9 @@ class SettingsIT {
                         .hasValueSatisfying(first -> assertThat(first).contains(" instead of starting: ", message)));
     }
 
-    /** What only the Admin client would find, which is made when the broker has long started. */
+    /**
+     * Otherwise only the Admin client would detect these errors, and it is created long after the broker has started.
+     */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             bootstrap.servers | localhost | Invalid address localhost in client.telemetry.admin.bootstrap.servers: it needs a port from 1 to 65535

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives every test that asks for a {@link BrokerWithPlugin} the same one, of the newest Kafka and with the defaults,
- * except that it also includes the metrics of franz-go's recorded application. It is closed after the last test.
- * For tests that change neither the broker nor the receiver and look only at their own clients.
+ * Shares one {@link BrokerWithPlugin} between tests, and closes it after the last test. It runs the newest Kafka with
+ * default settings, except that it also includes the metrics of franz-go's recorded application. Use it only in tests
+ * that change neither the broker nor the receiver, and that only look at their own clients.
  */
 public final class SharedBroker implements ParameterResolver {
     private static final ExtensionContext.Namespace NAMESPACE = ExtensionContext.Namespace.create(SharedBroker.class);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Where subscriptions may come from, and how the plugin reaches a secured cluster. */
+/** Tests the sources of subscriptions, and how the plugin connects to a secured cluster. */
 class SubscriptionSourcesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String OURS = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
@@ -47,7 +47,7 @@ class SubscriptionSourcesIT {
     @TempDir
     private Path dir;
 
-    /** Kafka's own providers on Kafka's oldest version with client telemetry, and on the newest. */
+    /** Uses Kafka's built-in providers on the oldest version with client telemetry and on the newest. */
     @ParameterizedTest
     @CsvSource({"3.7.2," + FILE, "4.4.0," + DIRECTORY})
     void kafkasBuiltInProvidersSupplySubscriptions(String version, String provider) throws Exception {
@@ -79,7 +79,7 @@ class SubscriptionSourcesIT {
         }
     }
 
-    /** Kafka then hands over the types that it has parsed, not the texts of server.properties. */
+    /** In this case Kafka passes parsed values instead of the strings from server.properties. */
     @Test
     void aReporterAddedToARunningBrokerAppliesSubscriptions() throws Exception {
         Path file = Files.writeString(

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster of three brokers keeps its subscriptions equal to a file that all three have. */
+/** Checks that a cluster of three brokers keeps its subscriptions in sync with a file that all three read. */
 class SubscriptionsIT {
     private static final String PROVIDER = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -106,7 +106,7 @@ class SubscriptionsIT {
 
             awaitSubscriptions(
                     Map.of("all", Map.of("metrics", "org.apache.kafka.producer.batch.", "interval.ms", "2000")));
-            // A counter: an average has no value when no batch was sent for a minute.
+            // This uses a counter, because an average has no value if no batch was sent for a minute.
             brokers.awaitPoint(id, "org.apache.kafka.producer.batch.split.total");
             KafkaDistribution.ToolRun described = KafkaDistribution.of("4.4.0")
                     .run(
@@ -121,7 +121,7 @@ class SubscriptionsIT {
         }
     }
 
-    /** While nothing changes nobody alters anything, and what changes is altered once, by one broker. */
+    /** No broker alters anything while the file is unchanged, and each change is applied once by one broker. */
     @Test
     @Tag("extended")
     void eachChangeIsAppliedOnceByOneBroker() throws Exception {
@@ -195,7 +195,7 @@ class SubscriptionsIT {
         try {
             write("subscriptions: [{name: two, metrics: [org.apache.kafka.producer.]}]");
             awaitSubscriptions(Map.of("two", Map.of("metrics", "org.apache.kafka.producer.")));
-            // Counted when the cluster has answered, which has the subscription by then.
+            // The change is counted when the cluster has responded, by which time the subscription exists.
             await().atMost(SOON)
                     .until(() -> metric(brokers.cluster().node(2), "ClientMetricsSubscriptionAppliedCount") > 0);
         } finally {
@@ -225,7 +225,7 @@ class SubscriptionsIT {
                 .isEqualTo(expected));
     }
 
-    /** Waits until the acting broker has compared so many times more. */
+    /** Waits until the responsible broker has made the given number of further comparisons. */
     private static void awaitRounds(int rounds) throws Exception {
         KafkaNode acting = brokers.cluster().node(1);
         long start = metric(acting, "ClientMetricsSubscriptionLastSuccessTimeMs");
@@ -238,7 +238,7 @@ class SubscriptionsIT {
         return metric(node, "ClientMetricsSubscriptionLastErrorTimeMs");
     }
 
-    /** Waits for two errors: the first may be of a reading that began before the file became what it is. */
+    /** Waits for two errors, because the first may come from a read that began before the file changed. */
     private static void awaitErrorOfWhatIsThere(KafkaNode node) throws Exception {
         for (int i = 0; i < 2; i++) {
             long before = lastError(node);
@@ -257,7 +257,7 @@ class SubscriptionsIT {
         }
     }
 
-    /** How many requests of a kind all brokers have got. */
+    /** Returns the number of requests of a type that all brokers have received. */
     private static long requests(String request) throws IOException, JMException {
         long sum = 0;
         for (KafkaNode node : brokers.cluster().brokers()) {

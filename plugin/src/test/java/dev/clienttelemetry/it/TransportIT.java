@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Everything that can be set about the way to the backend, for both protocols, and every label. */
+/** Tests all transport settings for both protocols, and every label. */
 class TransportIT {
     @TempDir
     private Path directory;

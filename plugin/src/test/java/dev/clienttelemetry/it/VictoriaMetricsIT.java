@@ -28,14 +28,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What a backend that nobody here wrote makes of it. Skipped without {@link VictoriaMetrics}.
- */
+/** Tests the exported metrics in a third-party backend. The test is skipped without {@link VictoriaMetrics}. */
 class VictoriaMetricsIT {
     /** Long enough for the broker to stop and start between two pushes of each client. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** A client is silent for so long if the broker's stop cuts its push off. */
+    /** A client stops pushing for this long if the broker's shutdown interrupts its push. */
     private static final Duration SILENCE_AFTER_CUT = Duration.ofMinutes(5);
 
     private static final Duration USUAL_STOP = Duration.ofSeconds(4);
@@ -88,7 +86,7 @@ class VictoriaMetricsIT {
                 killed.kill();
             }
 
-            // Stopping it makes the plugin send what it has.
+            // Stopping the broker makes the plugin send its pending data.
             broker.node().stop();
             Map<RecordedPushes.Counter, Double> sums = recorded.sums();
             assertThat(sums.keySet().stream().map(RecordedPushes.Counter::clientInstanceId))
@@ -128,7 +126,7 @@ class VictoriaMetricsIT {
                 Map.of());
     }
 
-    /** Checks the increase of an application's counter, over all instances and both lives of the broker. */
+    /** Checks the increase of an application's counter over all instances, before and after the broker's restart. */
     private static void assertApplicationHas(VictoriaMetrics backend, String clientId, String counter, double sum) {
         for (String function : new String[] {"increase", "increase_prometheus"}) {
             String query = "sum(" + function + "({__name__=\"kafka.application." + counter + "\",client_application=\""
@@ -148,7 +146,7 @@ class VictoriaMetricsIT {
         }
     }
 
-    /** A backend answers a request before its points can be found, so a query soon after may miss the newest. */
+    /** A backend responds before its points become searchable, so an immediate query may miss the newest points. */
     private static void awaitLastPoints(VictoriaMetrics backend, RecordedPushes recorded, Set<Uuid> clients) {
         Map<RecordedPushes.Counter, Long> pushed = recorded.lastTimes();
         await().untilAsserted(() -> {
@@ -174,7 +172,9 @@ class VictoriaMetricsIT {
         });
     }
 
-    /** Returns what a function over the last hour makes of each series of some clients, without our labels. */
+    /**
+     * Applies a function over the last hour to each series of some clients, and returns the results without our labels.
+     */
     private static Map<RecordedPushes.Counter, Double> counters(
             VictoriaMetrics backend, String function, Set<Uuid> clients) throws IOException, InterruptedException {
         Map<RecordedPushes.Counter, Double> found = new HashMap<>();
@@ -183,7 +183,7 @@ class VictoriaMetricsIT {
             PromqlAnswer.of(backend.query(query)).values().forEach((labels, value) -> {
                 Map<String, String> attributes = new TreeMap<>(labels);
                 String name = attributes.remove("__name__");
-                // VictoriaMetrics gives service.name's value to a label "job" of its own, if it knows none.
+                // VictoriaMetrics copies service.name to its own label "job" if that label is absent.
                 assertThat(attributes.keySet()).containsAll(ReceivedCounters.LABELS);
                 attributes.keySet().removeAll(ReceivedCounters.LABELS);
                 attributes.keySet().removeAll(Set.of("job", "instance"));
@@ -193,7 +193,7 @@ class VictoriaMetricsIT {
         return found;
     }
 
-    /** Returns what the backend holds of a counter, to see in a failed run which point is missing. */
+    /** Returns the backend's samples of a counter, to show which point is missing in a failed run. */
     private static String samples(VictoriaMetrics backend, RecordedPushes.Counter counter) {
         try {
             return backend.export(
@@ -228,7 +228,7 @@ class VictoriaMetricsIT {
                 });
     }
 
-    /** Where a client is between two pushes. */
+    /** A client's position between two pushes. */
     private static final class PushPhase {
         private final RecordedPushes recorded;
         private final Uuid client;
@@ -250,7 +250,7 @@ class VictoriaMetricsIT {
                 seen = count;
                 seenNanos = now;
             }
-            // The answer to the push is long there, and the next push comes after the broker is gone.
+            // The response to the last push has long arrived, and the next push comes after the broker has stopped.
             long passed = now - seenNanos;
             return seen != atStart
                     && passed > Duration.ofMillis(500).toNanos()

@@ -20,7 +20,10 @@ import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.Uuid;
 
-/** A producer and a consumer of one topic that push metrics. For one thread, which has to let the consumer poll. */
+/**
+ * A producer and a consumer of one topic that push metrics. Use it from a single thread, which must keep the consumer
+ * polling.
+ */
 final class Workload implements AutoCloseable {
     private static final String TOPIC = "orders";
 
@@ -62,7 +65,7 @@ final class Workload implements AutoCloseable {
         }
     }
 
-    /** Lets the consumer do what it does between records, its pushes among them. */
+    /** Polls the consumer, so that it can do background work such as pushing metrics. */
     void poll() {
         for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
             assertThat(record.topic()).isEqualTo(TOPIC);
@@ -89,7 +92,7 @@ final class Workload implements AutoCloseable {
                 .orElseThrow();
     }
 
-    /** Ends both clients, each with its terminating push. */
+    /** Closes both clients, each of which sends a terminating push. */
     @Override
     public void close() {
         producer.close(Duration.ofSeconds(30));

@@ -1,2 +1,2 @@
-/** The packaged jar in real brokers, with real clients and a real OTLP receiver. */
+/** Tests the packaged jar in real brokers, with real clients and a real OTLP receiver. */
 package dev.clienttelemetry.it;

@@ -111,7 +111,7 @@ class StateBudgetTest {
         assertThat(budget.bytes()).isZero();
     }
 
-    /** Leases pieces until one is refused, and returns their number. */
+    /** Leases pieces until a lease is denied, and returns their number. */
     private int fill(Owner owner) {
         for (int granted = 0; ; granted++) {
             int number = granted;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The broker's own registry of metrics is real here; its {@code client-metrics} group is made as the broker makes it. */
+/** Uses a real metrics registry, with a {@code client-metrics} group that is created in the same way as in a broker. */
 class BrokerClientMetricsTest {
     private static final String GROUP = "client-metrics";
 
@@ -77,7 +77,7 @@ class BrokerClientMetricsTest {
         MetricName name = broker.metricName("instance-count", GROUP);
         broker.addMetric(name, (config, now) -> 3);
         assertThat(value(Instrument.INSTANCES)).isEqualTo(3);
-        // The group is there, so that no client was throttled is a fact.
+        // The group exists, so zero throttled clients is a known value and not a missing one.
         assertThat(value(Instrument.THROTTLED)).isZero();
 
         broker.removeMetric(name);

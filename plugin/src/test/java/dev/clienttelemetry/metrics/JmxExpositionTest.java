@@ -17,7 +17,7 @@ import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** On the broker's own registry, which shows itself in this process' JMX. */
+/** Uses Kafka's real metrics registry, which registers its MBeans in this process. */
 class JmxExpositionTest {
     private static final String PREFIX = "kafka.server:type=ClientMetrics,name=";
 

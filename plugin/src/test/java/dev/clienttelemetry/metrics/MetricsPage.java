@@ -18,7 +18,7 @@ public final class MetricsPage {
 
     private MetricsPage() {}
 
-    /** Returns the cells of the table under a heading, without its head. */
+    /** Returns the cells of the table under a heading, without the header row. */
     public static List<List<String>> rows(String heading) throws IOException {
         List<List<String>> rows = new ArrayList<>();
         boolean under = false;
@@ -37,7 +37,7 @@ public final class MetricsPage {
         return rows.subList(2, rows.size());
     }
 
-    /** Returns what stands as code in a cell. */
+    /** Returns the code spans in a cell. */
     public static List<String> codes(String cell) {
         List<String> codes = new ArrayList<>();
         String[] parts = cell.split("`");

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The page that documents the metrics has every instrument and every reason, and no other. */
+/** Checks that the metrics page documents exactly the instruments and reasons that exist. */
 class MetricsPageTest {
     @Test
     void theTableHasEveryInstrumentWithItsNamesAndUnit() throws IOException {

@@ -103,7 +103,7 @@ class OpenTelemetryExpositionTest {
         for (MetricData metric : exporter.exported.get(0)) {
             assertThat(names.add(metric.getName())).as(metric.getName()).isTrue();
             assertThat(metric.getName()).matches("(client_telemetry|otel\\.sdk\\.exporter)(\\.[a-z][a-z_]*)+");
-            // Units are not in names, io is for what flows in two directions.
+            // Names contain no units, and "io" is reserved for data that flows in both directions.
             assertThat(metric.getName())
                     .doesNotContain("total", "bytes", "seconds", "_ms")
                     .doesNotEndWith(".io");

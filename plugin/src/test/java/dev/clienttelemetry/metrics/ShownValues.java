@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** What instruments show at this moment, without their parts by tag. Thread-safe. */
+/** Reads the current values of instruments, without their breakdown by tag. Thread-safe. */
 public final class ShownValues implements Exposition {
     private final Map<Key, InstrumentSeries> shown = new ConcurrentHashMap<>();
 
-    /** The exporter is empty if the instrument is of none. */
+    /** The exporter is empty if the instrument does not belong to one. */
     private record Key(Instrument instrument, String exporter) {
         static Key of(InstrumentSeries series) {
             return new Key(series.instrument(), series.exporter() == null ? "" : series.exporter());
@@ -37,12 +37,12 @@ public final class ShownValues implements Exposition {
         return shown.keySet().stream().map(Key::instrument).collect(Collectors.toSet());
     }
 
-    /** Returns an instrument's value, {@link Instrument#NOT_KNOWN} where it is not shown. */
+    /** Returns an instrument's value, or {@link Instrument#NOT_KNOWN} if it is not exposed. */
     public long value(Instrument instrument) {
         return value(instrument, null);
     }
 
-    /** Returns an instrument's value of an exporter, or of none if that is null. */
+    /** Returns an instrument's value for an exporter, or the plugin-wide value if the exporter is null. */
     public long value(Instrument instrument, String exporter) {
         InstrumentSeries series = shown.get(new Key(instrument, exporter == null ? "" : exporter));
         return series == null ? Instrument.NOT_KNOWN : series.value().getAsLong();

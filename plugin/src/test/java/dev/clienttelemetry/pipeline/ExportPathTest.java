@@ -47,7 +47,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Pushes, application metrics and own metrics on their way to a real OTLP receiver and to the topic. */
+/**
+ * Tests the export of pushes, application metrics and the plugin's own metrics to a real OTLP receiver and to the
+ * topic.
+ */
 class ExportPathTest {
     private static final String COUNTER = "org.apache.kafka.producer.record.send.total";
     private static final String GAUGE = "org.apache.kafka.producer.request.latency.avg";

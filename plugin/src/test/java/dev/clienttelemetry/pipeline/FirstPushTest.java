@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 class FirstPushTest {
     private static final Logger LOG = LoggerFactory.getLogger(FirstPushTest.class);
 
-    // The monotonic clock may be anywhere, also just before it wraps around.
+    // The monotonic clock may have any value, including one just before it wraps around.
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1);
     private final CapturedLog log = new CapturedLog();
     private final TelemetryMetrics metrics = new TelemetryMetrics();

@@ -99,7 +99,7 @@ class IncidentSimulationTest {
             brokers.forEach(Broker::stop);
 
             assertThat(increases("kafka.application." + COUNTER)).isEqualTo(accepted);
-            // Evicted pushes can take increments of the instances' series with them, but nothing may count twice.
+            // Evicted pushes can lose increments of the per-instance series, but nothing may be counted twice.
             increases(COUNTER)
                     .forEach((name, increase) -> assertThat(increase).as(name).isLessThanOrEqualTo(accepted.get(name)));
             assertThat(evictedPushes).as("pushes that an outage evicted").isPositive();
@@ -107,7 +107,7 @@ class IncidentSimulationTest {
 
         private void startIncidents() {
             if (now == nextBackendOutage) {
-                // The first outage is the longest that is promised.
+                // The first outage is the longest that the plugin is documented to survive.
                 backendDownUntil = now + (backendDownUntil < 0 ? 40 * MINUTE : random.between(1, 40 * MINUTE));
                 nextBackendOutage = backendDownUntil + random.between(10 * MINUTE, HOUR);
             }
@@ -186,7 +186,7 @@ class IncidentSimulationTest {
                 if (now < cutOffUntil || broker.plugin == null || (now < nextPush && !terminating)) {
                     return true;
                 }
-                // A push that is lost on the way takes its delta with it.
+                // If a push is lost in transit, its delta is lost too.
                 if (!random.chance(0.01)) {
                     broker.plugin.accept(id, client, Math.min(interval, 300) * 1000, terminating, payload());
                     accepted.merge(client.clientId(), delta, Double::sum);
@@ -284,7 +284,7 @@ class IncidentSimulationTest {
                     return;
                 }
                 ExportMetricsServiceRequest request = parse(batch);
-                Optional<String> rejection = strict.refusal(request, epochNanos(0));
+                Optional<String> rejection = strict.rejection(request, epochNanos(0));
                 if (rejection.isEmpty()) {
                     ReceivedPoint.of(request).forEach(this::store);
                     onResult.accept(ExportResult.accepted(0, ""));

@@ -12,7 +12,7 @@ import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.metrics.PushDropReason;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /** Closing waits only for requests, so it must send none to a backend that is known to be down. */
 class PipelineCloseTest {
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final Backend failing = new Backend("otlp");
     private final Backend healthy = new Backend("topic");
 
@@ -48,7 +48,7 @@ class PipelineCloseTest {
         assertThat(healthy.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
     }
 
-    /** Writes to the topic fail for a moment when a broker that stops gives up its partitions. */
+    /** Writes to the topic fail briefly when a stopping broker gives up the leadership of its partitions. */
     @Test
     void aBackendThatHasJustBegunToFailGetsThePendingData() {
         failing.answered(Outcome.TIMEOUT, "timeout");

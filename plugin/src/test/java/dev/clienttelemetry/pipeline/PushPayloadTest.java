@@ -108,7 +108,7 @@ public class PushPayloadTest {
 
     @Test
     void aRawBlockOfSnappyThatClaimsGigabytesIsRejectedWithoutAllocatingThem() {
-        assertRefused(
+        assertRejected(
                 new byte[] {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1}, RejectionReason.INVALID_TAG);
     }
 
@@ -150,9 +150,9 @@ public class PushPayloadTest {
         byte[] hugeResult =
                 concat(header, new byte[] {0, 0, 0, 6, (byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 7, 1});
 
-        assertRefused(hugeChunk, RejectionReason.UNDECOMPRESSABLE);
+        assertRejected(hugeChunk, RejectionReason.UNDECOMPRESSABLE);
         assertThat(Codec.recognise(hugeResult)).isEqualTo(Codec.SNAPPY);
-        assertRefused(hugeResult, RejectionReason.UNDECOMPRESSABLE);
+        assertRejected(hugeResult, RejectionReason.UNDECOMPRESSABLE);
     }
 
     @ParameterizedTest
@@ -163,8 +163,8 @@ public class PushPayloadTest {
         new Random(1).nextBytes(garbled);
         System.arraycopy(compressed, 0, garbled, 0, 8);
 
-        assertRefused(Arrays.copyOf(compressed, compressed.length / 2), RejectionReason.UNDECOMPRESSABLE);
-        assertRefused(garbled, RejectionReason.UNDECOMPRESSABLE);
+        assertRejected(Arrays.copyOf(compressed, compressed.length / 2), RejectionReason.UNDECOMPRESSABLE);
+        assertRejected(garbled, RejectionReason.UNDECOMPRESSABLE);
     }
 
     @ParameterizedTest
@@ -190,10 +190,10 @@ public class PushPayloadTest {
     void decompressedBytesAreChecked(Codec codec) throws Exception {
         byte[] compressed = compress(codec, Arrays.copyOf(PUSH, PUSH.length - 1));
 
-        assertRefused(compressed, RejectionReason.TRUNCATED);
+        assertRejected(compressed, RejectionReason.TRUNCATED);
     }
 
-    private void assertRefused(byte[] bytes, RejectionReason reason) {
+    private void assertRejected(byte[] bytes, RejectionReason reason) {
         assertThatThrownBy(() -> payloads.read(ByteBuffer.wrap(bytes)))
                 .asInstanceOf(InstanceOfAssertFactories.type(MalformedPushException.class))
                 .extracting(MalformedPushException::reason)

@@ -27,7 +27,9 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.LoggerFactory;
 
-/** A running pipeline whose workers and whose backend can be stalled. Its exporter takes pushes and ends of instances. */
+/**
+ * A running pipeline whose workers and backend can be stalled. Its exporter accepts pushes and the ends of instances.
+ */
 final class StallingPipeline implements AutoCloseable {
     private static final String EXPORTER = "topic";
 

@@ -42,8 +42,8 @@ import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.junit.jupiter.api.Test;
 
 /**
- * Thousands of client instances of fifty applications push recorded payloads through the interface that Kafka uses. What arrives is
- * compared with what the payloads add up to when they are read with the official classes.
+ * Pushes recorded payloads from thousands of client instances of fifty applications through the interface that Kafka
+ * uses. It compares the exported values with totals that it computes from the payloads with the official classes.
  */
 class ApplicationsTest {
     private static final int APPLICATIONS = 50;
@@ -55,7 +55,7 @@ class ApplicationsTest {
     private static final List<Recorded> CONSUMER = recordings("java-4.4.0-consumer-1");
     private static final List<Recorded> PRODUCER = recordings("java-4.4.0-producer-1");
 
-    /** A push, and its points that are added up. */
+    /** A push, and those of its points that are aggregated. */
     private record Recorded(byte[] payload, List<ReceivedPoint> points) {}
 
     private record Series(String application, String name, Map<String, String> attributes) {}
@@ -67,7 +67,7 @@ class ApplicationsTest {
         }
     }
 
-    /** Returns ten pushes of a client whose times and values move on. */
+    /** Returns ten pushes of a client with advancing times and values. */
     private static List<Recorded> recordings(String name) {
         return IntStream.range(0, 10)
                 .mapToObj(number -> recorded(RecordedPush.current(name).get(0), number))
@@ -97,7 +97,7 @@ class ApplicationsTest {
         }
     }
 
-    /** Leaves out the points without a topic or a partition of names that are there with it, too. */
+    /** Omits points without a topic or partition if the same metric also has points with one. */
     private static List<ReceivedPoint> finestForms(List<ReceivedPoint> points) {
         Map<String, Long> finest =
                 points.stream().collect(Collectors.toMap(ReceivedPoint::name, ApplicationsTest::fineness, Math::max));
@@ -113,7 +113,7 @@ class ApplicationsTest {
                 .count();
     }
 
-    /** Returns the pushes of an instance: every second one is a consumer, and each application has both. */
+    /** Returns the pushes of an instance. Every second instance is a consumer, and each application has both kinds. */
     private static List<Recorded> pushesOf(int instance) {
         List<Recorded> all = instance % 2 == 0 ? CONSUMER : PRODUCER;
         int first = instance / (2 * APPLICATIONS);
@@ -213,7 +213,7 @@ class ApplicationsTest {
         values.forEach((series, value) -> assertThat(value).as("%s", series).isEqualTo(expected.get(series)));
     }
 
-    /** Checks that each quantile is in the bucket that the histogram says. */
+    /** Checks that each quantile is in the bucket that the histogram reports. */
     private static void checkQuantiles(Collection<ReceivedRequest> requests, Map<String, List<Double>> samples) {
         Map<String, ExponentialHistogramDataPoint> histograms = new HashMap<>();
         for (ReceivedRequest request : requests) {

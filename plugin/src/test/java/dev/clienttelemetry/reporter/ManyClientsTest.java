@@ -23,7 +23,7 @@ import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.junit.jupiter.api.Test;
 
-/** Many instances push repeatedly within the state budget. {@code MemoryPromiseTest} exceeds it. */
+/** Many instances push repeatedly within the state budget. {@code StateMemoryLimitTest} exceeds it. */
 class ManyClientsTest {
     private static final int INSTANCES = 20_000;
     private static final int ROUNDS = 4;

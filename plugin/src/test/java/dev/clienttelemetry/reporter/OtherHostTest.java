@@ -13,7 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A host with Kafka's clients but without the broker's own libraries, as a gateway is. */
+/** Tests a host such as the gateway, which has Kafka's clients but not the broker's own libraries. */
 class OtherHostTest {
     private static final String JMX = "dev.clienttelemetry.metrics.JmxExposition";
     private static final String OPEN_TELEMETRY = "dev.clienttelemetry.metrics.OpenTelemetryExposition";

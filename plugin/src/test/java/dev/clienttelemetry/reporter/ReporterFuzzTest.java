@@ -122,7 +122,7 @@ class ReporterFuzzTest {
                 assertThat(run.shown.value(Instrument.STATE_BYTES)).isLessThanOrEqualTo(STATE_BYTES);
             }
 
-            assertThat(run.receiver.firstRefusal()).isEmpty();
+            assertThat(run.receiver.firstRejection()).isEmpty();
             Output output = run.output();
             assertSameElements(
                     output.instances().entrySet(), undisturbed.instances().entrySet());

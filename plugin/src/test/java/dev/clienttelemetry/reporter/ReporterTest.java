@@ -48,8 +48,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The two reporters as Kafka uses them, down to a real OTLP receiver. */
-@SuppressWarnings("removal") // KIP-714's interface is what brokers before 4.2 have.
+/** Tests the two reporters as Kafka uses them, end to end with a real OTLP receiver. */
+@SuppressWarnings("removal") // Brokers before 4.2 only have KIP-714's interface.
 class ReporterTest {
     private static final byte[] PAYLOAD = new RecordedPush("java-4.4.0-producer-1").push(0);
     private static final RequestContext CONTEXT =
@@ -260,7 +260,7 @@ class ReporterTest {
     void closingSendsPendingPushesAndLeaksNoThread() {
         ClientTelemetryReporter reporter = new ClientTelemetryReporter();
         start(reporter, Map.of("client.telemetry.batch.linger.ms", "60000", "otel.metric.export.interval", "100"));
-        // Closing has five seconds, which must not be spent on loading classes and connecting.
+        // Closing is limited to five seconds, which must not be spent on loading classes and connecting.
         await().until(() -> !requests.isEmpty());
         reporter.clientTelemetryExporter().exportMetrics(context(CONTEXT, 30_000), Push.of(id, PAYLOAD));
 
@@ -340,7 +340,7 @@ class ReporterTest {
     }
 
     @Test
-    @Timeout(value = 300, unit = TimeUnit.SECONDS) // Half the timeout of a request.
+    @Timeout(value = 300, unit = TimeUnit.SECONDS) // This is half the timeout of a request.
     void anUnresponsiveBackendDoesNotBlockBrokerShutdown() {
         receiver.answerWith(request -> new Answer.Stall(false));
         ClientTelemetryReporter reporter = new ClientTelemetryReporter();
@@ -487,7 +487,7 @@ class ReporterTest {
                 .orElseThrow();
     }
 
-    /** A thread that has been told to end may be seen for a moment still. */
+    /** A thread may still be visible for a moment after it has been stopped. */
     private static void awaitNoThreads() {
         await().untilAsserted(() -> assertThat(ownThreads()).isEmpty());
     }

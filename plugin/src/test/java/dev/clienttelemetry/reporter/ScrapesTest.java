@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The exporter {@code prometheus}, alone and beside OTLP. */
+/** Tests the {@code prometheus} exporter, alone and together with OTLP. */
 @Timeout(120)
 class ScrapesTest {
     private static final String BROKER = "kafka_cluster_id=\"cluster-1\",kafka_node_id=\"7\"";

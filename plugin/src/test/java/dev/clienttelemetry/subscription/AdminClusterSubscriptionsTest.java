@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.junit.jupiter.api.Test;
 
-/** What needs no cluster; the rest is in {@code ClientMetricsCliIT} and {@code SubscriptionsIT}. */
+/** Tests the behaviour that needs no cluster. {@code ClientMetricsCliIT} and {@code SubscriptionsIT} cover the rest. */
 class AdminClusterSubscriptionsTest {
 
     private static AdminClusterSubscriptions cluster(Admin admin) {

@@ -107,7 +107,7 @@ class ClientMetricsConfigProviderTest {
                 .hasMessageContaining("no file or directory");
     }
 
-    /** Beside Kafka's own provider on the same settings and paths. */
+    /** Compares this provider with Kafka's own on the same settings and paths. */
     @Test
     void enforcesAllowedPathsLikeKafkasFileConfigProvider() throws Exception {
         Path allowed = Files.createDirectory(dir.resolve("allowed"));
@@ -187,7 +187,7 @@ class ClientMetricsConfigProviderTest {
         }
     }
 
-    /** The mount's own directory is what stays; what the links lead to is another directory after each change. */
+    /** Only the mount's own directory is stable. The links point to a different directory after each change. */
     @Test
     void followsAMountedConfigMapWithinAllowedPaths() throws Exception {
         ConfigMapMount mount = new ConfigMapMount(Files.createDirectory(dir.resolve("mount")));
@@ -225,7 +225,7 @@ class ClientMetricsConfigProviderTest {
         }
     }
 
-    /** At once: a file that is written in place may be read when it is empty. */
+    /** Replaces the file atomically, because a file that is written in place may be read while it is empty. */
     private Path write(String text) throws IOException {
         Path next = Files.writeString(dir.resolve("next"), text);
         return Files.move(next, dir.resolve("s.yaml"), StandardCopyOption.ATOMIC_MOVE);

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.subscription;
 
-/** The example of two subscriptions in the documentation, many of whose beginnings are valid YAML with another meaning. */
+/** The documentation's example with two subscriptions. Many of its prefixes are valid YAML with a different meaning. */
 final class HalfWrittenFile {
     private HalfWrittenFile() {}
 

@@ -117,9 +117,9 @@ class SubscriptionSourceTest {
         }
     }
 
-    /** A provider that cannot reach what it reads from. */
+    /** A provider that cannot reach its source. */
     public static class Failing implements ConfigProvider {
-        /** As Kafka creates it. */
+        /** Kafka calls this constructor. */
         public Failing() {}
 
         @Override
@@ -225,9 +225,9 @@ class SubscriptionSourceTest {
                 .hasMessageContainingAll("config.providers.telemetry.class", provider.getName(), "cannot be created");
     }
 
-    /** A provider whose constructor needs what is not there. */
+    /** A provider whose constructor fails because something that it needs is missing. */
     public static class FailingConstructor extends Failing {
-        /** As Kafka creates it. */
+        /** Kafka calls this constructor. */
         public FailingConstructor() {
             throw new NoClassDefFoundError("com/example/Missing");
         }
@@ -237,7 +237,7 @@ class SubscriptionSourceTest {
     public static class FailingClass extends Failing {
         private static final String VALUE = value();
 
-        /** As Kafka creates it. */
+        /** Kafka calls this constructor. */
         public FailingClass() {
             super();
         }
@@ -249,7 +249,7 @@ class SubscriptionSourceTest {
 
     /** A provider that throws from configure and from close. */
     public static class FailingConfigure extends Failing {
-        /** As Kafka creates it. */
+        /** Kafka calls this constructor. */
         public FailingConfigure() {
             super();
         }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The synchronizer's rounds on a cluster in memory; real clusters are in the integration tests. */
+/** Tests the synchronizer against an in-memory cluster. The integration tests use real clusters. */
 class SubscriptionSynchronizerTest {
     @TempDir
     private Path dir;
@@ -122,7 +122,7 @@ class SubscriptionSynchronizerTest {
         }
     }
 
-    /** Each change costs clients that push under the old subscription one interval's increments. */
+    /** Each change makes clients that push under the old subscription lose the increments of one interval. */
     @Test
     void changesNothingForAnEquivalentFile() throws Exception {
         write(
@@ -223,7 +223,7 @@ class SubscriptionSynchronizerTest {
         assertThat(cluster.calls).isEmpty();
     }
 
-    /** A broker opens its listeners last; Kafka's client would log each of its attempts until then. */
+    /** A broker opens its listeners last, and Kafka's client would log every failed attempt until then. */
     @Test
     void connectsWhenAListenerAcceptsConnections() throws Exception {
         write("{name: a, metrics: [x]}");
@@ -331,7 +331,7 @@ class SubscriptionSynchronizerTest {
         }
     }
 
-    /** It is what the cluster is equal to that matters first; judging may take its time. */
+    /** Applying the subscriptions has priority, because the review can be slow. */
     @Test
     void appliesSubscriptionsBeforeReviewingThem() throws Exception {
         write("{name: a, metrics: [org.apache.kafka.producer.batch.], match: {client_software_name: librdkafka}}");
@@ -457,7 +457,7 @@ class SubscriptionSynchronizerTest {
         await().until(() -> value(Instrument.SUBSCRIPTIONS_DRIFTED) == 1);
     }
 
-    /** The cluster is compared with the last good set all the same, and equal to it. */
+    /** The cluster is still compared with the last valid set, and matches it. */
     @Test
     void anInvalidSourceIsNotReportedAsASuccess() throws Exception {
         AtomicLong now = new AtomicLong(7);
@@ -504,7 +504,7 @@ class SubscriptionSynchronizerTest {
         assertThat(cluster.calls).isEmpty();
     }
 
-    /** A changed file is used at the second round. */
+    /** A changed file takes effect in the second round. */
     private void round() {
         synchronizer.round(1);
         synchronizer.round(1);
@@ -535,7 +535,7 @@ class SubscriptionSynchronizerTest {
         replace("subscriptions: [" + subscriptions + "]\n");
     }
 
-    /** At once: a file that is written in place may be read when it is empty. */
+    /** Replaces the file atomically, because a file that is written in place may be read while it is empty. */
     private void replace(String text) throws Exception {
         Path next = Files.writeString(file.resolveSibling("next"), text);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

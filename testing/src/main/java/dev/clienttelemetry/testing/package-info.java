@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * What tests, benchmarks and quickstarts share: real brokers and proxies as processes, and an OTLP receiver. Knows nothing of
- * the plugin's classes: the jar is a file to it, as it is to a broker.
+ * Provides what tests, benchmarks and quickstarts share: real brokers and proxies as processes, and an OTLP receiver.
+ * It uses none of the plugin's classes, and only handles the jar as a file.
  */
 package dev.clienttelemetry.testing;

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConnectionFailureTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
-    /** No address, so that nothing is connected to. */
+    /** This is not a real address, so that no connection is attempted. */
     private static final String SERVERS = "b1";
 
     private static final String CANNOT_REACH = "Cannot reach the cluster at b1: ";
@@ -133,7 +133,7 @@ class ConnectionFailureTest {
         }
     }
 
-    /** What Kafka's own client says of settings with which it cannot be created. */
+    /** Returns the message of Kafka's own client for settings with which it cannot be created. */
     private String textOfKafka(Map<String, String> own) {
         Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", "localhost:1"));
         settings.putAll(own);

@@ -28,7 +28,7 @@ class NearestNameTest {
         "interval,interval.ms",
         "INTERVAL_MS,interval.ms",
         "batch.linger,batch.linger.ms",
-        // Two begin so: the shorter.
+        // Two names have this prefix, and the shorter one wins.
         "batch.max,batch.max.bytes",
         "batch.mxa.age.ms,batch.max.age.ms"
     })

@@ -116,7 +116,7 @@ class PushCheckTest {
         "INVALID_UTF8, 0a04 1a02 c080",
         "REPEATED_SINGULAR, 0a04 0a00 0a00",
         "REPEATED_SINGULAR, 0a06 1a0161 1a0162",
-        // The tag of a resource written longer than need be: a field is what its number says.
+        // The tag of a resource as an overlong varint. The field number alone identifies the field.
         "REPEATED_SINGULAR, 0a06 8a0000 8a0000",
         "ONEOF_CONFLICT, 0a08 1206 1204 2a00 3a00",
         "REPEATED_SINGULAR, 0a08 1206 1204 2a00 2a00",
@@ -154,7 +154,7 @@ class PushCheckTest {
 
     @Test
     void doesNotInspectUnknownFields() {
-        // Field 15 of MetricsData: bytes that are no message.
+        // Field 15 of MetricsData contains bytes that are not a message.
         assertAccepted(bytes("7a03 0bffff"));
         assertAccepted(bytes("7800 79 0000000000000000 7d 00000000"));
         assertAccepted(bytes("f8ffffff0f 01"));
@@ -173,7 +173,7 @@ class PushCheckTest {
     void acceptsANestingDepthOf32ButNot33() {
         assertAccepted(resourceAttribute(nestedArrays(13)));
         assertThat(levels(13)).isEqualTo(31);
-        // An empty KeyValueList as the innermost value makes it 32.
+        // An empty KeyValueList as the innermost value makes the depth 32.
         assertAccepted(resourceAttribute(nestedArrays(
                 13,
                 AnyValue.newBuilder()

@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Our tables against the official descriptors: whatever a newer version of the schema adds or changes shows here. */
+/** Compares our schema tables with the official descriptors, so that any change in a newer schema fails this test. */
 class SchemaTest {
     @Test
     void everyFieldMatchesTheOfficialDescriptors() {

@@ -58,8 +58,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The shipped names beside what Kafka's own clients register, named by the clients' own naming strategy. With the system
- * property {@code client.metric.names.write} set to the resource's file in the sources, it is written anew.
+ * Compares the shipped metric names with those that Kafka's own clients register, using the clients' own naming
+ * strategy. To regenerate the resource, set the system property {@code client.metric.names.write} to its path in the
+ * sources.
  */
 class ClientMetricNamesTest {
     private static final MetricNamingStrategy<MetricName> TELEMETRY_NAMES =
@@ -67,7 +68,7 @@ class ClientMetricNamesTest {
     private static final List<ClientType> GENERATED = List.of(
             ClientType.PRODUCER, ClientType.CONSUMER, ClientType.SHARE_CONSUMER, ClientType.ADMIN, ClientType.STREAMS);
 
-    /** Where Kafka Streams registers its metrics, each by a static method. */
+    /** The classes whose static methods register the metrics of Kafka Streams. */
     private static final List<Class<?>> STREAMS = List.of(
             ClientMetrics.class,
             ThreadMetrics.class,
@@ -128,7 +129,7 @@ class ClientMetricNamesTest {
                 .isEqualTo("org.apache.kafka.producer.record.send.rate");
     }
 
-    /** The metrics that clients have once they are connected to something that never answers. */
+    /** Returns the metrics that clients register once they are connected to a server that never responds. */
     private static Map<ClientType, Set<String>> registered() throws IOException {
         Map<ClientType, Set<String>> names = new HashMap<>();
         GENERATED.forEach(type -> names.put(type, new TreeSet<>()));
@@ -171,7 +172,7 @@ class ClientMetricNamesTest {
                 consumer.close(Duration.ZERO);
             }
         }
-        // Registered for each topic or partition, once there is one.
+        // These are registered for each topic or partition as soon as one exists.
         try (Metrics metrics = new Metrics()) {
             templates(names.get(ClientType.PRODUCER), new SenderMetricsRegistry(metrics).allTemplates());
         }
@@ -180,7 +181,7 @@ class ClientMetricNamesTest {
         return names;
     }
 
-    /** Calls every method that registers metrics; a sensor's parents are left out, and what is no number with them. */
+    /** Calls every method that registers metrics. It omits parent sensors and non-numeric metrics. */
     private static void streams(Set<String> names) {
         try (Metrics metrics = new Metrics(new MetricConfig().recordLevel(Sensor.RecordingLevel.TRACE))) {
             StreamsMetricsImpl streams = new StreamsMetricsImpl(metrics, "client", Time.SYSTEM);
@@ -199,12 +200,12 @@ class ClientMetricNamesTest {
                 }
             }
             metrics.metrics().forEach((name, metric) -> {
-                // Of its gauges this one is asked through an object that only a running thread has.
+                // This gauge is read through an object that only a running thread has.
                 if (name.name().equals("blocked-time-ns-total") || metric.metricValue() instanceof Number) {
                     names.add(TELEMETRY_NAMES.metricKey(name).name());
                 }
             });
-            // The registry's own, which Streams' clients have too.
+            // This is the registry's own metric, which the clients of Streams also have.
             names.remove("org.apache.kafka.kafka.count.count");
         }
     }
@@ -247,7 +248,7 @@ class ClientMetricNamesTest {
         return Map.of(
                 "bootstrap.servers",
                 configs.get("bootstrap.servers"),
-                // How long closing waits for the answers that never come.
+                // This limits how long closing waits for responses that never arrive.
                 "request.timeout.ms",
                 500,
                 "enable.metrics.push",
@@ -256,12 +257,12 @@ class ClientMetricNamesTest {
 
     private static void collect(
             Set<String> names, String awaitedGroup, Supplier<? extends Map<MetricName, ? extends Metric>> metrics) {
-        // The last that is registered for a connection: with it all others are there.
+        // This is the last metric that is registered for a connection, so all others exist by then.
         await().until(() -> metrics.get().keySet().stream()
                 .anyMatch(
                         name -> name.group().equals(awaitedGroup) && name.name().equals("request-latency-max")));
         metrics.get().forEach((name, metric) -> {
-            // What is no number is not pushed.
+            // Non-numeric metrics are not pushed.
             if (metric.metricValue() instanceof Number) {
                 names.add(TELEMETRY_NAMES.metricKey(name).name());
             }

@@ -39,11 +39,15 @@ import org.apache.kafka.server.metrics.ClientMetricsConfigs;
 import org.junit.jupiter.api.Test;
 
 /**
- * The model beside Apache Kafka's own classes on generated input. The differences are closed: prefixes that others cover
- * are removed, the SubscriptionId has another value, and a match is bounded in steps (the generated values stay below).
+ * Compares the subscription model with Apache Kafka's own classes on generated input. There are only three differences:
+ * redundant prefixes are removed, the SubscriptionId has another value, and a match has a step limit, which the
+ * generated values do not reach.
  */
 class KafkaDifferentialTest {
-    /** Apache Kafka's class waits some 20 ms for a thread of its own when it is closed: nearly all the time of a run. */
+    /**
+     * Closing Apache Kafka's class waits about 20 ms for one of its threads, which would be nearly all the time of a
+     * run.
+     */
     private static final ExecutorService CLOSING = Executors.newFixedThreadPool(4, r -> {
         Thread thread = new Thread(r, "closing");
         thread.setDaemon(true);
@@ -129,7 +133,7 @@ class KafkaDifferentialTest {
         ClientMetricsManager kafka = new ClientMetricsManager(null, 1 << 20, Time.SYSTEM, new Metrics());
         try {
             for (Map<String, String> config : validConfigs(random)) {
-                // An update without properties deletes.
+                // An update without properties deletes the subscription.
                 if (accepted(config) && !config.isEmpty()) {
                     String name = "s" + subscriptions.size();
                     subscriptions.add(Subscription.fromConfig(name, config));

@@ -135,7 +135,7 @@ class RecommendedSubscriptionsTest {
                         HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).isEmpty());
     }
 
-    /** Returns the recommended file with its commented subscription. */
+    /** Returns the recommended file with its commented-out subscription enabled. */
     private SubscriptionSet optedIn() throws Exception {
         String text = Files.readString(FILE).replaceAll("(?m)^  #(- |  )", "  $1");
         return SubscriptionFiles.read(Files.writeString(directory.resolve("all.yaml"), text), unterminated -> {});

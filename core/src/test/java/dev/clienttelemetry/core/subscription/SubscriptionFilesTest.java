@@ -205,7 +205,7 @@ class SubscriptionFilesTest {
                 .isEqualTo(file + ": found bytes that are not UTF-8, expected valid YAML in UTF-8"));
     }
 
-    /** As the kubelet lays it out: the files are links into a directory that is changed by one link. */
+    /** The kubelet mounts the files as links into a directory, and replaces that directory by changing one link. */
     @Test
     void readsEachFileOfAMountedConfigMapOnce() throws Exception {
         ConfigMapMount mount = new ConfigMapMount(Files.createDirectory(dir.resolve("mount")));

@@ -95,7 +95,8 @@ class SubscriptionTest {
 
     @Test
     void computesTheSubscriptionIdOfTheSpecifiedBytes() {
-        // Worked out by hand from CRC32C's definition: a changed value would resubscribe every client at an upgrade.
+        // This value was calculated by hand from the definition of CRC32C. Changing it would make every client
+        // resubscribe after an upgrade.
         assertThat(new CompiledSubscription(List.of("a"), 1000).subscriptionId(new Uuid(0, 0)))
                 .isEqualTo((int) crc32cBitByBit(new byte[] {'a', ',', 0, 0, 3, (byte) 0xE8}));
         assertThat(new CompiledSubscription(List.of("a"), 1000).subscriptionId(ID))

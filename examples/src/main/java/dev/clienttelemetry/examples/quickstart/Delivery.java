@@ -18,7 +18,7 @@ record Delivery(long points, long instances) {
     interface Source {
         Delivery read() throws IOException, InterruptedException;
 
-        /** Returns lines that show a few of the metrics; none if they are not known, or not yet. */
+        /** Returns lines that show a few of the metrics, or an empty list if they are not known yet or at all. */
         default List<String> samples() {
             return List.of();
         }

@@ -37,7 +37,10 @@ final class EndpointText implements ITypeConverter<URI> {
         return endpoint.getRawPath() != null && !endpoint.getRawPath().matches("/?");
     }
 
-    /** Returns an endpoint's scheme, host, port and path: user, password and query may be secret. */
+    /**
+     * Returns an endpoint's scheme, host, port and path. The user, password and query are omitted because they may be
+     * secret.
+     */
     static String shown(URI endpoint) {
         return endpoint.getScheme() + "://" + endpoint.getHost()
                 + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort())

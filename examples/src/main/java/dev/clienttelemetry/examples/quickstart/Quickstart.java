@@ -164,7 +164,9 @@ public final class Quickstart implements Callable<Integer> {
         return file.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, file::getProperty));
     }
 
-    /** Waits, because a client that connects before its subscription exists asks again only after five minutes. */
+    /**
+     * Waits for the subscriptions, because a client that connects before they exist only asks again after five minutes.
+     */
     private static void awaitSubscriptions(KafkaCluster cluster)
             throws IOException, InterruptedException, TimeoutException {
         long deadline = System.nanoTime() + SUBSCRIPTION_TIMEOUT.toNanos();

@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The resources in {@code examples/strimzi}, read with Strimzi's own classes; a field that these do not have is an error. */
+/** Reads the resources in {@code examples/strimzi} with Strimzi's own classes, and fails on any unknown field. */
 class StrimziResourcesTest {
     private static final Path DIRECTORY = Path.of("strimzi");
 
@@ -37,7 +37,7 @@ class StrimziResourcesTest {
             .annotationIntrospector(new JacksonAnnotationIntrospector() {
                 private static final long serialVersionUID = 1;
 
-                /** Strimzi's classes take unknown fields and warn of them. */
+                /** Strimzi's classes accept unknown fields and only warn about them. */
                 @Override
                 public Boolean hasAnySetter(Annotated annotated) {
                     return false;

@@ -1,2 +1,2 @@
-/** The resources for Strimzi against Strimzi's own classes. */
+/** Validates the Strimzi resources against Strimzi's own classes. */
 package dev.clienttelemetry.examples.strimzi;

@@ -127,7 +127,7 @@ class ClientsThroughTheGatewayIT {
     @Test
     @Tag("extended")
     void clientsPushToAProxyThatCannotLoadZstd(@TempDir Path directory) throws Exception {
-        // Below a file, because Netty creates a missing directory.
+        // The path is below a regular file, because Netty would create a missing directory.
         Path impossible = Files.createFile(directory.resolve("file")).resolve("tmp");
         KafkaCluster upstream = upstream("4.4.0");
         try (RunningGateway gateway =

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code examples/gateway/run.sh} runs, with the files beside it and the packaged jar. */
+/** Runs the program of {@code examples/gateway/run.sh} with the example's files and the packaged jar. */
 @Tag("extended")
 class ExampleIT {
     @Test
@@ -35,7 +35,8 @@ class ExampleIT {
                 "-Dquickstart.gateway.jar=" + Path.of(System.getProperty("gateway.jar")),
                 "-Dquickstart.examples=" + examples,
                 "-cp",
-                // As in the script. This module's own kafka-clients is the proxy's, which the recommended file omits.
+                // This matches the script. This module uses the proxy's version of kafka-clients, which the recommended
+                // file omits.
                 examples.resolve("target/classes") + File.pathSeparator + examples.resolve("target/libs/*"),
                 GatewayQuickstart.class.getName()));
         JavaProcess example = JavaProcess.start(directory, "example", command, Map.of());

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The dashboard of the gateway in {@code examples}, on two scrapes of a proxy's Prometheus endpoint. */
+/** Runs the queries of the gateway's dashboard in {@code examples} on two scrapes of a proxy's Prometheus endpoint. */
 final class GatewayDashboard {
     private static final Path FILE = Path.of("../examples/grafana/prometheus/gateway.json");
     private static final Pattern QUERY = Pattern.compile("\"expr\" : \"(.*)\",");
@@ -24,7 +24,7 @@ final class GatewayDashboard {
 
     private GatewayDashboard() {}
 
-    /** Returns the queries that find nothing; none without {@link VictoriaMetrics}. */
+    /** Returns the queries that have no result, or an empty list if {@link VictoriaMetrics} is not available. */
     static List<String> queriesWithoutResult(Path directory, String firstScrape, String secondScrape)
             throws IOException, InterruptedException {
         List<String> without = new ArrayList<>();

@@ -23,12 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same traffic through a proxy without the filter, with it and with its header rule off: at the same time and before
- * one broker, so that whatever else the machine does meets all alike. Prints the latencies, the CPU time and their ratios.
- * Measures, so no build runs it; {@code benchmarks/README.md} has the command.
+ * Benchmarks the same traffic through a proxy without the filter, with the filter, and with the header rule disabled.
+ * All three run at the same time against one broker, so that other load on the machine affects them alike. It prints
+ * the latencies, the CPU time and their ratios. The build does not run it; {@code benchmarks/README.md} has the
+ * command.
  */
 class GatewayTraffic {
-    /** Tests start a proxy with the quick compiler only. */
+    /** Tests normally start a proxy with only the C1 compiler. */
     private static final String ALL_COMPILERS = "-XX:TieredStopAtLevel=4";
 
     private static final Duration TRAFFIC = Duration.ofSeconds(Long.getLong("gateway.traffic.seconds", 12));

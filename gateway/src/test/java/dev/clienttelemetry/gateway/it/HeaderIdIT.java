@@ -41,7 +41,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** KIP-1313 over the wire: a client that speaks the new header, a real proxy, and an upstream that does not know it. */
+/**
+ * Tests KIP-1313 on the wire, with a client that sends the new header, a real proxy, and an upstream that does not
+ * support it.
+ */
 class HeaderIdIT {
     private static final Uuid ID = Uuid.randomUuid();
     private static final Uuid OTHER = Uuid.randomUuid();
@@ -73,7 +76,7 @@ class HeaderIdIT {
         return new RawConnection(gateway.port, "raw");
     }
 
-    /** Waits until a client that comes is asked for what the file says. */
+    /** Waits until a new client is asked for the metrics in the file. */
     private static void awaitRequestedMetrics(String metrics) {
         await().until(() -> {
             try (RawConnection connection = connect()) {
@@ -174,7 +177,7 @@ class HeaderIdIT {
             OffsetDeleteResponseData response = connection.call(
                     NONE, new OffsetDeleteRequestData().setGroupId("no-such"), 0, new OffsetDeleteResponseData());
 
-            // The upstream's own error, for there is no such group.
+            // This is the upstream's own error, because the group does not exist.
             assertThat(response.errorCode())
                     .isIn(
                             Errors.GROUP_ID_NOT_FOUND.code(),
@@ -247,7 +250,7 @@ class HeaderIdIT {
         }
     }
 
-    /** A broker answers a connection's requests in turn, so the gateway's question waits for the fetch. */
+    /** A broker answers a connection's requests in order, so the gateway's own request waits for the fetch. */
     @Test
     void aFetchThatWaitsForRecordsDoesNotCloseTheConnection() throws Exception {
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(

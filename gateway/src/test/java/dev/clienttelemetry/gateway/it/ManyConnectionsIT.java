@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thousand connections that push, and a proxy with little memory. Prints what it took. */
+/** Pushes on a thousand connections through a proxy with little memory, and prints the resources used. */
 @Tag("extended")
 class ManyConnectionsIT {
     private static final int CONNECTIONS = 1_000;
@@ -84,7 +84,7 @@ class ManyConnectionsIT {
             assertThat(gateway.proxy.isAlive()).isTrue();
             assertThat(gateway.prometheus("client_telemetry_new_instance_requests_total"))
                     .isGreaterThanOrEqualTo(CONNECTIONS);
-            // A push that was answered too late may have been exported all the same, and came again.
+            // A push that was answered too late may have been exported anyway, and then sent again.
             assertThat(gateway.prometheus("client_telemetry_plugin_exports_total"))
                     .isBetween(
                             (double) accepted,
@@ -109,7 +109,7 @@ class ManyConnectionsIT {
                     gateway.prometheus("client_telemetry_gateway_refused_requests_total"),
                     peakMemory(gateway.proxy.pid()),
                     HEAP);
-            // Two parts of each request run there: handing it over, and passing the answer on.
+            // Two steps of each request run there: handing it to a worker, and forwarding the response.
             assertThat(count).isGreaterThanOrEqualTo(2.0 * (CONNECTIONS + accepted));
             assertThat(GatewayDashboard.queriesWithoutResult(directory, firstScrape, gateway.prometheus()))
                     .isEmpty();
@@ -144,7 +144,7 @@ class ManyConnectionsIT {
             for (int i = 0; i < connections.size(); i++) {
                 short error;
                 do {
-                    // Too early: the interval is half a second, and a round may take less.
+                    // The push is too early, because the interval is half a second and a round may take less.
                     error = connections
                             .get(i)
                             .call(NO_HEADER_ID, requests.get(i), 0, new PushTelemetryResponseData())

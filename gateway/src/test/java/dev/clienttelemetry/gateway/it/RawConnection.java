@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/** A client on Kafka's message classes that speaks KIP-1313's header: the client instance id under tag 0. */
+/** A client built on Kafka's message classes that sends KIP-1313's header, with the client instance id in tag 0. */
 final class RawConnection implements AutoCloseable {
     private static final int TIMEOUT_MS = 120_000;
 
@@ -45,7 +45,7 @@ final class RawConnection implements AutoCloseable {
         return new RawTaggedField(0, bytes.array());
     }
 
-    /** Sends a request with an id in its header, or without one for null, and returns the response. */
+    /** Sends a request and returns the response. The header carries the given id unless it is null. */
     <R extends ApiMessage> R call(Uuid headerId, ApiMessage request, int version, R response) throws IOException {
         return call(headerId == null ? null : field(headerId), request, version, response);
     }
@@ -94,7 +94,7 @@ final class RawConnection implements AutoCloseable {
         return response;
     }
 
-    /** Returns whether the other side closes the connection without an answer. */
+    /** Returns whether the peer closes the connection without a response. */
     boolean isClosedByPeer() throws IOException {
         try {
             in.readInt();

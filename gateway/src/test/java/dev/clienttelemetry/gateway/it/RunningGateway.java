@@ -134,7 +134,7 @@ final class RunningGateway implements AutoCloseable {
         return new RunningGateway(directory, upstream, target(upstream), true, exporterConfig, settings, List.of(jvm));
     }
 
-    /** Starts a gateway before a listener of the upstream; {@code target} is the proxy's {@code targetCluster}. */
+    /** Starts a gateway in front of a listener of the upstream. {@code target} is the proxy's {@code targetCluster}. */
     static RunningGateway before(Path directory, KafkaCluster upstream, String target, String settings)
             throws IOException {
         return new RunningGateway(directory, upstream, target, true, "", settings, List.of());
@@ -155,7 +155,7 @@ final class RunningGateway implements AutoCloseable {
         return new RunningGateway(directory, upstream, target(upstream), false, "", "", List.of(jvm));
     }
 
-    /** Replaces the subscriptions by one. */
+    /** Replaces all subscriptions with a single one. */
     void subscribe(String name, String metrics, int intervalMs) throws IOException {
         Path next = directory.resolve("next.yaml");
         Files.writeString(next, """
@@ -175,7 +175,7 @@ final class RunningGateway implements AutoCloseable {
         return new ArrayList<>(points);
     }
 
-    /** Returns what Kroxylicious' Prometheus endpoint shows. */
+    /** Returns a scrape of Kroxylicious' Prometheus endpoint. */
     String prometheus() throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
                 .send(
@@ -185,7 +185,7 @@ final class RunningGateway implements AutoCloseable {
                 .body();
     }
 
-    /** Returns the value of a series on Kroxylicious' Prometheus endpoint, NaN where there is none. */
+    /** Returns the value of a series on Kroxylicious' Prometheus endpoint, or NaN if the series is absent. */
     double prometheus(String name) throws IOException, InterruptedException {
         Matcher matcher = Pattern.compile("(?m)^" + Pattern.quote(name) + "(\\{[^}]*})? (\\S+)$")
                 .matcher(prometheus());
@@ -196,7 +196,7 @@ final class RunningGateway implements AutoCloseable {
         return sum;
     }
 
-    /** What {@link Traffic} did. */
+    /** The result of running {@link Traffic}. */
     record TrafficResult(
             long produced,
             long produceErrors,

@@ -47,7 +47,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A gateway before a broker that asks for SASL, in plain text and over TLS: it refuses whom the broker refuses. */
+/**
+ * Tests a gateway in front of a broker that requires SASL, with and without TLS. The gateway must reject the same
+ * clients as the broker.
+ */
 class SaslUpstreamIT {
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required"
             + " username=\"admin\" password=\"secret\"";
@@ -152,7 +155,7 @@ class SaslUpstreamIT {
                 assertThat(pushing.isClosedByPeer()).isTrue();
             }
         }
-        // Of all instances only the normal client's is new, whichever test ran first.
+        // Only the normal client's instance is new, whichever test ran first.
         assertThat(gateway.prometheus())
                 .doesNotContainPattern("(?m)^client_telemetry_unknown_instance_requests_total\\S* [1-9]")
                 .doesNotContainPattern("(?m)^client_telemetry_new_instance_requests_total\\S* ([2-9]|1\\d)");
@@ -206,7 +209,7 @@ class SaslUpstreamIT {
                 .contains(ProducerCounts.recordsSent(producer)));
     }
 
-    /** Does what a client does that wants to push, without authentication; returns when its connection is closed. */
+    /** Tries to subscribe and push without authenticating, and returns when the connection is closed. */
     private static void attack(RunningGateway gateway, boolean pushing) throws Exception {
         try (RawConnection hostile = connect(gateway, First.API_VERSIONS)) {
             if (pushing) {
@@ -233,7 +236,7 @@ class SaslUpstreamIT {
                     0,
                     new PushTelemetryResponseData());
         } catch (EOFException closed) {
-            // As a broker does it.
+            // A broker does the same.
         }
     }
 

@@ -21,8 +21,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * A producer and a consumer of a topic, run as a process with the kafka-clients of a released Kafka. Writes one line of
- * what it did. Uses nothing but kafka-clients and the JDK.
+ * Runs a producer and a consumer of a topic in a process with the kafka-clients of a Kafka release, and prints a
+ * one-line summary. It only depends on kafka-clients and the JDK.
  */
 public final class Traffic {
     private static final int RECORD_BYTES = 200;
@@ -41,7 +41,7 @@ public final class Traffic {
     }
 
     /**
-     * Runs.
+     * Runs the traffic.
      *
      * @param arguments bootstrap servers, topic, prefix of the client ids, milliseconds to produce for, microseconds
      *     between records, a file that prolongs the traffic as long as it exists
@@ -95,7 +95,7 @@ public final class Traffic {
                     }
                 });
                 if (produced.get() == 0) {
-                    // A new partition could refuse the first batch and accept the second. The first would then be lost.
+                    // A new partition could reject the first batch and accept the second. The first would then be lost.
                     producer.flush();
                     next = System.nanoTime();
                 }

@@ -2,5 +2,5 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-/** The packaged filter in a real Kroxylicious, before real brokers and behind real clients, each a process of its own. */
+/** Tests the packaged filter in a real Kroxylicious between real clients and real brokers, each in its own process. */
 package dev.clienttelemetry.gateway.it;

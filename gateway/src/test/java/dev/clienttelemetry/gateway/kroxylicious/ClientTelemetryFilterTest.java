@@ -223,7 +223,7 @@ class ClientTelemetryFilterTest {
         }
     }
 
-    /** Sends pushes of zeros, each of another instance, so that none is throttled. */
+    /** Sends pushes of zeros, each from a different instance, so that none is throttled. */
     private static void refuse(FilterHost host, int times, int compressionType, int bytes, Errors error)
             throws Exception {
         for (int i = 0; i < times; i++) {
@@ -255,7 +255,7 @@ class ClientTelemetryFilterTest {
                     answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push));
 
             assertThat(late.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
-            // With the request that occupies the worker.
+            // This includes the request that occupies the worker.
             await().untilAsserted(
                             () -> assertThat(host.gateway.workers().late()).isEqualTo(2));
             held.countDown();
@@ -556,7 +556,7 @@ class ClientTelemetryFilterTest {
         }
     }
 
-    /** Kroxylicious closes the connection of a filter that fails, and with it a producer's records. */
+    /** Kroxylicious closes the connection if a filter fails, which would also fail a producer's records. */
     @Test
     void anUnexpectedFailureThrottlesTheClientAndIsLogged() throws Exception {
         try (CapturedWarnings captured = new CapturedWarnings();
@@ -609,7 +609,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
-    void softwareThatABrokerWouldRefuseIsNotRemembered() throws Exception {
+    void softwareThatABrokerWouldRejectIsNotRemembered() throws Exception {
         try (FilterHost host = host(false)) {
             for (String name : new String[] {"librdkafka", "", "-a", "a-", ".", "a b", "a\nb", "a=\"b\"", "ä"}) {
                 host.request(
@@ -631,9 +631,9 @@ class ClientTelemetryFilterTest {
         try (FilterHost host = host(true)) {
             PushTelemetryRequestData push = subscribed(host);
             answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push));
-            // At once again: throttled.
+            // An immediate second request is throttled.
             answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push));
-            // An id that is not known here.
+            // This id is unknown to the gateway.
             PushTelemetryRequestData unknown = push.duplicate().setClientInstanceId(Uuid.randomUuid());
             answer(host.request(FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), unknown));
             PushTelemetryRequestData rejected = subscribed(host).setMetrics(ByteBuffer.wrap(new byte[] {1, 2, 3}));
@@ -659,7 +659,7 @@ class ClientTelemetryFilterTest {
                             .get("client_telemetry.gateway.event_loop.duration")
                             .timer()
                             .count())
-                    .as("6 requests, each taken in, served and answered")
+                    .as("6 requests, each received, processed and answered")
                     .isEqualTo(18);
             assertThat(host.registry
                             .get("client_telemetry.plugin.export.duration")

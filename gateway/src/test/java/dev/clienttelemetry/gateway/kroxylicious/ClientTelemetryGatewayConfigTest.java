@@ -50,7 +50,7 @@ class ClientTelemetryGatewayConfigTest {
                 .containsEntry("telemetry.max.bytes", "1048576")
                 .doesNotContainKey("client.telemetry.labels");
         values.remove("subscriptions");
-        assertRefused("subscriptions");
+        assertRejected("subscriptions");
     }
 
     @Test
@@ -68,11 +68,11 @@ class ClientTelemetryGatewayConfigTest {
     }
 
     @Test
-    void theTopicExporterRequiresBootstrapServers() {
+    void theTopicExporterRequiresItsConnectionSettings() {
         exporterConfig.put("client.telemetry.exporters", "otlp, topic");
-        assertRefused("client.telemetry.producer.bootstrap.servers");
+        assertRejected("client.telemetry.producer.bootstrap.servers");
         exporterConfig.put("client.telemetry.producer.bootstrap.servers", "broker1:9092");
-        assertRefused("client.telemetry.producer.security.protocol");
+        assertRejected("client.telemetry.producer.security.protocol");
         exporterConfig.put("client.telemetry.producer.security.protocol", "PLAINTEXT");
 
         assertThat(config().settings().exporterConfig())
@@ -82,22 +82,22 @@ class ClientTelemetryGatewayConfigTest {
     @Test
     void anInvalidValueIsRejectedWithItsKey() {
         exporterConfig.put("client.telemetry.subscriptions.path", "/x");
-        assertRefused("client.telemetry.subscriptions.path");
+        assertRejected("client.telemetry.subscriptions.path");
         exporterConfig.clear();
         exporterConfig.put("client.telemetry.admin.client.id", "x");
-        assertRefused("client.telemetry.admin.client.id");
+        assertRejected("client.telemetry.admin.client.id");
         exporterConfig.clear();
         exporterConfig.put("otel", Map.of("exporter", "x"));
-        assertRefused("otel");
+        assertRejected("otel");
         exporterConfig.clear();
         values.put("headerIdMayBeOmitted", true);
-        assertRefused("headerIdMayBeOmitted", "headerRule");
+        assertRejected("headerIdMayBeOmitted", "headerRule");
         values.put("headerRule", true);
         values.put("telemetryMaxBytes", 0);
-        assertRefused("telemetryMaxBytes");
+        assertRejected("telemetryMaxBytes");
         values.put("telemetryMaxBytes", 2_000);
         values.put("waitingMaxBytes", 1_999);
-        assertRefused("waitingMaxBytes");
+        assertRejected("waitingMaxBytes");
     }
 
     @Test
@@ -126,29 +126,29 @@ class ClientTelemetryGatewayConfigTest {
         for (String key : ClientTelemetryGatewayConfig.KEYS) {
             Object before = values.get(key);
             values.put(key, List.of("secret"));
-            assertRefused(key, "not a list");
+            assertRejected(key, "not a list");
             values.put(key, maps.contains(key) ? "secret" : Map.of("secret", "secret"));
-            assertRefused(key, maps.contains(key) ? "not one value" : "not a map");
+            assertRejected(key, maps.contains(key) ? "not one value" : "not a map");
             values.put(key, before);
         }
         for (String key : ClientTelemetryGatewayConfig.SUBSCRIPTIONS_KEYS) {
             Map<String, Object> subscriptions = new HashMap<>(Map.of("path", "/x"));
             values.put("subscriptions", subscriptions);
             subscriptions.put(key, List.of("secret"));
-            assertRefused("subscriptions." + key, "not a list");
+            assertRejected("subscriptions." + key, "not a list");
             subscriptions.put(key, maps.contains(key) ? "secret" : Map.of("secret", "secret"));
-            assertRefused("subscriptions." + key, maps.contains(key) ? "not one value" : "not a map");
+            assertRejected("subscriptions." + key, maps.contains(key) ? "not one value" : "not a map");
         }
     }
 
     @Test
     void subscriptionsNeedAPathAndAMinimumRefreshInterval() {
         values.put("subscriptions", Map.of("refreshMs", 100));
-        assertRefused("subscriptions.path", "must be the file");
+        assertRejected("subscriptions.path", "must be the file");
         values.put("subscriptions", Map.of("path", " "));
-        assertRefused("subscriptions.path", "must be the file");
+        assertRejected("subscriptions.path", "must be the file");
         values.put("subscriptions", Map.of("path", "/x", "refreshMs", 99));
-        assertRefused("subscriptions.refreshMs", "must be at least 100");
+        assertRejected("subscriptions.refreshMs", "must be at least 100");
     }
 
     @ParameterizedTest
@@ -221,7 +221,7 @@ class ClientTelemetryGatewayConfigTest {
         assertThat(documented).containsExactlyInAnyOrderElementsOf(keys);
     }
 
-    private void assertRefused(String... parts) {
+    private void assertRejected(String... parts) {
         assertThatThrownBy(() -> config().settings())
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContainingAll(parts)

@@ -56,17 +56,17 @@ class ClientTelemetryGatewayTest {
     @TempDir
     private Path directory;
 
-    /** A provider that keeps whether it was closed. */
+    /** A provider that records whether it was closed. */
     public static final class CountingProvider implements ConfigProvider {
         private static final Map<String, String> SUBSCRIPTION =
                 Map.of("names", "all", "all.metrics", "*", "all.interval.ms", "1000");
         private static volatile int open;
         private static RuntimeException closing;
-        /** Where not null, get counts it down and hangs until the other one is. */
+        /** If this is not null, get counts it down and then blocks until the other latch is released. */
         private static volatile CountDownLatch hanging;
 
         private static volatile CountDownLatch hanged;
-        /** Whether it hangs on when interrupted. */
+        /** Whether the provider keeps blocking when it is interrupted. */
         private static volatile boolean deaf;
 
         private static void reset(RuntimeException thrownByClose) {
@@ -106,11 +106,13 @@ class ClientTelemetryGatewayTest {
         }
     }
 
-    /** As a registry is that finds fault with a meter, for example one of other tags than an earlier one of its name. */
-    private static final class RefusingRegistry extends SimpleMeterRegistry {
+    /**
+     * Simulates a registry that rejects a meter, for example because an earlier meter of that name has different tags.
+     */
+    private static final class RejectingRegistry extends SimpleMeterRegistry {
         private final String rejected;
 
-        RefusingRegistry(String rejected) {
+        RejectingRegistry(String rejected) {
             this.rejected = rejected;
         }
 
@@ -195,7 +197,7 @@ class ClientTelemetryGatewayTest {
                 "client_telemetry.instances",
             })
     void aRejectedMeterLeaksNothingAndTheNextStartSucceeds(String meter) {
-        RefusingRegistry registry = new RefusingRegistry(meter);
+        RejectingRegistry registry = new RejectingRegistry(meter);
         Metrics.addRegistry(registry);
         try {
             assertThatThrownBy(this::initialize).hasMessageContaining("no " + meter);
@@ -327,7 +329,7 @@ class ClientTelemetryGatewayTest {
         assertNothingIsLeft();
     }
 
-    /** Kroxylicious 0.22 and later makes a factory for each virtual cluster. */
+    /** Kroxylicious 0.22 and later creates a factory for each virtual cluster. */
     @Test
     void factoriesOfOneDefinitionShareAGatewayUntilTheLastCloses() {
         ClientTelemetryGateway other = new ClientTelemetryGateway();
@@ -363,7 +365,7 @@ class ClientTelemetryGatewayTest {
                 .collect(Collectors.groupingBy(meter -> meter.getId().getName(), Collectors.toList()));
     }
 
-    /** Ours; those of the JVM come and go. */
+    /** Returns only our threads, because those of the JVM come and go. */
     private static Set<Thread> threads() {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().contains("client-telemetry"))

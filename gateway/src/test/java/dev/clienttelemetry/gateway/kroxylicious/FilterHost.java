@@ -53,7 +53,10 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestAndSize;
 
-/** One connection's filter as a host calls it. Stands on the API's interfaces only, so that it serves every version. */
+/**
+ * Calls the filter of one connection in the same way as Kroxylicious. It only uses the API's interfaces, so that it
+ * works with every version.
+ */
 final class FilterHost implements AutoCloseable {
     private static final String GAUGE = "org.apache.kafka.gauge";
 
@@ -63,7 +66,7 @@ final class FilterHost implements AutoCloseable {
     final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     final GatewayMeters meters;
     final ClientTelemetryFilter filter;
-    /** What the upstream says to the filter's own question. */
+    /** The upstream's response to the filter's own request. */
     volatile CompletionStage<? extends ApiMessage> upstream =
             CompletableFuture.completedFuture(new DescribeClusterResponseData());
 
@@ -155,7 +158,7 @@ final class FilterHost implements AutoCloseable {
                 .setClientId("client-1");
     }
 
-    /** Returns an upstream's answer to ApiVersions, of which the gateway needs one API. */
+    /** Returns an upstream's ApiVersions response with the one API that the gateway needs. */
     static ApiVersionsResponseData apiVersions() {
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         ((Collection<ApiVersion>) response.apiKeys()).add(new ApiVersion().setApiKey(ApiKeys.DESCRIBE_CLUSTER.id));
@@ -167,7 +170,7 @@ final class FilterHost implements AutoCloseable {
         return request(filter, header, request);
     }
 
-    /** The same on another connection. */
+    /** Passes a request to the filter of another connection. */
     CompletableFuture<RequestFilterResult> request(
             ClientTelemetryFilter connection, RequestHeaderData header, ApiMessage request) {
         header.setCorrelationId(++correlationId);
@@ -176,7 +179,7 @@ final class FilterHost implements AutoCloseable {
                 .toCompletableFuture();
     }
 
-    /** A context that gives results as the host's does. */
+    /** Returns a context that builds results in the same way as Kroxylicious. */
     static FilterContext context() {
         return context(() -> CompletableFuture.completedFuture(new DescribeClusterResponseData()));
     }
@@ -211,7 +214,7 @@ final class FilterHost implements AutoCloseable {
         });
     }
 
-    /** As Kroxylicious does it: by Kafka's own error responses, which some requests make throw. */
+    /** Builds Kafka's own error response, as Kroxylicious does. This throws for some requests. */
     private static RequestFilterResult errorResponse(RequestHeaderData header, ApiMessage request) {
         short version = header.requestApiVersion();
         ObjectSerializationCache cache = new ObjectSerializationCache();
@@ -224,7 +227,7 @@ final class FilterHost implements AutoCloseable {
         return result(null, response, true, false);
     }
 
-    /** Kafka 4.1 has another signature. */
+    /** The method has a different signature in Kafka 4.1. */
     private static AbstractRequest parse(ApiKeys api, short version, ByteBuffer bytes) {
         try {
             for (Method method : AbstractRequest.class.getMethods()) {
@@ -240,7 +243,7 @@ final class FilterHost implements AutoCloseable {
         }
     }
 
-    /** A subject of the newer API, which this class is not compiled with. */
+    /** Returns a subject of the newer API, which this class is not compiled against. */
     private static Object subject() throws ReflectiveOperationException {
         Class<?> principal = Class.forName("io.kroxylicious.proxy.authentication.Principal");
         Object user = Class.forName("io.kroxylicious.proxy.authentication.User")

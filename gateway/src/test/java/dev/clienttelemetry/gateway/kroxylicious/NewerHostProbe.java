@@ -26,8 +26,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /**
- * What {@link NewerHostTest} runs in a JVM with a newer Kroxylicious API and kafka-clients. Calls the filter as
- * Kroxylicious does from 0.19 on, through the interface's five parameters. Prints what happened.
+ * The program that {@link NewerHostTest} runs in a JVM with a newer Kroxylicious API and kafka-clients. It calls the
+ * filter through the five-parameter method, as Kroxylicious 0.19 and later does, and prints the results.
  */
 public final class NewerHostProbe {
     private NewerHostProbe() {}

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The compiled filter on the newest Kroxylicious API on Maven Central, with the newest kafka-clients that it goes with,
- * and the protocol's rules on the newest of all. Later runtimes are not there to be run; this is what can be known of
- * them.
+ * Runs the compiled filter on the newest Kroxylicious API on Maven Central with the newest compatible kafka-clients,
+ * and the protocol rules on the newest kafka-clients of all. Later runtimes are not available, so they cannot be tested
+ * directly.
  */
 class NewerHostTest {
     private static final Path NEWER_HOST = Path.of("target", "newer-host").toAbsolutePath();
@@ -59,7 +59,7 @@ class NewerHostTest {
         }
     }
 
-    /** This test's class path, with other jars for Kroxylicious' API and kafka-clients. */
+    /** Returns this test's class path with different jars for Kroxylicious' API and kafka-clients. */
     private static List<Path> newerClassPath() throws IOException {
         List<Path> classPath = new ArrayList<>();
         try (Stream<Path> jars = Files.list(NEWER_HOST)) {

@@ -47,18 +47,21 @@ import org.apache.kafka.server.metrics.ClientMetricsReceiverPlugin;
 import org.junit.jupiter.api.Test;
 
 /**
- * Generated sequences of requests, given to the gateway's broker side and to Apache Kafka's ClientMetricsManager of the
- * kafka-clients that the gateway runs with. Errors, intervals and requested metrics must be the same but for the
- * differences that {@link TelemetryRequests} lists, and one fault of this Kafka: its exemption of a
- * GetTelemetrySubscriptions after UNKNOWN_SUBSCRIPTION_ID or UNSUPPORTED_COMPRESSION_TYPE never applies, since the
- * condition joins two inequalities by "or". KIP-714 asks for it and later versions of Kafka do it, as the gateway does.
+ * Sends generated sequences of requests to the gateway and to Apache Kafka's ClientMetricsManager, in the Kafka version
+ * that the gateway runs with. Errors, intervals and requested metrics must be the same, except for the differences that
+ * {@link TelemetryRequests} lists and one bug in this Kafka version.
+ *
+ * <p>The bug is that Kafka throttles a GetTelemetrySubscriptions after UNKNOWN_SUBSCRIPTION_ID or
+ * UNSUPPORTED_COMPRESSION_TYPE, because its condition joins two inequalities with "or". KIP-714 exempts such a request,
+ * and so do later versions of Kafka and the gateway.
  */
 class ApacheKafkaDifferentialTest {
     private static final int SEQUENCES = 1_200;
     private static final int STEPS = 28;
     private static final int MAX_BYTES = 1_000;
-    // No prefix covers another, no selector looks at what the gateway cannot know. Together the steps take less time
-    // than an instance lives: expiry has its own tests, since Kafka's is not driven by its clock.
+    // No prefix is redundant, and no selector uses an attribute that the gateway cannot know. All steps together take
+    // less time than an instance lives. Expiry has its own tests, because Kafka's expiry does not use the injected
+    // clock.
     private static final String[] METRICS = {
         "*", "org.apache.kafka.producer.", "org.apache.kafka.consumer.", "a.b,c.d", "c.d,e.f", "e.f", ""
     };
@@ -88,7 +91,7 @@ class ApacheKafkaDifferentialTest {
                 }
             }
         }
-        // The generator reaches every error that there is.
+        // The generator must produce every possible error.
         assertThat(seen)
                 .containsKeys(
                         Errors.NONE,
@@ -101,7 +104,7 @@ class ApacheKafkaDifferentialTest {
                 .allSatisfy((error, count) -> assertThat(count).as(error.name()).isGreaterThan(50));
     }
 
-    /** A client instance, which has another id in either world where the broker made it. */
+    /** A client instance. If the broker assigned its id, the id differs between Kafka and the gateway. */
     private static final class Instance {
         private final Client client;
         private final RequestContext context;
@@ -150,7 +153,7 @@ class ApacheKafkaDifferentialTest {
             changeSubscription();
         }
 
-        /** Kafka's clock, moved by this test. What else a clock can do is done by the system's. */
+        /** Returns a clock for Kafka that this test advances. All other methods delegate to the system clock. */
         private Time clock() {
             return (Time) Proxy.newProxyInstance(
                     Time.class.getClassLoader(), new Class<?>[] {Time.class}, (proxy, method, arguments) -> {
@@ -186,7 +189,7 @@ class ApacheKafkaDifferentialTest {
                 told.add("delete " + name);
                 kafkas.updateSubscription(name, new Properties());
                 if (subscriptions.remove(name) == null) {
-                    // No change, neither to Kafka.
+                    // This is not a change, and Kafka does not treat it as one either.
                     return;
                 }
             } else {
@@ -204,7 +207,7 @@ class ApacheKafkaDifferentialTest {
                 subscriptions.put(name, Subscription.fromConfig(name, config));
             }
             set = new SubscriptionSet(subscriptions.values());
-            // Kafka forgets a terminating push with a change of subscriptions.
+            // Kafka forgets a terminating push when the subscriptions change.
             instances.stream()
                     .filter(instance -> instance.terminated)
                     .forEach(instance -> instance.terminationMet = true);
@@ -276,7 +279,7 @@ class ApacheKafkaDifferentialTest {
             assertThat(our.clientInstanceId()).as(story()).isEqualTo(instance.ours);
             assertThat(kafka.clientInstanceId()).as(story()).isEqualTo(instance.kafkas);
             assertThat(our.pushIntervalMs()).as(story()).isEqualTo(kafka.pushIntervalMs());
-            // Clients take the empty string for all metrics, some take Kafka's "*" for a prefix.
+            // Clients interpret the empty string as all metrics, but some treat Kafka's "*" as a prefix.
             assertThat(new HashSet<>(our.requestedMetrics()))
                     .as(story())
                     .isEqualTo(
@@ -335,7 +338,7 @@ class ApacheKafkaDifferentialTest {
             }
         }
 
-        /** Gives a request a payload; returns whether it is one that grows beyond the limit. */
+        /** Sets the payload of a request, and returns whether it exceeds the limit after decompression. */
         private boolean payload(PushTelemetryRequestData request) throws Exception {
             switch (random.nextInt(9)) {
                 case 0 -> request.setMetrics(ByteBuffer.allocate(0));

@@ -12,7 +12,7 @@ import org.apache.kafka.common.record.CompressionType;
 import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.utils.ByteBufferOutputStream;
 
-/** Payloads compressed by the classes by which Java clients compress them. */
+/** Compresses payloads with the same classes as Java clients. */
 final class CompressedSample {
     private CompressedSample() {}
 

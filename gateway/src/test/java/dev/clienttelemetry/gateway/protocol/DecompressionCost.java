@@ -19,9 +19,8 @@ import org.apache.kafka.common.record.CompressionType;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures the CPU time of a payload of text and of input that is made to cost much and yield little, for ARCHITECTURE.md.
- * Not a test of its own: {@code mvn -pl gateway -am test -Dtest=DecompressionCost}
- * runs it.
+ * Measures, for ARCHITECTURE.md, the CPU time to decompress a text payload and inputs crafted to be expensive while
+ * producing little output. The build does not run it; use {@code mvn -pl gateway -am test -Dtest=DecompressionCost}.
  */
 class DecompressionCost {
     private static final int BYTES = 1024 * 1024;
@@ -29,12 +28,12 @@ class DecompressionCost {
     private static final int ROUNDS = 20;
 
     /**
-     * A zstd block of one sequence (three bytes) whose three tables are described anew at their largest size, of two
-     * symbols each, RFC 8878, 4.1.1. No literals; the states are 0, which is the first symbol in each table.
+     * A zstd block with one sequence (three bytes), which redefines all three tables at their largest size with two
+     * symbols each (RFC 8878, 4.1.1). It has no literals. The states are 0, which is the first symbol in each table.
      */
     private static final byte[] ZSTD_BLOCK = zstdBlock();
 
-    /** With eight bytes to repeat. */
+    /** The start of a frame, with eight bytes for the sequences to repeat. */
     private static final byte[] ZSTD_HEAD = {
         0x28, (byte) 0xb5, 0x2f, (byte) 0xfd, 0, 0x58, 8 << 3, 0, 0, 'a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'
     };
@@ -56,7 +55,7 @@ class DecompressionCost {
                 measure("text", Codec.of(type.id), compressed, BYTES);
             }
         }
-        int mostZstd = BLOCKS - 2; // with the head's and the end
+        int mostZstd = BLOCKS - 2; // including the head and the end
         measure("new tables", Codec.ZSTD, joined(ZSTD_HEAD, ZSTD_BLOCK, mostZstd, ZSTD_END), 8 + 3 * mostZstd);
         measure("new tables, 1 MiB", Codec.ZSTD, filled(ZSTD_HEAD, ZSTD_BLOCK, ZSTD_END), -1);
         measure("new tables, 1 MiB", Codec.GZIP, deflateTables(Integer.MAX_VALUE), -1);
@@ -75,7 +74,7 @@ class DecompressionCost {
         measure("empty chunks, 1 MiB", Codec.SNAPPY, filled(snappyHead, snappyBlock, new byte[0]), -1);
     }
 
-    /** Prints the least CPU time of several rounds. The expected length is negative where the input is refused. */
+    /** Prints the lowest CPU time of several rounds. A negative expected length means that the input is rejected. */
     private static void measure(String what, Codec compression, byte[] input, int expected) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long least = Long.MAX_VALUE;
@@ -108,7 +107,7 @@ class DecompressionCost {
         return bytes.toByteArray();
     }
 
-    /** Bits from the lowest of each byte on. */
+    /** Writes bits, starting at the least significant bit of each byte. */
     private static final class Bits {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         private int present;
@@ -151,12 +150,15 @@ class DecompressionCost {
         return joined(new byte[] {(byte) head, (byte) (head >> 8), 0}, body.toByteArray(), 1, new byte[0]);
     }
 
-    /** A table of 2^log cells, all but one of the first symbol: probabilities plus one, in the fewest bits. */
+    /**
+     * Writes a table of 2^log cells, all but one of which hold the first symbol. Each probability is written plus one,
+     * in the fewest bits.
+     */
     private static byte[] zstdTable(int log) {
         int cells = 1 << log;
         Bits bits = new Bits();
         bits.put(log - 5, 4);
-        // What is left is cells + 1: values below cells - 2 would take a bit less than this one.
+        // The remainder is cells + 1. Values below cells - 2 would need one bit less than this one.
         bits.put(cells + cells - 2, log + 1);
         bits.put(3, 2);
         return bits.end();
@@ -167,7 +169,7 @@ class DecompressionCost {
         Bits bits = new Bits();
         for (int i = 0; bits.bytes.size() < BYTES - 64; i++) {
             if (i >= count) {
-                // With the fixed tables: only its end.
+                // A block with the fixed tables, which only contains its end marker.
                 bits.put(2, 10);
                 continue;
             }

@@ -15,7 +15,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The rows of KIP-1313's table "Post-KIP-1313" for GetTelemetrySubscriptions v0, and the same for PushTelemetry v0. */
+/**
+ * Tests the rows of KIP-1313's table "Post-KIP-1313" for GetTelemetrySubscriptions v0, and the same cases for
+ * PushTelemetry v0.
+ */
 class HeaderAndBodyIdTest {
     private static final Uuid ABSENT = Uuid.ZERO_UUID;
     private static final Uuid ID_R = Uuid.randomUuid();

@@ -58,7 +58,9 @@ class OfferedApisTest {
         assertThat(response.apiKeys()).hasSize(1);
     }
 
-    /** Before 2.8, a broker closes the connection on which the gateway asks whether it is served. */
+    /**
+     * Before 2.8, a broker closes the connection when the gateway sends DescribeCluster to check the authentication.
+     */
     @Test
     void anUpstreamWithoutDescribeClusterOffersNoTelemetry() {
         ApiVersionsResponseData old = new ApiVersionsResponseData();

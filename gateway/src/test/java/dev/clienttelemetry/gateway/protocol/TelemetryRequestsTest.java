@@ -72,7 +72,7 @@ class TelemetryRequestsTest {
         GetTelemetrySubscriptionsResponseData response = get(Uuid.ZERO_UUID);
 
         assertThat(response.errorCode()).isEqualTo(Errors.NONE.code());
-        // A prefix that another covers is removed, which Kafka leaves in.
+        // The gateway removes a redundant prefix, whereas Kafka keeps it.
         assertThat(response.requestedMetrics())
                 .containsExactlyInAnyOrder("org.apache.kafka.producer.", "org.apache.kafka.consumer.");
         assertThat(response.pushIntervalMs()).isEqualTo(5_000);

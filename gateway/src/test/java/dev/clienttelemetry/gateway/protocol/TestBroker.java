@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 
-/** The gateway's broker side with subscriptions, a clock and an exporter that tests hold. */
+/** The gateway's request handling, with subscriptions, a clock and an exporter that the test controls. */
 final class TestBroker {
     static final Client CLIENT = Client.of("client-1", "apache-kafka-java", "4.4.0");
     static final int MAX_BYTES = 1000;
@@ -23,7 +23,7 @@ final class TestBroker {
     final TelemetryRequestMetrics metrics = new TelemetryRequestMetrics();
     final List<PushedMetrics> exported = new ArrayList<>();
     final TelemetryRequests requests;
-    // Far from zero on either side, since a monotonic clock may start anywhere.
+    // The start is far from zero, because a monotonic clock may start at any positive or negative value.
     private final AtomicLong nowMs = new AtomicLong(-5_000_000);
     private SubscriptionSet set = new SubscriptionSet(List.of(subscription("all", "*", 10_000)));
     private Consumer<PushedMetrics> exporter = exported::add;

@@ -17,7 +17,7 @@ import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How pushes become batches. */
+/** Tests how pushes are batched. */
 class BatchingTest extends DeliveryFixture {
     @Test
     void aBatchWaitsForTheLinger() {
@@ -100,7 +100,7 @@ class BatchingTest extends DeliveryFixture {
     void theOldestPushOfARequestIsNotAlwaysItsFirst() {
         push("a1");
         buffer.offer(Pushes.received(10));
-        // Received earlier, converted later.
+        // This push was received earlier but converted later.
         buffer.converted(
                 take(), Pushes.of(pushes.instance('b'), "b1 ".getBytes(US_ASCII), 1, clock.getAsLong() - 100_000_000));
         stepAfter(LINGER_MS);

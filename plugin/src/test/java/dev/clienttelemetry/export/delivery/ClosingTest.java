@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What closing does with pushes that are not delivered. */
+/** Tests what closing does with undelivered pushes. */
 class ClosingTest extends DeliveryFixture {
     @Test
     void undeliveredPointsAreCountedWithTheirLastError() {
@@ -52,7 +52,7 @@ class ClosingTest extends DeliveryFixture {
         await().until(() -> requests.open.size() == 1);
 
         CompletableFuture<Void> closed = closeWithin(Duration.ofDays(1));
-        // Sent without waiting for company.
+        // The batch is sent without lingering.
         push("b1");
         await().until(() -> requests.open.size() == 2);
         requests.of("a1").answer(ACCEPTED);
@@ -71,7 +71,7 @@ class ClosingTest extends DeliveryFixture {
         requests.next().retryAfter(TimeUnit.MINUTES.toNanos(1));
         await().until(() -> exporter.requestsInFlight() == 0);
 
-        // The clock stands still, so this would last for ever.
+        // The clock is stopped, so this would last forever.
         assertThat(closeWithin(Duration.ofSeconds(59))).succeedsWithin(Duration.ofSeconds(30));
         assertThat(dropped(PushDropReason.SHUTDOWN)).isEqualTo(1);
     }
@@ -104,13 +104,13 @@ class ClosingTest extends DeliveryFixture {
         await().until(() -> sizes.size() == 1 && exporter.requestsInFlight() == 0);
         assertThat(Thread.getAllStackTraces().keySet())
                 .filteredOn(thread -> thread.getName().equals("client-telemetry-sender-test"))
-                .as("the broker ends without it")
+                .as("the broker exits without it")
                 .isNotEmpty()
                 .allMatch(Thread::isDaemon);
 
         CompletableFuture<Void> closed = closeWithin(Duration.ofSeconds(59));
         await().until(() -> sizes.size() == 2 && exporter.requestsInFlight() == 0 && isASenderWaiting());
-        // The time for closing, and whatever the batch would have to wait for.
+        // This covers the close timeout and any delay that the batch would have to wait for.
         clock.advanceMillis(59_000);
         buffer.queue.wake();
 

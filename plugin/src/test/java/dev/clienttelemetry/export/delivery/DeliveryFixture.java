@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.queue.OneExporter;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.metrics.ExporterMetrics;
@@ -30,7 +30,7 @@ abstract class DeliveryFixture {
     static final int LINGER_MS = 500;
     static final int MAX_AGE_MS = 60_000;
 
-    final SetClock clock = new SetClock();
+    final ManualClock clock = new ManualClock();
     final Pushes pushes = new Pushes(clock);
     final TelemetryMetrics pluginMetrics = new TelemetryMetrics();
     final ExporterMetrics metrics = pluginMetrics.exporter("otlp");

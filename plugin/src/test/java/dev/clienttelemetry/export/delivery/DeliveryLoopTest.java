@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread of a delivery: when it pauses, and what it survives. */
+/** Tests when the delivery thread sleeps, and which failures it survives. */
 class DeliveryLoopTest extends DeliveryFixture {
     @Test
     void theSenderPausesUntilThereIsSomethingToDo() {
@@ -102,7 +102,7 @@ class DeliveryLoopTest extends DeliveryFixture {
             await().until(() -> sizes.size() == 1 && exporter.requestsInFlight() == 0);
             assertThat(log.lines("Unexpected error while sending")).hasSize(1);
 
-            // As long as it would be told again if it were the case again.
+            // This is long enough that the message would be logged again if the failure recurred.
             clock.advanceMillis(600_000);
             push("b1");
             clock.advanceMillis(LINGER_MS);
@@ -196,7 +196,7 @@ class DeliveryLoopTest extends DeliveryFixture {
         assertThat(buffer.bytes()).isZero();
     }
 
-    /** A log whose disk is full, or worse. */
+    /** Returns a logger that throws, as it might on a full disk. */
     private static Logger brokenLog() {
         return (Logger) Proxy.newProxyInstance(
                 Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** What is counted and logged of deliveries. */
+/** Tests the metrics and log messages of deliveries. */
 class DeliveryMetricsTest extends DeliveryFixture {
     @Test
     void dropsAreLoggedWhenTheyBeginAndWhenTheyHaveEnded() {

@@ -21,10 +21,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Records requests and answers them when the test says so. For pushes whose bytes are words that end with a blank. */
+/** Records requests and lets the test answer them. It expects pushes whose bytes are words that end with a space. */
 class HeldRequests extends TestExporter {
     final Deque<Held> open = new ConcurrentLinkedDeque<>();
-    /** All requests so far, each as its pushes with blanks between them. */
+    /** All requests so far, each written as its pushes separated by spaces. */
     final List<String> sent = new CopyOnWriteArrayList<>();
 
     record Held(String pushes, Consumer<ExportResult> onResult) {

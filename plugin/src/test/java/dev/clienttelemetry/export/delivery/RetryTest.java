@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** When and how often a failed batch is sent again. */
+/** Tests when and how often a failed batch is retried. */
 class RetryTest extends DeliveryFixture {
     @Test
     void retriesAreSentInTheOrderOfTheirDueTimes() {
@@ -109,7 +109,7 @@ class RetryTest extends DeliveryFixture {
         assertThat(requests.sent).containsExactly("a1", "a1");
     }
 
-    /** Retry-After: 0 is what some proxies say for want of better knowledge. */
+    /** Some proxies send Retry-After: 0 when they have no better estimate. */
     @Test
     void aRetryAfterOfZeroUsesTheBackOff() {
         push("a1");

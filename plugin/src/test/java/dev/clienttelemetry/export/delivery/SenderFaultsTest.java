@@ -10,7 +10,7 @@ import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.queue.OneExporter;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** An unexpected exception may cost pushes, but never their memory. */
+/** Checks that an unexpected exception may lose pushes, but never leaks their memory. */
 class SenderFaultsTest {
     private static final int MAX_AGE_MS = 60_000;
 
@@ -29,7 +29,7 @@ class SenderFaultsTest {
         DESTINATION
     }
 
-    /** Pushes and answers that are the same each time, with an exception at one call of a place. */
+    /** A fixed scenario of pushes and responses, in which one chosen call throws an exception. */
     private static final class Course {
         private final Place place;
         private final int faultAt;
@@ -38,7 +38,7 @@ class SenderFaultsTest {
         private boolean failed;
 
         private final Random random = new Random(7);
-        private final SetClock clock = new SetClock();
+        private final ManualClock clock = new ManualClock();
         private final Pushes pushes = new Pushes(clock);
         private final TelemetryMetrics metrics = new TelemetryMetrics();
         private final OneExporter buffer = new OneExporter(1 << 20, metrics, clock);

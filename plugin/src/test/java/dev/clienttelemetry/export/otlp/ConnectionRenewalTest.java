@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
@@ -30,13 +30,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** The endpoint's name gets a new address while the old one stays connected. gRPC uses HTTP/2, the other HTTP/1.1. */
+/**
+ * Tests an endpoint whose name resolves to a new address while the old address is still connected. gRPC uses HTTP/2,
+ * and OTLP/HTTP uses HTTP/1.1.
+ */
 @Timeout(180)
 class ConnectionRenewalTest extends OtlpTransportFixture {
     private static final long MAX_AGE_MS = 300_000;
     private static final long FAILING_MAX_AGE_MS = 10_000;
 
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final List<ReceivedRequest> receivedAtNewAddress = new CopyOnWriteArrayList<>();
     private volatile InetAddress address = InetAddress.getLoopbackAddress();
     private InetAddress newAddress;
@@ -114,7 +117,7 @@ class ConnectionRenewalTest extends OtlpTransportFixture {
 
             assertThat(inFlight.join().outcome()).isEqualTo(Outcome.ACCEPTED);
             assertThat(relay.connections()).isEqualTo(2);
-            // Well before the minute after which an idle connection is closed anyway.
+            // This is well below the minute after which an idle connection is closed anyway.
             await().atMost(PATIENCE.dividedBy(2)).until(() -> relay.closedConnections() == 1);
             assertThat(sendAfter(MAX_AGE_MS)).isEqualTo(Outcome.ACCEPTED);
             await().atMost(PATIENCE.dividedBy(2)).until(() -> relay.closedConnections() == 2);

@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -20,9 +20,9 @@ import org.apache.logging.log4j.core.LoggerContext;
 import org.apache.logging.log4j.core.config.LoggerConfig;
 import org.junit.jupiter.api.Test;
 
-/** What the bundled libraries log by java.util.logging. */
+/** Tests the handling of messages that the bundled libraries log through java.util.logging. */
 class LibraryLogsTest {
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
 
     @Test
     void recordsGoToSlf4jAndNotToStderr() {

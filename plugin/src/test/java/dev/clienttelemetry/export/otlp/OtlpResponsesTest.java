@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an endpoint's answers mean, by the OTLP specification. */
+/** Tests that responses are interpreted according to the OTLP specification. */
 class OtlpResponsesTest {
     private static final Instant NOW = Instant.parse("2026-11-30T12:00:00Z");
 
@@ -257,7 +257,7 @@ class OtlpResponsesTest {
         assertThat(PartialSuccess.parse(new byte[0])).isEqualTo(new PartialSuccess(0, ""));
     }
 
-    /** A later version of OTLP may put any fields beside those that are known. */
+    /** A later version of OTLP may add arbitrary fields. */
     @Test
     void unknownFieldsAreSkipped() {
         UnknownFieldSet unknown = UnknownFieldSet.newBuilder()

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each wrong setting stops the start with a message that helps; no secret gets into any. */
+/** Checks that each invalid setting fails the startup with a helpful message that contains no secret. */
 class OtlpSettingsTest {
     @TempDir
     private static Path directory;
@@ -391,7 +391,7 @@ class OtlpSettingsTest {
         return Files.writeString(directory.resolve(name), content);
     }
 
-    /** Kafka's own ssl.keystore.key takes the key itself, so whoever knows that may write it here. */
+    /** Kafka's own ssl.keystore.key takes the key itself, so an operator may paste a key here too. */
     @Test
     void aKeyInPlaceOfItsFileIsNotShown() throws IOException {
         String key = Files.readString(client.key());

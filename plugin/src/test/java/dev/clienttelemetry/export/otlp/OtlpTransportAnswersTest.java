@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an answer of the backend means. */
+/** Tests how the transport interprets the backend's responses. */
 @Timeout(180)
 class OtlpTransportAnswersTest extends OtlpTransportFixture {
     @ParameterizedTest
@@ -137,7 +137,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                 .doesNotContain("s3cr3t");
     }
 
-    /** OkHttp would send these once more by itself. */
+    /** By default, OkHttp would retry these requests on its own. */
     @ParameterizedTest
     @ValueSource(ints = {408, 503, 421})
     void theHttpClientNeverRetriesOnItsOwn(int status) {
@@ -190,7 +190,8 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
 
     @Test
     void aMessageAboveTheServersLimitIsReportedAsTooLarge() {
-        // The server stops reading, and OkHttp looks at the answer only when writing has timed out: a tenth before all.
+        // The server stops reading, and OkHttp reads the response only after the write has timed out, at 90% of the
+        // request timeout.
         try (OtlpExporter connection = open(OtlpProtocol.GRPC, Map.of("otel.exporter.otlp.timeout", "10s"))) {
             connect(connection);
 

@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A receiver made from the official stubs, and connections to it or to servers that misbehave. */
+/** Provides a receiver built from the official stubs, and connections to it or to servers that misbehave. */
 abstract class OtlpTransportFixture {
     private static final long EPOCH_NANOS = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
@@ -85,7 +85,7 @@ abstract class OtlpTransportFixture {
         }
     }
 
-    /** Gets a connection that is kept, so that what comes next does not depend on how long connecting takes. */
+    /** Establishes a reusable connection, so that the rest of the test does not depend on how long connecting takes. */
     static void connect(OtlpExporter connection) {
         await().atMost(PATIENCE).until(() -> send(connection, payload()).outcome() == ExportResult.Outcome.ACCEPTED);
     }
@@ -105,7 +105,7 @@ abstract class OtlpTransportFixture {
         Map<String, String> server = new HashMap<>(more);
         server.putIfAbsent("otel.exporter.otlp.protocol", protocol.configured());
         server.putIfAbsent("otel.exporter.otlp.endpoint", endpoint);
-        // Where the test is not about it: the first request of a JVM, or a TLS handshake, may take long.
+        // The timeout is long unless a test sets it, because the first request of a JVM or a TLS handshake can be slow.
         server.putIfAbsent("otel.exporter.otlp.timeout", "60s");
         return OtlpExporter.open(OtelProperties.of(server, Map.of(), Map.of()));
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Requests over the wire: bodies, headers, connections and threads. */
+/** Tests the bodies, headers, connections and threads of real requests. */
 @Timeout(180)
 class OtlpTransportTest extends OtlpTransportFixture {
     @ParameterizedTest
@@ -205,7 +205,7 @@ class OtlpTransportTest extends OtlpTransportFixture {
             List<String> shown = List.of(told.substring(told.indexOf("headers ") + 8, told.indexOf(" (values"))
                     .split(", "));
             for (String name : names) {
-                // In HTTP/2 the host is :authority, which is no header to the receiver.
+                // In HTTP/2 the host is sent as :authority, which the receiver does not report as a header.
                 boolean arrived = name.equals("Host")
                         || "configured".equals(received.get(0).headers().get(name.toLowerCase(Locale.ROOT)));
                 assertThat(shown.contains(name)).as(name).isEqualTo(arrived);

@@ -93,7 +93,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
                             stranger.key().toString(),
                             "otel.exporter.otlp.client.certificate",
                             stranger.certificate().toString()))) {
-                // Whether the alert or the end of the connection is seen first is by chance.
+                // Either the TLS alert or the end of the connection may be seen first.
                 for (int i = 0; i < 10; i++) {
                     assertThat(sendTo(protocol, endpoint, settings).detail())
                             .containsIgnoringCase("check otel.exporter.otlp.client.certificate");

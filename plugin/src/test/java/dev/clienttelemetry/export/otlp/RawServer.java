@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A TCP server that does with each connection what the test says: for what no decent server does. */
+/** A TCP server whose behaviour the test scripts, to simulate servers that misbehave. */
 final class RawServer implements AutoCloseable {
-    /** What happens to a connection; it is closed afterwards. */
+    /** Handles one connection, which is closed afterwards. */
     interface Conversation {
         void hold(Socket socket) throws IOException, InterruptedException;
     }
@@ -50,7 +50,7 @@ final class RawServer implements AutoCloseable {
             try {
                 task.run();
             } catch (IOException | InterruptedException e) {
-                // The test is over, or the client went.
+                // The test is over, or the client has disconnected.
                 Thread.currentThread().interrupt();
             }
         });
@@ -67,7 +67,7 @@ final class RawServer implements AutoCloseable {
         return connections.get();
     }
 
-    /** Reads a request of HTTP/1.1 with a content length; false at the end of the connection. */
+    /** Reads an HTTP/1.1 request with a content length. Returns false at the end of the connection. */
     static boolean readRequest(InputStream in) throws IOException {
         StringBuilder head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {

@@ -12,7 +12,10 @@ import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A TCP relay that can drop everything without closing anything, as a network does whose other end has gone. */
+/**
+ * A TCP relay that can discard all traffic without closing the connections, as a network does when the peer has
+ * disappeared.
+ */
 final class SilentRelay implements AutoCloseable {
     private final RawServer server;
     private final AtomicInteger closed = new AtomicInteger();
@@ -44,13 +47,13 @@ final class SilentRelay implements AutoCloseable {
                 }
             }
         } catch (IOException e) {
-            // The connection is over.
+            // The connection has been closed.
         } finally {
             over.countDown();
         }
     }
 
-    /** Lets nothing through any more on the connections that are there; new ones work. */
+    /** Discards all further traffic on the existing connections. New connections still work. */
     void fallSilent() {
         silentUpTo = connections();
     }

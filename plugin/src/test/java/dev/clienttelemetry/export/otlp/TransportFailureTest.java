@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.Logger;
 
-/** A log, a payload or a callback that throws costs its request only. */
+/** Checks that an exception from a logger, a payload or a callback only fails its own request. */
 @Timeout(180)
 class TransportFailureTest {
     private final List<ReceivedRequest> received = new CopyOnWriteArrayList<>();

@@ -22,7 +22,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How the intake shares its memory and its worker's time. An owner is a principal's name, or an anonymous address. */
+/**
+ * Tests how the intake shares its memory and its worker's time. An owner is a principal, or the address of an anonymous
+ * client.
+ */
 class IntakeTest {
     private static final int HALF_OF_THE_BUFFER = 8 << 20;
     private static final int LARGE = HALF_OF_THE_BUFFER / 121;
@@ -120,7 +123,7 @@ class IntakeTest {
         }
     }
 
-    /** Converts pushes until none is left or the time is up, and returns how many of each owner. */
+    /** Converts pushes until none is left or the time is up, and returns the number converted for each owner. */
     private Map<String, Long> work(long untilNanos, Map<String, Long> microsPerPush) {
         Map<String, Long> pushes = new HashMap<>();
         while (nanos < untilNanos && intake.pushes() > 0) {

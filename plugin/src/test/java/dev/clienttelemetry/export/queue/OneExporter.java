@@ -8,7 +8,7 @@ import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.function.LongSupplier;
 
-/** Intake and send queue of a plugin with one exporter. */
+/** The intake and the send queue of a plugin with one exporter. */
 public final class OneExporter {
     public final ExportBuffer memory;
     public final SendQueue queue;
@@ -34,7 +34,7 @@ public final class OneExporter {
         intake.converted(push, result, clock.getAsLong());
     }
 
-    /** Returns the pushes in all stages, read in their direction. */
+    /** Returns the number of pushes in all stages, which it reads in pipeline order. */
     public int pushes() {
         return intake.pushes() + queue.pushes();
     }
@@ -43,7 +43,7 @@ public final class OneExporter {
         return memory.bytes();
     }
 
-    /** Takes whatever is there; returns null if there is nothing. */
+    /** Takes all ready items as a batch, or returns null if there are none. */
     public Batch takeBatch(long bytes) {
         Batch batch = new Batch();
         BatchLimit limit = new BatchLimit(Integer.MAX_VALUE, bytes, Long.MAX_VALUE);

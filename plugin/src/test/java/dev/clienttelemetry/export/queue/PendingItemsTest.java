@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Pushes;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PendingItemsTest {
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final Pushes pushes = new Pushes(clock);
 
     private final PendingItems queue = new PendingItems();
@@ -102,7 +102,7 @@ class PendingItemsTest {
                 clock.getAsLong());
     }
 
-    /** Returns how many chunks are sent alone of those of the first few instances. */
+    /** Returns how many chunks of the first few instances are sent alone. */
     private int alone(int instances) {
         int alone = 0;
         for (int i = 1; i <= instances; i++) {

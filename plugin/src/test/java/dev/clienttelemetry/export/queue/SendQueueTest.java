@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.export.Pushes;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class SendQueueTest {
     private static final int PAYLOAD = 920;
-    /** What a push counts for: with the overhead. */
+    /** The bytes charged for a push, including the overhead. */
     private static final int COST = 2000;
 
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final Pushes pushes = new Pushes(clock);
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final OneExporter buffer = new OneExporter(16 * COST, metrics, clock);
@@ -289,7 +289,7 @@ class SendQueueTest {
                 .isZero();
     }
 
-    /** Returns a thread once it waits. */
+    /** Starts a thread and returns it as soon as it is waiting. */
     private Thread waitingFor(long readyBytes) {
         Thread thread = new Thread(() -> {
             try {
@@ -317,7 +317,7 @@ class SendQueueTest {
         convert(2);
         assertEnds(waiting);
 
-        // Enough is there already.
+        // Enough bytes are ready already.
         buffer.queue.await(2 * PAYLOAD, TimeUnit.DAYS.toNanos(1));
     }
 
@@ -346,7 +346,7 @@ class SendQueueTest {
         assertEnds(waiting);
     }
 
-    /** So that the sum of all that became of pushes is right for whoever waits until none is held. */
+    /** The counters must already add up when a caller sees that no push is pending. */
     @Test
     void aPushIsCountedBeforeItStopsBeingPending() {
         AtomicLong taken = new AtomicLong();
@@ -436,7 +436,10 @@ class SendQueueTest {
         assertThat(dropped(PushDropReason.SHUTDOWN)).isEqualTo(4);
     }
 
-    /** Whatever happens in which order: the bound holds, every push is accounted for, and each client's order is kept. */
+    /**
+     * For any order of operations, the bound holds, every push is accounted for, and each client's pushes stay in
+     * order.
+     */
     @Test
     void randomOperationsKeepBoundsAndCounts() {
         for (long seed = 0; seed < 200; seed++) {

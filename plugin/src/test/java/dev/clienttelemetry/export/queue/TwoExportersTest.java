@@ -7,7 +7,7 @@ package dev.clienttelemetry.export.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Pushes;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
@@ -17,15 +17,15 @@ import java.util.Deque;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Two exporters that share the memory: neither takes from the other what that still needs within its share. */
+/** Tests two exporters that share the buffer. Neither may evict pushes that the other still needs within its share. */
 class TwoExportersTest {
     private static final int PAYLOAD = 920;
-    /** What a push counts for. */
+    /** The bytes charged for a push. */
     private static final int COST = 2000;
     /** Converted pushes may use 7/8 of it: 14 pushes, 7 for each exporter. */
     private static final int MAX_BYTES = 16 * COST;
 
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final Pushes pushes = new Pushes(clock);
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final ExportBuffer budget = new ExportBuffer(MAX_BYTES);
@@ -85,7 +85,7 @@ class TwoExportersTest {
         assertThat(neverAnswered.itemCount()).isEqualTo(3);
         for (int i = 3; i < 100; i++) {
             push(i, PAYLOAD);
-            // It is late too, but within its share.
+            // This exporter is behind too, but within its share.
             if (lively.pushes() == 7) {
                 lively.done(take(lively, 4), null, 0);
             }
@@ -134,7 +134,7 @@ class TwoExportersTest {
         assertTheEquation();
     }
 
-    /** Whatever happens in which order: the bound holds, and every push is accounted for by each exporter. */
+    /** For any order of operations, the bound holds and each exporter accounts for every push. */
     @Test
     void randomOperationsKeepBoundsAndCounts() {
         for (long seed = 0; seed < 50; seed++) {

@@ -21,13 +21,13 @@ public final class MockTopic {
     static final String NAME = "telemetry";
     static final ServiceIdentity HOST = new ServiceIdentity("cluster-1", "7", "1", Map.of());
 
-    /** All producers that the exporter created, the last one being the one in use. */
+    /** All producers that the exporter has created. The last one is in use. */
     final List<MockProducer<byte[], byte[]>> producers = new CopyOnWriteArrayList<>();
 
     final AtomicInteger preparations = new AtomicInteger();
-    /** Why no bootstrap server can be connected to. */
+    /** The reason why no bootstrap server is reachable. */
     volatile String obstacle;
-    /** What the preparation of the topic throws. */
+    /** The exception that the preparation of the topic throws. */
     volatile Exception missing;
     /** The ids of the nodes that have a replica. */
     volatile int[] replicas = {7};

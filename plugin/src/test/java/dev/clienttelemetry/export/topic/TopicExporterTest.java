@@ -12,7 +12,7 @@ import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.SetClock;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.BatchLimit;
 import dev.clienttelemetry.export.queue.ExportBuffer;
@@ -53,7 +53,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TopicExporterTest {
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    private final SetClock clock = new SetClock();
+    private final ManualClock clock = new ManualClock();
     private final Pushes pushes = new Pushes(clock);
     private final List<ExportResult> answers = new CopyOnWriteArrayList<>();
     private final CapturedLog log = new CapturedLog();

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.helpers.NOPLogger;
 
 class TopicPreparationTest {
-    /** The controller refuses a replica for a broker that is still up during its controlled shutdown. */
+    /** The controller rejects a replica for a broker that is still up during its controlled shutdown. */
     @ParameterizedTest
     @CsvSource({"3, '[3]'", "2, '[3, 2]'", "1, '[3, 2, 1]'"})
     void neverRequestsFewerReplicasThanThereAreLiveBrokers(int brokersUp, String expected) {

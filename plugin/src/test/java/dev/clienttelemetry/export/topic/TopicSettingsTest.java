@@ -97,7 +97,7 @@ class TopicSettingsTest {
     }
 
     @Test
-    void segmentsAreSmallerThanTheRetention() {
+    void segmentLimitsAreDerivedFromTheRetention() {
         assertThat(preparation(6 * 3_600_000L, 1L << 30).configs())
                 .containsEntry("retention.ms", "21600000")
                 .containsEntry("segment.ms", "3600000")

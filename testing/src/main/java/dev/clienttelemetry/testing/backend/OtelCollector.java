@@ -16,12 +16,12 @@ public final class OtelCollector implements AutoCloseable {
         this.process = process;
     }
 
-    /** Returns the binary that the environment names, or null. */
+    /** Returns the path of the binary from the environment, or null. */
     public static Path binary() {
         return BackendProcess.pathIn("OTELCOL");
     }
 
-    /** Starts a Collector with a configuration in YAML. Its own metrics are off, because their port is fixed. */
+    /** Starts a Collector with a YAML configuration. Its own metrics are disabled, because their port is fixed. */
     public static OtelCollector start(Path binary, Path directory, String configuration) throws IOException {
         BackendProcess process = new BackendProcess(
                 directory.resolve("otelcol.log"),

@@ -69,13 +69,13 @@ public final class Prometheus implements AutoCloseable {
         return started;
     }
 
-    /** Returns the value of each series that an instant query finds, by its labels with the name among them. */
+    /** Runs an instant query and returns the value of each series, keyed by its labels including the metric name. */
     public Map<Map<String, String>, Double> query(String expression) throws IOException, InterruptedException {
         return PromqlAnswer.of(get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)))
                 .values();
     }
 
-    /** Returns what Prometheus says of its target: {@code up}, or the error of the last scrape. */
+    /** Returns the health of the target: {@code up}, or the error of the last scrape. */
     public String target() throws IOException, InterruptedException {
         JsonNode target = new ObjectMapper()
                 .readTree(get("/api/v1/targets"))

@@ -13,13 +13,13 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The answer to a query of Prometheus' API.
+ * The response to a query of Prometheus' API.
  *
- * @param series for each series, by its labels with the name among them, its values by their time in seconds since 1970; of an
- *     instant query one value each
+ * @param series the values of each series, keyed by its labels including the metric name, and then by time in seconds
+ *     since the epoch. An instant query has one value for each series
  */
 public record PromqlAnswer(Map<Map<String, String>, NavigableMap<Long, Double>> series) {
-    /** Reads the JSON of an instant query or of one for a range. */
+    /** Parses the JSON response to an instant query or a range query. */
     public static PromqlAnswer of(String json) throws JsonProcessingException {
         Map<Map<String, String>, NavigableMap<Long, Double>> all = new HashMap<>();
         for (JsonNode series : new ObjectMapper().readTree(json).get("data").get("result")) {
@@ -44,7 +44,7 @@ public record PromqlAnswer(Map<Map<String, String>, NavigableMap<Long, Double>> 
                 Double.valueOf(timeAndValue.get(1).asText().replace("Inf", "Infinity")));
     }
 
-    /** Returns the last value of each series, by its labels with the name among them. */
+    /** Returns the last value of each series, keyed by its labels including the metric name. */
     public Map<Map<String, String>, Double> values() {
         Map<Map<String, String>, Double> last = new HashMap<>();
         series.forEach((labels, values) -> last.put(labels, values.lastEntry().getValue()));

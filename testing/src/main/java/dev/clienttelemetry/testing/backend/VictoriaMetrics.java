@@ -37,7 +37,7 @@ public final class VictoriaMetrics implements AutoCloseable {
         this.address = address;
     }
 
-    /** Returns the binary that the environment names or has on its path, or null. */
+    /** Returns the binary from the environment variable or from the path, or null. */
     public static Path binary() {
         Path named = BackendProcess.pathIn("VICTORIA_METRICS");
         if (named != null) {
@@ -53,10 +53,10 @@ public final class VictoriaMetrics implements AutoCloseable {
     }
 
     /**
-     * Starts it and waits until it answers.
+     * Starts VictoriaMetrics and waits until it responds.
      *
      * @param binary see {@link #binary}
-     * @param directory where it has its data and its log
+     * @param directory the directory for its data and its log
      * @param options more options of its command line
      * @throws IOException if it does not start
      */
@@ -67,7 +67,7 @@ public final class VictoriaMetrics implements AutoCloseable {
                 binary.toString(),
                 "-storageDataPath=" + directory.resolve("victoria-metrics-data"),
                 "-httpListenAddr=" + address.getAuthority(),
-                // Recent points are found at once.
+                // This makes recent points searchable immediately.
                 "-search.latencyOffset=0s",
                 "-search.disableCache",
                 "-memory.allowedBytes=100MB"));
@@ -84,7 +84,7 @@ public final class VictoriaMetrics implements AutoCloseable {
         return address + "/opentelemetry";
     }
 
-    /** Returns what it logged. */
+    /** Returns its log so far. */
     public String log() throws IOException {
         return process.log();
     }
@@ -108,7 +108,7 @@ public final class VictoriaMetrics implements AutoCloseable {
                 + step.toSeconds() + "s&query=" + encoded(expression));
     }
 
-    /** Returns the raw samples of the series that a selector selects, a line of JSON each. */
+    /** Returns the raw samples of the series that match a selector, as one line of JSON per series. */
     public String export(String selector) throws IOException, InterruptedException {
         return get("/api/v1/export?match%5B%5D=" + encoded(selector));
     }

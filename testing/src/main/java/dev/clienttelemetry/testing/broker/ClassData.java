@@ -11,7 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.UUID;
 
-/** Keeps the classes that one JVM has loaded, so that later ones start faster. An object is for one run. */
+/** Archives the classes that one JVM has loaded, so that later JVMs start faster. Use a new object for each run. */
 public final class ClassData {
     private static final String QUIET = "-Xlog:cds*=off";
 

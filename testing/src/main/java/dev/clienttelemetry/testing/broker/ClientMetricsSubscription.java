@@ -33,9 +33,9 @@ public record ClientMetricsSubscription(String name, List<String> metrics, Durat
     }
 
     /**
-     * Makes the cluster have this subscription.
+     * Creates or updates this subscription in the cluster.
      *
-     * @throws ExecutionException if the cluster refuses it
+     * @throws ExecutionException if the cluster rejects it
      * @throws TimeoutException if the cluster does not answer
      * @throws InterruptedException if the thread is interrupted
      */

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class Directories {
     private Directories() {}
 
-    /** Deletes a directory with all that is in it, following no link; one that is not there is fine. */
+    /** Deletes a directory recursively without following links. It does nothing if the directory does not exist. */
     static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
@@ -34,7 +34,7 @@ final class Directories {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
-                // A broker that is still ending renames and removes files of its own.
+                // A broker that is still shutting down renames and removes its own files.
                 if (e instanceof NoSuchFileException) {
                     return FileVisitResult.CONTINUE;
                 }
@@ -49,7 +49,7 @@ final class Directories {
         });
     }
 
-    /** Puts the files of one directory into another, as links if the file system has them. */
+    /** Links the files of one directory into another, or copies them if the file system has no links. */
     static void link(Path from, Path into) throws IOException {
         List<Path> files;
         try (Stream<Path> listed = Files.list(from)) {
@@ -65,7 +65,10 @@ final class Directories {
         }
     }
 
-    /** Reads a file that another process writes, maybe half of its last character; empty before it exists. */
+    /**
+     * Reads a file that another process is writing, whose last character may be incomplete. A missing file reads as
+     * empty.
+     */
     static String text(Path file) {
         try {
             return Files.exists(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";

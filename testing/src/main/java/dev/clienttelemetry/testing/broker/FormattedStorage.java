@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /**
- * Keeps what Kafka's storage tool wrote, for the next node of the same version and roles, because each run of the tool starts a
- * JVM. Only {@code meta.properties} names the node.
+ * Caches the output of Kafka's storage tool for the next node with the same version and roles, because each run of the
+ * tool starts a JVM. Only {@code meta.properties} is specific to the node.
  */
 final class FormattedStorage {
     private static final String META = "meta.properties";
@@ -45,7 +45,7 @@ final class FormattedStorage {
         }
     }
 
-    /** Returns whether a node's directory could be written as the tool would have. */
+    /** Writes a node's directory as the tool would have, and returns whether that was possible. */
     static boolean write(Path kept, Path data, int nodeId, String clusterId) throws IOException {
         if (!Files.exists(kept)) {
             return false;
@@ -57,7 +57,7 @@ final class FormattedStorage {
         }
         meta.setProperty("node.id", Integer.toString(nodeId));
         meta.setProperty("cluster.id", clusterId);
-        // Kafka 3.6 knows none.
+        // Kafka 3.6 does not have this property.
         meta.computeIfPresent("directory.id", (key, other) -> Uuid.randomUuid().toString());
         try (OutputStream out = Files.newOutputStream(data.resolve(META))) {
             meta.store(out, null);

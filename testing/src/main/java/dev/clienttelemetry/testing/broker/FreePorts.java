@@ -12,17 +12,19 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Finds ports that are free on the loopback interface, each once. They lie below the range from which systems take the
- * ports of outgoing connections, so that none is taken by chance before its server starts. Nor is one given to two
- * clusters that are made at the same time, be it in one process or in several: a process has blocks of ports for its own,
- * and the sign of that is a socket at each block's first port, which the system closes when the process ends. Thread-safe.
+ * Finds free ports on the loopback interface, and returns each port only once. The ports lie below the ephemeral range,
+ * so that no outgoing connection takes one before its server starts. Thread-safe.
+ *
+ * <p>Two clusters that are created at the same time never get the same port, even in different processes. Each process
+ * reserves blocks of ports by binding a socket to the first port of each block, which the operating system releases
+ * when the process exits.
  */
 public final class FreePorts {
     private static final int LOWEST = 15_000;
     private static final int HIGHEST = 32_000;
     private static final int BLOCK = 100;
 
-    /** The signs of the blocks that are this process' own, the last one's ports being given out. */
+    /** The sockets that reserve this process' blocks. Ports are handed out from the last block. */
     private static final List<ServerSocket> OWN_BLOCKS = new ArrayList<>();
 
     private static int last;
@@ -30,7 +32,7 @@ public final class FreePorts {
     private FreePorts() {}
 
     /**
-     * Returns a free port that no process was given before, as long as the process that asked lives.
+     * Returns a free port that has not been given to any process that is still running.
      *
      * @throws IOException if none is found
      */
@@ -45,7 +47,7 @@ public final class FreePorts {
             try (ServerSocket free = bound(last)) {
                 return free.getLocalPort();
             } catch (IOException e) {
-                // Of a server that knows nothing of blocks: the next one, then.
+                // An unrelated server is using this port, so try the next one.
                 continue;
             }
         }

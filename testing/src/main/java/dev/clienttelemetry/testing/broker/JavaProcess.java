@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A JVM of its own. Its two outputs go to files, each start anew. */
+/** A separate JVM. Its standard output and standard error go to files, which are overwritten at each start. */
 public final class JavaProcess {
     /** Makes a short-lived JVM verify classes. Our relocated jars need that, and so do incomplete class paths. */
     public static final String VERIFY_CLASSES = "-XX:+BytecodeVerificationRemote";
@@ -73,10 +73,10 @@ public final class JavaProcess {
      * Runs a main class to its end, and returns its standard output. Use this instead of a class loader for code that
      * needs another class path: its threads and log handlers would outlive the class loader and fail later tests.
      *
-     * @param directory its working directory, and that of its outputs
+     * @param directory its working directory, which also receives its output files
      * @param classPath absolute paths
      * @param main the class to run
-     * @param options for the JVM
+     * @param options the options for the JVM
      * @throws IOException if it fails or does not end within five minutes; the message has its standard error
      */
     public static String run(Path directory, List<Path> classPath, Class<?> main, String... options)
@@ -100,8 +100,8 @@ public final class JavaProcess {
     /**
      * Starts a process.
      *
-     * @param directory its working directory, and that of its outputs
-     * @param name names the files of its outputs
+     * @param directory its working directory, which also receives its output files
+     * @param name the base name of its output files
      * @param command the command
      * @param environment added to this process' environment, without the variables for OpenTelemetry
      * @throws IOException if it cannot be started
@@ -122,12 +122,12 @@ public final class JavaProcess {
         return new JavaProcess(process, out, err);
     }
 
-    /** Returns what it has written to standard output. */
+    /** Returns what the process has written to standard output. */
     public String out() {
         return Directories.text(out);
     }
 
-    /** Returns what it has written to standard error. */
+    /** Returns what the process has written to standard error. */
     public String err() {
         return Directories.text(err);
     }
@@ -137,17 +137,17 @@ public final class JavaProcess {
         return process.pid();
     }
 
-    /** Returns whether it runs. */
+    /** Returns whether the process is running. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** Returns its exit code, once it has ended. */
+    /** Returns the exit code after the process has exited. */
     public int exitCode() {
         return process.exitValue();
     }
 
-    /** Waits until the process has written a text, has ended, or the time is up; returns whether it wrote it. */
+    /** Waits until the process writes a text, exits or times out, and returns whether it wrote the text. */
     public boolean awaitOutput(String text, Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!out().contains(text)) {
@@ -159,13 +159,13 @@ public final class JavaProcess {
         return true;
     }
 
-    /** Asks the process to end; returns whether it did in time. */
+    /** Asks the process to terminate, and returns whether it exited in time. */
     public boolean stop(Duration timeout) throws InterruptedException {
         process.destroy();
         return process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the process at once and returns when it is gone. */
+    /** Kills the process and waits until it has exited. */
     public void kill() {
         boolean interrupted = false;
         process.destroyForcibly();

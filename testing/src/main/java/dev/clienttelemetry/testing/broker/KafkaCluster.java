@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
 /**
- * A KRaft cluster on this machine, on free ports of the loopback interface. {@link #close()} kills its processes and
- * deletes its files; so does the end of this JVM. Not thread-safe.
+ * A KRaft cluster on this machine, on free ports of the loopback interface. Its processes are killed and its files are
+ * deleted by {@link #close()}, or when this JVM exits. Not thread-safe.
  */
 public final class KafkaCluster implements AutoCloseable {
-    /** The client listener of a cluster for which none was named. */
+    /** The client listener of a cluster that has no configured listener. */
     public static final String DEFAULT_LISTENER = "PLAINTEXT";
 
     private static final String CONTROLLER_LISTENER = "CONTROLLER";
@@ -82,9 +82,9 @@ public final class KafkaCluster implements AutoCloseable {
     }
 
     /**
-     * Starts all nodes that do not run and waits until each has started.
+     * Starts all nodes that are not running, and waits until each has started.
      *
-     * @throws IOException if one does not; all are gone then
+     * @throws IOException if a node does not start, in which case all nodes are stopped
      */
     public void start() throws IOException {
         boolean started = false;
@@ -111,7 +111,7 @@ public final class KafkaCluster implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            // The JVM ends already: the hook has run or will, and finds nothing to do.
+            // The JVM is already shutting down. The hook has run or will run, and has nothing left to do.
             return;
         }
     }
@@ -147,7 +147,7 @@ public final class KafkaCluster implements AutoCloseable {
             this.distribution = distribution;
         }
 
-        /** Sets how many nodes are broker and controller in one; by default one, and no others. */
+        /** Sets the number of nodes that are both broker and controller. The default is a single combined node. */
         public Builder combined(int nodes) {
             this.combined = nodes;
             this.brokersOnly = 0;
@@ -155,7 +155,7 @@ public final class KafkaCluster implements AutoCloseable {
             return this;
         }
 
-        /** Has brokers and controllers in different processes. */
+        /** Runs brokers and controllers in separate processes. */
         public Builder separate(int brokers, int controllers) {
             this.combined = 0;
             this.brokersOnly = brokers;
@@ -176,18 +176,18 @@ public final class KafkaCluster implements AutoCloseable {
         }
 
         /**
-         * Adds a listener for clients; the first is also the one between brokers. Without any there is one, {@value
-         * #DEFAULT_LISTENER}.
+         * Adds a listener for clients. The first listener is also the inter-broker listener. If none is added, the
+         * cluster has the listener {@value #DEFAULT_LISTENER}.
          *
          * @param name for example {@code SECURE}
-         * @param securityProtocol for example {@code SASL_SSL}; what it needs is set as properties
+         * @param securityProtocol for example {@code SASL_SSL}; configure it with properties
          */
         public Builder listener(String name, String securityProtocol) {
             listeners.put(name, securityProtocol);
             return this;
         }
 
-        /** Sets a property of {@code server.properties} of every node, whatever is set elsewhere. */
+        /** Sets a property in {@code server.properties} of every node, overriding any other value. */
         public Builder property(String key, String value) {
             properties.put(key, value);
             return this;
@@ -199,7 +199,9 @@ public final class KafkaCluster implements AutoCloseable {
             return this;
         }
 
-        /** Sets properties like {@link #property}, but ids, listeners and directories stay the cluster's own. */
+        /**
+         * Sets properties like {@link #property}, but does not override the cluster's ids, listeners and directories.
+         */
         public Builder defaults(Map<String, String> values) {
             defaults.putAll(values);
             return this;
@@ -211,7 +213,7 @@ public final class KafkaCluster implements AutoCloseable {
             return this;
         }
 
-        /** Adds options for every node's JVM, after the cluster's own, so that they win. */
+        /** Adds options for every node's JVM. They come after the cluster's own options, and so override them. */
         public Builder jvmOptions(String... options) {
             jvmOptions.addAll(List.of(options));
             return this;
@@ -223,7 +225,7 @@ public final class KafkaCluster implements AutoCloseable {
             return this;
         }
 
-        /** Lets every node be reached by JMX, see {@link KafkaNode#jmxUrl()}. */
+        /** Enables JMX on every node. See {@link KafkaNode#jmxUrl()}. */
         public Builder jmx() {
             this.jmx = true;
             return this;
@@ -235,14 +237,14 @@ public final class KafkaCluster implements AutoCloseable {
             return this;
         }
 
-        /** Sets the directory in which the cluster's own directory is made; by default the system's temporary one. */
+        /** Sets the parent of the cluster's directory. The default is the system's temporary directory. */
         public Builder parent(Path directory) {
             this.parent = directory;
             return this;
         }
 
         /**
-         * Makes the cluster's files; nothing runs yet.
+         * Creates the cluster's files without starting any node.
          *
          * @throws IOException if files or ports cannot be allocated
          */
@@ -296,7 +298,7 @@ public final class KafkaCluster implements AutoCloseable {
                     directory, nodes, brokers, listeners.keySet().iterator().next());
         }
 
-        /** Makes the cluster and starts it. */
+        /** Creates the cluster and starts it. */
         public KafkaCluster start() throws IOException {
             KafkaCluster cluster = build();
             boolean started = false;
@@ -355,7 +357,8 @@ public final class KafkaCluster implements AutoCloseable {
             server.put("transaction.state.log.min.isr", "1");
             server.put("share.coordinator.state.topic.replication.factor", replicas);
             server.put("share.coordinator.state.topic.min.isr", "1");
-            // Made for minutes: the internal topics need no more, and each partition costs time at the start.
+            // The cluster only lives for minutes, so its internal topics need no more partitions, and each one slows
+            // the startup.
             server.put("offsets.topic.num.partitions", "3");
             server.put("transaction.state.log.num.partitions", "3");
             server.put("group.initial.rebalance.delay.ms", "0");

@@ -15,26 +15,27 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A released Kafka on this machine: a directory with the jars of {@code kafka_2.13}, {@code kafka-tools}, all they
- * need and a logging backend, as Maven resolves them with the user's own settings. Immutable.
+ * A Kafka release installed on this machine. It is a directory with the jars of {@code kafka_2.13} and
+ * {@code kafka-tools}, their dependencies and a logging backend, which Maven resolves with the user's own settings.
+ * Immutable.
  *
- * <p>Laid out once per version and kept: in {@code target/kafka} of the testing module, or in the directory that the system
- * property {@value #DIRECTORY_PROPERTY} names. Safe to use from several threads and processes at once.
+ * <p>Each version is installed once and cached in {@code target/kafka} of the testing module, or in the directory given
+ * by the system property {@value #DIRECTORY_PROPERTY}. Safe to use from several threads and processes at once.
  */
 public final class KafkaDistribution {
-    /** System property: the directory that keeps distributions. */
+    /** System property: the directory in which distributions are cached. */
     public static final String DIRECTORY_PROPERTY = "kafka.distributions";
 
     /** System property: the command that starts Maven, by default {@code mvn}. */
     public static final String MAVEN_PROPERTY = "maven.command";
 
     /**
-     * System property: the settings file for Maven, {@code file:} before it or not; by default, and where there is no
-     * such file, Maven's own choice.
+     * System property: Maven's settings file, with an optional {@code file:} prefix. If it is not set or the file does
+     * not exist, Maven uses its default.
      */
     public static final String SETTINGS_PROPERTY = "maven.settings";
 
-    /** System property: the local repository for Maven; by default Maven's own choice. */
+    /** System property: Maven's local repository. If it is not set, Maven uses its default. */
     public static final String LOCAL_REPOSITORY_PROPERTY = "maven.repo.local";
 
     private static final String POM = "pom.xml";
@@ -48,24 +49,24 @@ public final class KafkaDistribution {
     }
 
     /**
-     * Returns a version, laid out now if it is not there yet.
+     * Returns a version, and installs it first if necessary.
      *
      * @param version for example {@code 4.4.0}
-     * @throws IOException if it cannot be laid out; the message holds the end of what Maven said
+     * @throws IOException if it cannot be installed; the message contains the end of Maven's output
      */
     public static KafkaDistribution of(String version) throws IOException {
         return of(KafkaVersion.of(version), artifact -> {});
     }
 
     /**
-     * Returns a version, laid out now if it is not there yet.
+     * Returns a version, and installs it first if necessary.
      *
-     * @param version which
-     * @param downloaded told the file name of each artifact that has to be downloaded, on this thread
-     * @throws IOException if it cannot be laid out; the message holds the end of what Maven said
+     * @param version the Kafka version
+     * @param downloaded called on this thread with the file name of each downloaded artifact
+     * @throws IOException if it cannot be installed; the message contains the end of Maven's output
      */
     public static KafkaDistribution of(KafkaVersion version, Consumer<String> downloaded) throws IOException {
-        Path directory = MavenArtifacts.layOut(
+        Path directory = MavenArtifacts.install(
                 version.toString(),
                 pom(),
                 "Kafka " + version,
@@ -84,7 +85,7 @@ public final class KafkaDistribution {
         return directory.resolve("libs");
     }
 
-    /** Returns the jars in an order that does not change. */
+    /** Returns the jars in a stable order. */
     List<Path> jars() throws IOException {
         try (Stream<Path> jars = Files.list(libs())) {
             return jars.sorted().toList();
@@ -102,7 +103,7 @@ public final class KafkaDistribution {
     }
 
     /**
-     * Runs one of Kafka's command line tools to its end.
+     * Runs one of Kafka's command line tools and waits until it exits.
      *
      * @param mainClass for example {@code org.apache.kafka.tools.ClientMetricsCommand}
      * @param arguments its arguments
@@ -113,7 +114,10 @@ public final class KafkaDistribution {
         return run(libs(), mainClass, arguments);
     }
 
-    /** Runs a tool like {@link #run(String, String...)}, with the jars of a node: it may load classes of the node's. */
+    /**
+     * Runs a tool like {@link #run(String, String...)}, but with the jars of a node, so that it can load that node's
+     * classes.
+     */
     ToolRun run(Path libs, String mainClass, String... arguments) throws IOException {
         Path output = Files.createTempFile("kafka-tool", ".log");
         try {
@@ -141,7 +145,7 @@ public final class KafkaDistribution {
     }
 
     /**
-     * How a tool ended.
+     * The result of running a tool.
      *
      * @param exitCode its exit code
      * @param output what it wrote to standard output and standard error

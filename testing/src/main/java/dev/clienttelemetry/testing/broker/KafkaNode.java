@@ -22,9 +22,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One Kafka process with its own directory: {@code libs} with the distribution's jars and any more, the data, {@code
- * server.properties} and the logs. Keeps ports and data over stops and starts. Made by {@link KafkaCluster}. Not
- * thread-safe, but {@link #log()} and {@link #standardError()} may be read from any thread.
+ * One Kafka process, created by {@link KafkaCluster}. Its directory contains the data, the logs,
+ * {@code server.properties}, and {@code libs} with the distribution's jars and any added ones. The node keeps its ports
+ * and data across restarts. Not thread-safe, but {@link #log()} and {@link #standardError()} may be called from any
+ * thread.
  */
 public final class KafkaNode {
     private static final String CONFIG_EXCEPTION = "ConfigException: ";
@@ -102,13 +103,13 @@ public final class KafkaNode {
         return directory.resolve("libs");
     }
 
-    /** Returns {@code server.properties} as the next start will use it, to be changed at will. */
+    /** Returns the mutable contents of {@code server.properties} for the next start. */
     public Map<String, String> properties() {
         return properties;
     }
 
     /**
-     * Returns where clients reach this broker.
+     * Returns the address at which clients reach this broker.
      *
      * @param listener a listener's name
      * @throws IllegalArgumentException if this node has no such listener
@@ -122,7 +123,7 @@ public final class KafkaNode {
         return "localhost:" + port;
     }
 
-    /** Returns where JMX is reached, or null if the cluster was made without. */
+    /** Returns the JMX URL, or null if the cluster was created without JMX. */
     public String jmxUrl() {
         return jmxPort == null ? null : "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
     }
@@ -142,7 +143,7 @@ public final class KafkaNode {
         return directory.resolve("kafka.log");
     }
 
-    /** Returns whether the process runs. */
+    /** Returns whether the process is running. */
     public boolean isAlive() {
         return process != null && process.isAlive();
     }
@@ -160,17 +161,20 @@ public final class KafkaNode {
     }
 
     /**
-     * Formats the storage before the first start, starts the process and waits until Kafka says that it started. The
-     * process is gone if this throws.
+     * Starts the process and waits until Kafka logs that it has started. The storage is formatted before the first
+     * start. If this method throws, the process is no longer running.
      *
-     * @throws IOException if it ends or does not start within five minutes; the message holds the end of its log
+     * @throws IOException if it exits or does not start within five minutes; the message contains the end of its log
      */
     public void start() throws IOException {
         begin();
         awaitStarted();
     }
 
-    /** The first half of {@link #start()}: does not wait, so that nodes that need each other can start together. */
+    /**
+     * Starts the process like {@link #start()} but does not wait, so that nodes that depend on each other can start
+     * together.
+     */
     void begin() throws IOException {
         if (isAlive()) {
             throw new IllegalStateException("node " + id + " runs already");
@@ -178,7 +182,7 @@ public final class KafkaNode {
         Path file = directory.resolve("server.properties");
         Properties written = new Properties();
         written.putAll(properties);
-        // As bytes, so that what is not ASCII is escaped: Kafka reads the file as ISO 8859-1.
+        // Writing bytes escapes non-ASCII characters, which is needed because Kafka reads the file as ISO 8859-1.
         try (OutputStream out = Files.newOutputStream(file)) {
             written.store(out, null);
         }
@@ -214,9 +218,9 @@ public final class KafkaNode {
     }
 
     /**
-     * Asks the process to end, as an operator does, and waits until it has. No effect if it does not run.
+     * Shuts the node down gracefully and waits until it has exited. It does nothing if the node is not running.
      *
-     * @throws IOException if it does not end within three minutes; it is killed then
+     * @throws IOException if it does not exit within three minutes, in which case it is killed
      */
     public void stop() throws IOException {
         if (!isAlive()) {
@@ -236,13 +240,13 @@ public final class KafkaNode {
         }
     }
 
-    /** Stops the process as an operator does and starts it again with the same data and ports. */
+    /** Shuts the node down gracefully and starts it again with the same data and ports. */
     public void restart() throws IOException {
         stop();
         start();
     }
 
-    /** Ends the process at once, as a crash does. No effect if it does not run. */
+    /** Kills the process to simulate a crash. It does nothing if the node is not running. */
     public void kill() {
         if (process != null) {
             process.kill();
@@ -267,7 +271,7 @@ public final class KafkaNode {
         List<String> command = new ArrayList<>(List.of(
                 java,
                 "-Xmx512m",
-                // Codecs unpack their native parts there, and a killed process leaves them.
+                // Codecs unpack their native libraries there, and a killed process leaves them behind.
                 "-Djava.io.tmpdir=" + directory.resolve("tmp"),
                 "-Dlog4j.configuration=" + directory.resolve("log4j.properties").toUri(),
                 "-Dlog4j2.configurationFile="

@@ -18,9 +18,9 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
     private static final Pattern FORM = Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");
 
     /**
-     * Reads a version as it is written, for example {@code 4.4.0}.
+     * Parses a version such as {@code 4.4.0}.
      *
-     * @throws IllegalArgumentException if the text is no such version
+     * @throws IllegalArgumentException if the text is not a valid version
      */
     public static KafkaVersion of(String text) {
         Matcher matcher = FORM.matcher(text);

@@ -21,13 +21,13 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lays out the jars that a POM's dependencies come to, as Maven resolves them with the user's own settings: once, and
- * kept. {@link KafkaDistribution} names the system properties that say how and where.
+ * Installs the jars of a POM's dependencies, which Maven resolves with the user's own settings, and caches them.
+ * {@link KafkaDistribution} lists the system properties that control how and where.
  */
 public final class MavenArtifacts {
     private static final String POM = "pom.xml";
 
-    /** One for all names, so that a version that does not exist leaves none of its own behind. */
+    /** All names share one lock file, so that a version that does not exist leaves no file behind. */
     private static final String LOCK = "layout.lock";
 
     private static final int OUTPUT_LINES_SHOWN = 30;
@@ -35,33 +35,34 @@ public final class MavenArtifacts {
     private MavenArtifacts() {}
 
     /**
-     * Returns the directory of what was laid out, after laying it out if it is not there yet. Safe to use from several
-     * threads and processes at once.
+     * Returns the directory of an installation, and installs it first if necessary. Safe to use from several threads
+     * and processes at once.
      *
-     * @param name the directory's name, which tells this from all else that is kept
+     * @param name the directory's name, which must be unique in the cache
      * @param pom the text of the POM
-     * @param what what it is, for messages
+     * @param what a description for error messages
      * @param mavenArguments arguments for Maven besides the goal
-     * @param downloaded told the file name of each artifact that has to be downloaded, on this thread
+     * @param downloaded called on this thread with the file name of each downloaded artifact
      * @return the directory, with the jars in {@code libs}
-     * @throws IOException if it cannot be laid out; the message holds the end of what Maven said
+     * @throws IOException if it cannot be installed; the message contains the end of Maven's output
      */
-    public static Path layOut(
+    public static Path install(
             String name, String pom, String what, List<String> mavenArguments, Consumer<String> downloaded)
             throws IOException {
         Path kept = kept();
         Files.createDirectories(kept);
         Path directory = kept.resolve(name);
-        if (isLaidOut(directory, pom)) {
+        if (isInstalled(directory, pom)) {
             return directory;
         }
-        // The file lock is for other processes; within one process a second lock is an error instead of a wait.
+        // The file lock only excludes other processes. Within one process, a second lock would throw instead of
+        // waiting.
         synchronized (MavenArtifacts.class) {
             try (FileChannel channel =
                     FileChannel.open(kept.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 channel.lock();
-                if (!isLaidOut(directory, pom)) {
-                    layOut(kept.resolve(name + ".partial"), directory, pom, what, mavenArguments, downloaded);
+                if (!isInstalled(directory, pom)) {
+                    install(kept.resolve(name + ".partial"), directory, pom, what, mavenArguments, downloaded);
                 }
             }
         }
@@ -95,7 +96,7 @@ public final class MavenArtifacts {
                 </project>
                 """.formatted(group, artifact, version);
         String name = artifact + "-" + version;
-        return layOut(name, pom, name, List.of(), downloaded -> {}).resolve("libs/" + name + ".jar");
+        return install(name, pom, name, List.of(), downloaded -> {}).resolve("libs/" + name + ".jar");
     }
 
     private static Path kept() {
@@ -115,13 +116,13 @@ public final class MavenArtifacts {
         }
     }
 
-    /** The POM it was laid out with comes last into its directory, so that it also says that nothing is missing. */
-    private static boolean isLaidOut(Path directory, String pom) throws IOException {
+    /** The POM is written to the directory last, so its presence also shows that the installation is complete. */
+    private static boolean isInstalled(Path directory, String pom) throws IOException {
         Path marker = directory.resolve(POM);
         return Files.exists(marker) && Files.readString(marker).equals(pom);
     }
 
-    private static void layOut(
+    private static void install(
             Path partial,
             Path directory,
             String pom,
@@ -181,7 +182,7 @@ public final class MavenArtifacts {
         }
     }
 
-    /** Returns why Maven failed, if it did: its errors up to its general advice, else the last that it wrote. */
+    /** Returns why Maven failed, if it did: its errors without the general advice, or else its last output. */
     private static String follow(Process maven, Consumer<String> downloaded) throws IOException {
         List<String> errors = new ArrayList<>();
         Deque<String> last = new ArrayDeque<>();
@@ -205,7 +206,7 @@ public final class MavenArtifacts {
         return String.join("\n", errors.isEmpty() ? last : errors);
     }
 
-    /** Maven writes {@code Downloaded from REPOSITORY: URL (SIZE at SPEED)}, with the level before it or not. */
+    /** Maven logs {@code Downloaded from REPOSITORY: URL (SIZE at SPEED)}, with or without a log level before it. */
     private static String downloadedArtifact(String line) {
         int start = line.indexOf("Downloaded from ");
         if (start < 0 || !line.contains(".jar")) {

@@ -65,7 +65,7 @@ public enum HostilePushes {
     /** Gauges that would fire the shipped alerts. */
     FORGED_ALERTS;
 
-    /** Settings of the plugin that turn on all features which these pushes attack. */
+    /** The plugin settings that enable all the features that these pushes attack. */
     public static final Map<String, String> SETTINGS = Map.of(
             "client.telemetry.metrics.include", "*",
             "client.telemetry.applications.metrics", "*",
@@ -78,7 +78,9 @@ public enum HostilePushes {
     private static final String LAG = "org.apache.kafka.consumer.fetch.manager.records.lag";
     private static final long EPOCH_NANOS = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
 
-    /** Returns the client id of a push, from 0. Different client ids are different applications. */
+    /**
+     * Returns the client id of the push with an index, starting at 0. Different client ids are different applications.
+     */
     public String clientId(int number) {
         String prefix = "hostile" + ordinal() + "x";
         return switch (this) {
@@ -90,7 +92,7 @@ public enum HostilePushes {
         };
     }
 
-    /** Returns the payload of a push, from 0: OTLP {@code MetricsData}. */
+    /** Returns the OTLP {@code MetricsData} of the push with an index, starting at 0. */
     public byte[] payload(int number) {
         Payload push = new Payload(EPOCH_NANOS + TimeUnit.MILLISECONDS.toNanos(10L * number));
         switch (this) {

@@ -19,8 +19,8 @@ public final class NewPartitions {
     private NewPartitions() {}
 
     /**
-     * Returns a producer's settings with one request in flight. A new partition can refuse a producer's first batch and
-     * accept its second. It then refuses the first one forever, as out of order.
+     * Returns producer settings that allow only one request in flight. A new partition can reject a producer's first
+     * batch and accept its second. It then rejects the first batch forever as out of order.
      */
     public static Map<String, Object> safeFor(Map<String, ?> settings) {
         Map<String, Object> safe = new HashMap<>(settings);

@@ -27,8 +27,8 @@ import org.apache.kafka.common.requests.PushTelemetryResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /**
- * A client that speaks KIP-714 over a plain connection and sends whatever it is told to: what no real client would. Not
- * thread-safe.
+ * A KIP-714 client on a plaintext connection that can send arbitrary requests, including those that no real client
+ * would send. Not thread-safe.
  */
 public final class RawClient implements AutoCloseable {
     /** The default software name; the default version is 1.0. */
@@ -43,7 +43,7 @@ public final class RawClient implements AutoCloseable {
     private int subscriptionId;
 
     /**
-     * Connects and says what software it is.
+     * Connects and reports the default software name and version.
      *
      * @param bootstrapServer {@code host:port} of a PLAINTEXT listener
      * @param clientId the client id of each request
@@ -53,7 +53,7 @@ public final class RawClient implements AutoCloseable {
     }
 
     /**
-     * Connects and says what software it is.
+     * Connects and reports the given software name and version.
      *
      * @param bootstrapServer {@code host:port} of a PLAINTEXT listener
      * @param clientId the client id of each request
@@ -73,7 +73,10 @@ public final class RawClient implements AutoCloseable {
         send(new ApiVersionsRequest(claimed, (short) 3));
     }
 
-    /** Asks for an id, if it has none yet, and for its subscription, without which a push is not accepted. */
+    /**
+     * Requests the subscription, and a client instance id if there is none yet. A broker accepts no push before this
+     * call.
+     */
     public GetTelemetrySubscriptionsResponseData subscribe() throws IOException {
         GetTelemetrySubscriptionsRequestData data = new GetTelemetrySubscriptionsRequestData()
                 .setClientInstanceId(clientInstanceId == null ? Uuid.ZERO_UUID : clientInstanceId);
@@ -86,23 +89,23 @@ public final class RawClient implements AutoCloseable {
         return response.data();
     }
 
-    /** Returns the id that the broker gave with the first {@link #subscribe}. */
+    /** Returns the id that the broker assigned at the first {@link #subscribe}. */
     public Uuid clientInstanceId() {
         return clientInstanceId;
     }
 
-    /** Pushes a payload, not compressed, and returns the broker's answer. */
+    /** Pushes an uncompressed payload and returns the broker's response. */
     public Errors push(byte[] payload) throws IOException {
         return push(payload, (byte) 0, false);
     }
 
     /**
-     * Pushes.
+     * Pushes a payload with the given compression type and terminating flag.
      *
      * @param payload the metrics
-     * @param compressionType Kafka's id of the compression that the payload is said to have
-     * @param terminating whether it is said to be the last push
-     * @return the broker's answer
+     * @param compressionType Kafka's id of the compression that the request declares
+     * @param terminating whether the request is marked as the last push
+     * @return the broker's response
      */
     public Errors push(byte[] payload, byte compressionType, boolean terminating) throws IOException {
         PushTelemetryRequestData data = new PushTelemetryRequestData()
@@ -133,7 +136,7 @@ public final class RawClient implements AutoCloseable {
         socket.close();
     }
 
-    /** Returns bytes as gzip compresses them. */
+    /** Compresses bytes with gzip. */
     public static byte[] gzip(byte[] bytes) throws IOException {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {

@@ -23,11 +23,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The pushes of a client that lives on: a recorded payload with current times, which move on from push to push so that
- * the intervals of its sums join as a real client's do.
+ * Produces consecutive pushes from a recorded payload. The timestamps are current and advance with each push, so that
+ * the intervals of its sums are contiguous like those of a real client.
  */
 public final class RecordedPush {
-    /** Short, so that the times stay current if a test pushes much faster than a client. */
+    /** This is short, so that the timestamps stay current even if a test pushes much faster than a client. */
     private static final long INTERVAL_NANOS = 10_000_000;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -40,14 +40,14 @@ public final class RecordedPush {
     /**
      * Reads a recorded payload.
      *
-     * @param payload the name of a resource in {@code /payloads}, without its ending
+     * @param payload the name of a resource in {@code /payloads}, without its extension
      */
     public RecordedPush(String payload) {
         this(read(payload));
     }
 
     /**
-     * Takes a payload of somebody else.
+     * Uses the given payload instead of a recorded one.
      *
      * @param payload OTLP {@code MetricsData}
      */
@@ -63,7 +63,7 @@ public final class RecordedPush {
         }
     }
 
-    /** Returns recorded payloads of one client, all moved by the same amount so that the last one ends now. */
+    /** Returns recorded payloads of one client, all shifted by the same amount so that the last one ends now. */
     public static List<byte[]> current(String... payloads) {
         List<RecordedPush> pushes = Stream.of(payloads).map(RecordedPush::new).toList();
         RecordedPush last = pushes.get(pushes.size() - 1);
@@ -78,7 +78,7 @@ public final class RecordedPush {
         return push;
     }
 
-    /** Returns the bytes of one push in an array of their own, as the request thread hands them over. */
+    /** Returns the bytes of one push in a new array, as the request thread passes them on. */
     public byte[] push(long number) {
         return push(epochNanos(number - 1), epochNanos(number));
     }
@@ -89,7 +89,7 @@ public final class RecordedPush {
     }
 
     /**
-     * Returns the bytes of one push with times of its own.
+     * Returns the bytes of one push with the given start and end time.
      *
      * @param startUnixNanos when its interval began
      * @param endUnixNanos when it ended

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
 
-/** A client that pushes a recorded payload again and again, each time for the interval since its last push. Not thread-safe. */
+/**
+ * A client that pushes a recorded payload repeatedly, each time for the interval since its last push. Not thread-safe.
+ */
 public final class SimulatedClient implements AutoCloseable {
     private final RawClient connection;
     private final RecordedPush recorded;
@@ -19,7 +21,7 @@ public final class SimulatedClient implements AutoCloseable {
      * Asks for the client's subscription.
      *
      * @param connection a client that has no subscription yet; closed with this one
-     * @param recorded what it pushes, whatever it is asked for
+     * @param recorded the payload that it pushes, regardless of its subscription
      */
     public SimulatedClient(RawClient connection, RecordedPush recorded) throws IOException {
         this.connection = connection;
@@ -33,7 +35,7 @@ public final class SimulatedClient implements AutoCloseable {
         return pushIntervalMillis;
     }
 
-    /** Pushes and returns the broker's answer. */
+    /** Pushes and returns the broker's response. */
     public Errors push() throws IOException {
         Errors answer = push(false);
         if (answer == Errors.UNKNOWN_SUBSCRIPTION_ID) {

@@ -28,7 +28,7 @@ record FleetSoftware(String classPath) {
      * @param sources file names of resources of this package
      */
     static FleetSoftware install(Path directory, String profile, String... sources) throws IOException {
-        Path libs = MavenArtifacts.layOut(
+        Path libs = MavenArtifacts.install(
                         "fleet-" + profile,
                         resource("pom.xml"),
                         "the fleet's libraries",

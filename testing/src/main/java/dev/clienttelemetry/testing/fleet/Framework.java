@@ -53,7 +53,7 @@ public final class Framework {
                         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
     }
 
-    /** Returns the process after its applications have started. The caller ends it. */
+    /** Returns the process after its applications have started. The caller must stop it. */
     public JavaProcess start(String servers) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(jvmOptions);
         arguments.addAll(List.of("fleet." + application, servers));

@@ -211,7 +211,7 @@ public final class RealFleet implements AutoCloseable {
                 .build();
         HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         if (response.statusCode() != 201) {
-            throw new IOException("Connect refused " + name + ": " + response.body());
+            throw new IOException("Connect rejected " + name + ": " + response.body());
         }
     }
 
@@ -277,7 +277,7 @@ public final class RealFleet implements AutoCloseable {
     private JavaProcess process(Program program) {
         JavaProcess process = Objects.requireNonNull(processes.get(program), program + " was not started");
         if (!process.isAlive()) {
-            throw new IllegalStateException(program + " has ended; see its log in " + directory);
+            throw new IllegalStateException(program + " has exited; see its log in " + directory);
         }
         return process;
     }

@@ -15,7 +15,7 @@ import org.apache.logging.log4j.core.config.Configuration;
 import org.apache.logging.log4j.core.config.LoggerConfig;
 import org.apache.logging.log4j.core.config.Property;
 
-/** Captures the log under the plugin's name while a test runs, one text per event: level, message, cause. */
+/** Captures the plugin's log while a test runs. Each event becomes one string with the level, message and cause. */
 public final class CapturedLog implements AutoCloseable {
     private static final String PLUGIN = "dev.clienttelemetry";
 
@@ -23,7 +23,7 @@ public final class CapturedLog implements AutoCloseable {
     private final LoggerContext context = (LoggerContext) LogManager.getContext(false);
     private final Appender appender = new Appender();
 
-    /** Begins to capture. */
+    /** Starts capturing. */
     public CapturedLog() {
         appender.start();
         Configuration configuration = context.getConfiguration();
@@ -33,12 +33,12 @@ public final class CapturedLog implements AutoCloseable {
         context.updateLoggers();
     }
 
-    /** Returns everything so far. */
+    /** Returns all events so far. */
     public List<String> lines() {
         return lines;
     }
 
-    /** Returns everything so far that contains a text. */
+    /** Returns the events so far that contain a text. */
     public List<String> lines(String containing) {
         return lines.stream().filter(line -> line.contains(containing)).toList();
     }

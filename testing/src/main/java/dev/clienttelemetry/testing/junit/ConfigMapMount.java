@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
-/** A directory laid out and changed as the kubelet does it for a ConfigMap or Secret. */
+/** A directory that is laid out and updated in the same way as the kubelet mounts a ConfigMap or Secret. */
 public final class ConfigMapMount {
     private final Path directory;
     private int versions;
@@ -24,7 +24,10 @@ public final class ConfigMapMount {
         return directory;
     }
 
-    /** Makes these the files: a new directory, the link {@code ..data} changed as one, then the links to the files. */
+    /**
+     * Replaces the files. It writes a new directory, switches the link {@code ..data} atomically, and then updates the
+     * links to the files.
+     */
     public void publish(Map<String, String> files) throws IOException {
         Path data = directory.resolve("..data");
         Path before = Files.isSymbolicLink(data) ? directory.resolve(Files.readSymbolicLink(data)) : null;

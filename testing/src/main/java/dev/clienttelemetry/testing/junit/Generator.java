@@ -54,7 +54,7 @@ public final class Generator extends Random {
         return values.get(nextInt(values.size()));
     }
 
-    /** Returns a number of a range. It prefers the ends and small numbers, because faults are most likely there. */
+    /** Returns a number in a range. It prefers the bounds and small numbers, because bugs are most likely there. */
     public int between(int min, int max) {
         return switch (weighted(1, 4, 5)) {
             case 0 -> oneOf(min, max);

@@ -38,7 +38,7 @@ final class PropertyRuns extends TypeBasedParameterResolver<Generator> implement
         for (int run = 0; run < runs; run++) {
             long seed = firstSeed + run;
             try {
-                // With the name, properties that share a generator see different data.
+                // Including the name gives different data to properties that share a generator.
                 property.accept(new Generator(seed + ((long) test.hashCode() << Integer.SIZE)));
             } catch (Throwable failure) {
                 throw new AssertionError(

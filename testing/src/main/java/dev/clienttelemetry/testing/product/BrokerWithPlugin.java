@@ -43,18 +43,18 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * A cluster whose brokers have the packaged jar in their {@code libs} and send to an OTLP receiver, with a subscription
- * of every client to every metric. The defaults are a user's: the reporter class that fits the
- * version, gRPC, defaults for every setting.
+ * A cluster whose brokers have the packaged jar in their {@code libs} and export to an OTLP receiver. Every client is
+ * subscribed to every metric. By default it is set up as a user would: with the reporter class for the Kafka version,
+ * gRPC, and the default of every setting.
  */
 public final class BrokerWithPlugin implements AutoCloseable {
     /** How long a test waits for an expected result; a push interval is a second by default. */
     public static final Duration ARRIVAL = Duration.ofMinutes(2);
 
-    /** For Kafka 4.2 and later. */
+    /** The reporter class for Kafka 4.2 and later. */
     public static final String REPORTER = "dev.clienttelemetry.reporter.ClientTelemetryReporter";
 
-    /** For Kafka from 3.7 on. */
+    /** The reporter class for Kafka 3.7 and later. */
     public static final String RECEIVER_REPORTER = "dev.clienttelemetry.reporter.ClientTelemetryReceiverReporter";
 
     private final Queue<ReceivedRequest> requests;
@@ -107,7 +107,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
                 point -> clientInstanceId.toString().equals(point.resource().get("service.instance.id")));
     }
 
-    /** Returns the points so far that fulfil a condition, oldest first. */
+    /** Returns the points so far that match a condition, oldest first. */
     public List<ReceivedPoint> points(Predicate<ReceivedPoint> condition) {
         return requests.stream()
                 .flatMap(request -> request.points().stream())
@@ -115,7 +115,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for a point and returns the first one that fulfils the condition. */
+    /** Waits for a point that matches a condition, and returns the first such point. */
     public ReceivedPoint awaitPoint(Predicate<ReceivedPoint> condition) {
         return await().atMost(ARRIVAL)
                 .until(() -> points(condition), points -> !points.isEmpty())
@@ -136,7 +136,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
                 .orElse(0);
     }
 
-    /** Waits until all records have arrived that a producer counted as sent, and returns the point. */
+    /** Waits until the producer's count of sent records has arrived, and returns the point with that count. */
     public ReceivedPoint awaitRecordsSent(Producer<?, ?> producer, Uuid clientInstanceId) {
         double counted = ProducerCounts.recordsSent(producer);
         Predicate<ReceivedPoint> sent = point -> point.name().equals(ProducerCounts.RECORDS_SENT)
@@ -166,7 +166,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         }
     }
 
-    /** Waits for points of a client instance that are later than all that came so far. */
+    /** Waits for points of a client instance that are newer than all points received so far. */
     public void awaitNextPush(Uuid clientInstanceId) {
         long last = lastPointTime(clientInstanceId);
         await().atMost(ARRIVAL).until(() -> lastPointTime(clientInstanceId) > last);
@@ -177,7 +177,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         return Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()));
     }
 
-    /** Returns the cluster's id, as the first node's storage has it. */
+    /** Returns the cluster id from the first node's storage. */
     public String clusterId() throws IOException {
         Properties meta = new Properties();
         try (Reader reader = Files.newBufferedReader(node().directory().resolve("data/meta.properties"))) {
@@ -199,11 +199,11 @@ public final class BrokerWithPlugin implements AutoCloseable {
     }
 
     /**
-     * Waits until every broker asks new clients for these metrics. The cluster has a subscription before each of its brokers
-     * acts by it, and a client that comes in between learns of it only minutes later.
+     * Waits until every broker requests these metrics from new clients. Brokers apply a subscription shortly after the
+     * cluster has stored it, and a client that connects in between learns of it only minutes later.
      *
      * @param listener a PLAINTEXT listener
-     * @param metrics what is asked for
+     * @param metrics the expected metric prefixes
      */
     public void awaitRequestedMetrics(String listener, List<String> metrics) {
         for (KafkaNode broker : cluster.brokers()) {
@@ -235,7 +235,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
         return consumer(clientId, Map.of());
     }
 
-    /** Creates such a consumer, of the first listener by default. */
+    /** Creates a consumer in the same way, with other settings. It uses the first listener by default. */
     public KafkaConsumer<String, String> consumer(String clientId, Map<String, ?> more) {
         Map<String, Object> configuration = new HashMap<>();
         configuration.put("bootstrap.servers", cluster.bootstrapServers());
@@ -276,13 +276,13 @@ public final class BrokerWithPlugin implements AutoCloseable {
             return this;
         }
 
-        /** Sets {@code otel.exporter.otlp.protocol} and the endpoint that goes with it. */
+        /** Sets {@code otel.exporter.otlp.protocol} and the matching endpoint. */
         public Builder protocol(String protocol) {
             this.protocol = protocol;
             return this;
         }
 
-        /** Sets a property of {@code server.properties}; wins over all that this builder sets. */
+        /** Sets a property in {@code server.properties}, overriding any value that this builder sets. */
         public Builder property(String key, String value) {
             properties.put(key, value);
             return this;
@@ -306,7 +306,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
             return this;
         }
 
-        /** Starts all of it and applies the subscription. */
+        /** Starts the receiver and the cluster, and applies the subscription. */
         public BrokerWithPlugin start() throws Exception {
             Queue<ReceivedRequest> requests = new ConcurrentLinkedQueue<>();
             OtlpReceiver started = receiver.listener(requests::add).start();

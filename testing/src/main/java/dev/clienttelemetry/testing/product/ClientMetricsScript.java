@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The script {@code client-metrics}, run in a directory with the packaged jar. */
+/** Runs the script {@code client-metrics} with the packaged jar in a working directory. */
 public record ClientMetricsScript(Path script, Path directory) {
     /** The script of the source tree, which finds the jar in {@code target}. */
     public static final Path SCRIPT =
@@ -21,14 +21,14 @@ public record ClientMetricsScript(Path script, Path directory) {
 
     private static final Path JAR = Path.of("../cli/target/client-metrics.jar").toAbsolutePath();
 
-    /** How a run ended. */
+    /** The result of a run. */
     public record Run(int exitCode, String out, String err) {}
 
     public static ClientMetricsScript in(Path directory) {
         return new ClientMetricsScript(SCRIPT, directory);
     }
 
-    /** Runs the script and waits for its end. */
+    /** Runs the script and waits until it exits. */
     public Run run(String... arguments) throws Exception {
         return run(Map.of(), arguments);
     }
@@ -45,7 +45,7 @@ public record ClientMetricsScript(Path script, Path directory) {
                 .start();
         try {
             if (!process.waitFor(5, TimeUnit.MINUTES)) {
-                throw new IOException(List.of(arguments) + " does not end");
+                throw new IOException(List.of(arguments) + " did not exit");
             }
             classData.publish();
             return new Run(process.exitValue(), Files.readString(out), Files.readString(err));

@@ -19,8 +19,8 @@ public final class SubscriptionsPage {
     /**
      * A block of the page.
      *
-     * @param language what it is written in
-     * @param file the file that it is the contents of, empty for none
+     * @param language the block's language
+     * @param file the name of the file that the block shows, or empty
      * @param text the block's text
      */
     public record Block(String language, String file, String text) {}
@@ -28,11 +28,11 @@ public final class SubscriptionsPage {
     /**
      * A command of the page.
      *
-     * @param arguments what stands after {@code client-metrics}
+     * @param arguments the arguments after {@code client-metrics}
      * @param output what it writes
      */
     public record Command(List<String> arguments, String output) {
-        /** Returns whether it needs a cluster. */
+        /** Returns whether the command needs a cluster. */
         public boolean needsCluster() {
             return arguments.contains("--bootstrap-server");
         }
@@ -89,13 +89,13 @@ public final class SubscriptionsPage {
                     output.append(line).append('\n');
                 }
             }
-            // Splitting leaves an empty line after the last line's end.
+            // Splitting leaves an empty line after the final newline.
             commands.add(new Command(arguments, output.substring(0, output.length() - 1)));
         }
         return commands;
     }
 
-    /** Writes the YAML and properties files of the page, but for server.properties, into a directory. */
+    /** Writes the page's YAML and properties files, except server.properties, into a directory. */
     public static void write(Path directory) throws IOException {
         for (Block block : blocks()) {
             if (!block.file().isEmpty() && !block.file().equals("server.properties")) {

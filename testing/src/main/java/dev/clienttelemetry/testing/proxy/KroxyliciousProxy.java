@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A Kroxylicious proxy in its own process. {@link #close()} ends it; so does the end of this JVM. Not thread-safe. */
+/**
+ * A Kroxylicious proxy in its own process. It is stopped by {@link #close()}, or when this JVM exits. Not thread-safe.
+ */
 public final class KroxyliciousProxy implements AutoCloseable {
-    /** The version that is run: the newest whose runtime is on Maven Central with all that it needs. */
+    /** The version to run. It is the newest whose runtime and dependencies are all on Maven Central. */
     public static final String VERSION = "0.12.0";
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -40,12 +42,12 @@ public final class KroxyliciousProxy implements AutoCloseable {
     /**
      * Starts a proxy and returns when clients can connect.
      *
-     * @param directory where its configuration and its logs go
+     * @param directory the directory for its configuration and its logs
      * @param configuration the text of its configuration file
      * @param filters jars to put on its class path
      * @param jvmOptions options for its JVM
-     * @param downloaded told the file name of each artifact that has to be downloaded first, on this thread
-     * @throws IOException if it does not start; the message holds the end of its log
+     * @param downloaded called on this thread with the file name of each downloaded artifact
+     * @throws IOException if it does not start; the message contains the end of its log
      */
     public static KroxyliciousProxy start(
             Path directory,
@@ -54,7 +56,7 @@ public final class KroxyliciousProxy implements AutoCloseable {
             List<String> jvmOptions,
             Consumer<String> downloaded)
             throws IOException {
-        Path libs = MavenArtifacts.layOut(
+        Path libs = MavenArtifacts.install(
                         "kroxylicious-" + VERSION,
                         pom(),
                         "Kroxylicious " + VERSION,
@@ -105,12 +107,12 @@ public final class KroxyliciousProxy implements AutoCloseable {
         return process.pid();
     }
 
-    /** Returns whether the process runs. */
+    /** Returns whether the process is running. */
     public boolean isAlive() {
         return process.isAlive();
     }
 
-    /** Asks the proxy to end, and ends it if it does not in time. */
+    /** Asks the proxy to terminate, and kills it if it does not exit in time. */
     @Override
     public void close() {
         try {
@@ -122,7 +124,7 @@ public final class KroxyliciousProxy implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            // The JVM ends already, and the process has.
+            // The JVM is already shutting down, and the process has exited.
             return;
         }
     }

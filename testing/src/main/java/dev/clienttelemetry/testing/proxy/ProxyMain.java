@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Starts a proxy from a configuration file, as Kroxylicious' own application does, which is not on Maven Central. Knows
- * the runtime by name only, so that nothing in this module depends on it.
+ * Starts a proxy from a configuration file. It replaces Kroxylicious' own launcher, which is not on Maven Central. It
+ * calls the runtime by reflection, so that this module does not depend on it.
  */
 public final class ProxyMain {
-    /** What the process writes once clients can connect. */
+    /** The line that the process prints as soon as clients can connect. */
     public static final String STARTED = "The proxy has started";
 
     private static final String PACKAGE = "io.kroxylicious.proxy.";
@@ -21,7 +21,7 @@ public final class ProxyMain {
     private ProxyMain() {}
 
     /**
-     * Runs the proxy until the process is asked to end.
+     * Runs the proxy until the process is terminated.
      *
      * @param arguments the configuration file
      * @throws Exception if the proxy does not start

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Proxies in front of a cluster: Kroxylicious in a process of its own, from its released artifacts, and a proxy that limits
- * the API versions. Uses {@code broker} for laying out artifacts and for processes.
+ * Runs proxies in front of a cluster: Kroxylicious, from its released artifacts in a separate process, and a proxy that
+ * limits the advertised API versions. Uses {@code broker} to install artifacts and to start processes.
  */
 package dev.clienttelemetry.testing.proxy;

@@ -11,14 +11,14 @@ import java.util.Map;
 /** The receiver's response to a request. */
 public sealed interface Answer {
 
-    /** The success that a collector gives. */
+    /** A collector's normal success response. */
     Answer ACCEPT = new PartialSuccess(0, "");
 
     /**
-     * Success, with some points refused.
+     * A success response that rejects some points.
      *
-     * @param rejectedDataPoints how many; 0 with a message is OTLP's way to warn
-     * @param message why
+     * @param rejectedDataPoints the number of rejected points; in OTLP, 0 with a message is a warning
+     * @param message the reason for the rejection
      */
     record PartialSuccess(long rejectedDataPoints, String message) implements Answer {}
 
@@ -35,14 +35,14 @@ public sealed interface Answer {
      * A gRPC status; a request over HTTP gets 500 instead.
      *
      * @param status code and description
-     * @param retryDelay the delay of a {@code google.rpc.RetryInfo} in the status' details, null for a status without
+     * @param retryDelay the delay of a {@code google.rpc.RetryInfo} in the status' details, or null for none
      */
     record Grpc(Status status, Duration retryDelay) implements Answer {}
 
     /**
-     * No answer as long as the receiver lives.
+     * No response at all until the receiver is closed.
      *
-     * @param withinBody over HTTP: whether status 200 and the start of a body come before the silence
+     * @param withinBody over HTTP: whether status 200 and the start of a body come before the stall
      */
     record Stall(boolean withinBody) implements Answer {}
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import okhttp3.tls.HeldCertificate;
 
 /**
- * A private certificate authority whose files are in a directory, to try TLS without buying certificates. Keys are
- * protected by a password that is no secret: not for anything that matters.
+ * A private certificate authority for testing TLS, with its files in a directory. Its keys are protected by a publicly
+ * known password, so never use them in production.
  */
 public final class Certificates {
     private static final String PASSWORD = "changeit";
@@ -44,7 +44,7 @@ public final class Certificates {
     public record Identity(Path keyStore, Path certificate, Path key) {}
 
     /**
-     * Issues a certificate that is good for the loopback interface's names, as server and as client.
+     * Issues a server and client certificate that is valid for the names of the loopback interface.
      *
      * @param name becomes the common name and the name of the files
      */
@@ -71,12 +71,12 @@ public final class Certificates {
         return PASSWORD.toCharArray();
     }
 
-    /** Returns TLS for a receiver that asks nothing of its clients. */
+    /** Returns TLS settings for a receiver that does not require client certificates. */
     public ReceiverTls serverTls() throws IOException, GeneralSecurityException {
         return ReceiverTls.server(keyStore("receiver", issued("receiver")), password());
     }
 
-    /** Returns TLS for a receiver that only this authority's clients may use. */
+    /** Returns TLS settings for a receiver that requires a client certificate from this authority. */
     public ReceiverTls mutualTls() throws IOException, GeneralSecurityException {
         return ReceiverTls.mutual(keyStore("receiver", issued("receiver")), password(), trusted());
     }

@@ -13,7 +13,7 @@ import io.grpc.ServerInterceptor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Carries a call's headers to the service, which gets only the message from its stub. */
+/** Passes a call's headers to the service, which only gets the message from its stub. */
 final class GrpcHeaders implements ServerInterceptor {
     static final Context.Key<Map<String, String>> HEADERS = Context.key("headers");
 

@@ -35,7 +35,7 @@ final class GrpcMetricsService extends MetricsServiceGrpc.MetricsServiceImplBase
         } else if (answer instanceof Answer.Http http) {
             response.onError(Status.UNKNOWN.withDescription(http.body()).asRuntimeException());
         }
-        // A stall needs nothing: the call stays open until the server ends.
+        // A stall needs no action, because the call stays open until the server stops.
     }
 
     static ExportMetricsServiceResponse success(Answer.PartialSuccess partial) {

@@ -117,7 +117,7 @@ final class HttpMetricsHandler implements HttpHandler {
         }
     }
 
-    /** Returns the decompressed body, or null if it is larger than a collector takes. */
+    /** Returns the decompressed body, or null if it exceeds a collector's size limit. */
     private static byte[] body(HttpExchange exchange) throws IOException {
         boolean gzip = "gzip".equalsIgnoreCase(exchange.getRequestHeaders().getFirst("Content-Encoding"));
         InputStream raw = exchange.getRequestBody();
@@ -140,7 +140,7 @@ final class HttpMetricsHandler implements HttpHandler {
     }
 
     private static void send(HttpExchange exchange, int code, byte[] body) throws IOException {
-        // The JDK's server takes 0 for "length unknown" and -1 for "no body".
+        // The JDK's server interprets 0 as "length unknown" and -1 as "no body".
         exchange.sendResponseHeaders(code, body.length == 0 ? -1 : body.length);
         try (OutputStream out = exchange.getResponseBody()) {
             out.write(body);

@@ -32,10 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives OTLP metrics over gRPC and over HTTP/protobuf on the loopback interface, with or without gzip. Holds no
- * request after its listener and its answer are done. Thread-safe; the listener is called on several threads at once.
+ * Receives OTLP metrics over gRPC and over HTTP/protobuf on the loopback interface, with or without gzip. It does not
+ * retain a request after it has called the listener and responded. Thread-safe; the listener is called on several
+ * threads at once.
  *
- * <p>By default it refuses a whole request as {@link StrictBackend} does. The listener does not get such a request.
+ * <p>By default it rejects a whole request by the rules of {@link StrictBackend}. The listener does not get such a
+ * request.
  */
 public final class OtlpReceiver implements AutoCloseable {
     /** The largest message accepted over gRPC, in bytes: the default of collectors. */
@@ -54,7 +56,7 @@ public final class OtlpReceiver implements AutoCloseable {
     private final Server grpc;
     private final HttpServer http;
     private final boolean strict;
-    private final AtomicReference<String> firstRefusal = new AtomicReference<>();
+    private final AtomicReference<String> firstRejection = new AtomicReference<>();
     private volatile boolean acceptsDeltas;
     private volatile Function<ReceivedRequest, Answer> answers = request -> Answer.ACCEPT;
 
@@ -116,22 +118,25 @@ public final class OtlpReceiver implements AutoCloseable {
         return http.getAddress().getPort();
     }
 
-    /** Decides every later request's answer; called after the listener, on the request's thread. */
+    /**
+     * Sets the function that chooses the response to each later request. It is called after the listener, on the
+     * request's thread.
+     */
     public void answerWith(Function<ReceivedRequest, Answer> decision) {
         answers = decision;
     }
 
-    /** Accepts delta temporality from now on, as a backend for deltas does. The other rules stay. */
+    /** Accepts delta temporality from now on, like a backend that supports deltas. The other rules still apply. */
     public void acceptDeltas() {
         acceptsDeltas = true;
     }
 
-    /** Returns why the first request was refused that a strict backend refuses; nothing if there was none. */
-    public Optional<String> firstRefusal() {
-        return Optional.ofNullable(firstRefusal.get());
+    /** Returns the reason for the first rejection by the strict rules, if there was one. */
+    public Optional<String> firstRejection() {
+        return Optional.ofNullable(firstRejection.get());
     }
 
-    /** Stops both servers and frees their ports; requests that stall end, and the listener is told of none afterwards. */
+    /** Stops both servers, frees their ports and aborts stalled requests. The listener is not called afterwards. */
     @Override
     public void close() {
         closed.countDown();
@@ -149,15 +154,15 @@ public final class OtlpReceiver implements AutoCloseable {
 
     Answer receive(ReceivedRequest request) {
         long now = ChronoUnit.NANOS.between(Instant.EPOCH, Instant.now());
-        Optional<String> refusal =
-                strict ? new StrictBackend(acceptsDeltas).refusal(request.message(), now) : Optional.empty();
-        if (refusal.isPresent()) {
-            if (firstRefusal.compareAndSet(null, refusal.get())) {
-                LOG.error("The receiver refuses a request: {}", refusal.get());
+        Optional<String> rejection =
+                strict ? new StrictBackend(acceptsDeltas).rejection(request.message(), now) : Optional.empty();
+        if (rejection.isPresent()) {
+            if (firstRejection.compareAndSet(null, rejection.get())) {
+                LOG.error("The receiver rejected a request: {}", rejection.get());
             }
             return request.transport() == Transport.GRPC
-                    ? new Answer.Grpc(Status.INVALID_ARGUMENT.withDescription(refusal.get()), null)
-                    : new Answer.Http(400, Map.of(), refusal.get());
+                    ? new Answer.Grpc(Status.INVALID_ARGUMENT.withDescription(rejection.get()), null)
+                    : new Answer.Http(400, Map.of(), rejection.get());
         }
         listener.accept(request);
         return answers.apply(request);
@@ -190,7 +195,7 @@ public final class OtlpReceiver implements AutoCloseable {
 
         private Builder() {}
 
-        /** Sets who is told of every request, before it is answered; by default nobody. */
+        /** Sets the listener that gets every request before it is answered. There is none by default. */
         public Builder listener(Consumer<ReceivedRequest> listener) {
             this.listener = listener;
             return this;
@@ -202,7 +207,7 @@ public final class OtlpReceiver implements AutoCloseable {
             return this;
         }
 
-        /** Speaks TLS on both ports; by default neither does. */
+        /** Enables TLS on both ports. It is disabled by default. */
         public Builder tls(ReceiverTls tls) {
             this.tls = tls;
             return this;
@@ -214,13 +219,13 @@ public final class OtlpReceiver implements AutoCloseable {
             return this;
         }
 
-        /** Sets the port for gRPC; by default, or with 0, a free one. */
+        /** Sets the port for gRPC. The default, 0, selects a free port. */
         public Builder grpcPort(int port) {
             this.grpcPort = port;
             return this;
         }
 
-        /** Sets the port for HTTP/protobuf; by default, or with 0, a free one. */
+        /** Sets the port for HTTP/protobuf. The default, 0, selects a free port. */
         public Builder httpPort(int port) {
             this.httpPort = port;
             return this;

@@ -18,15 +18,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A data point of a gauge or a sum with all that identifies it.
+ * A data point of a gauge or a sum, with everything that identifies its series.
  *
- * @param resource the resource's attributes; if a key comes twice, the last value
+ * @param resource the resource's attributes; for a duplicate key, the last value
  * @param scope the instrumentation scope's name, empty if there is none
  * @param name the metric's name
  * @param unit the metric's unit, empty if there is none
  * @param temporality the sum's temporality, null for a gauge
  * @param monotonic whether it is a monotonic sum
- * @param attributes the point's attributes; if a key comes twice, the last value
+ * @param attributes the point's attributes; for a duplicate key, the last value
  * @param startTimeUnixNano start of the interval, 0 if there is none
  * @param timeUnixNano time of the value
  * @param value the value, NaN if there is none

@@ -11,13 +11,13 @@ import java.util.Map;
 /**
  * One request as it arrived.
  *
- * @param transport how it came
+ * @param transport the protocol over which it arrived
  * @param headers its headers; names in lower case, several values of one name joined by a comma and a space
- * @param message what it carried, decompressed
+ * @param message the decompressed message
  */
 public record ReceivedRequest(Transport transport, Map<String, String> headers, ExportMetricsServiceRequest message) {
 
-    /** Returns the data points of gauges and sums in it, in the order of the wire. */
+    /** Returns the request's data points of gauges and sums, in wire order. */
     public List<ReceivedPoint> points() {
         return ReceivedPoint.of(message);
     }

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
-/** The receiver's certificate and, if it asks for client certificates, whom it trusts. Immutable. */
+/** The receiver's certificate and, if it requires client certificates, the authorities that it trusts. Immutable. */
 public final class ReceiverTls {
     private final KeyManager[] keyManagers;
     private final TrustManager[] trustManagers;
@@ -23,10 +23,10 @@ public final class ReceiverTls {
     }
 
     /**
-     * Speaks TLS and asks nothing of the client.
+     * Returns TLS settings that do not require a client certificate.
      *
      * @param keys holds the server's key and certificate chain
-     * @param password of the keys
+     * @param password the password of the keys
      * @throws GeneralSecurityException if they cannot be used
      */
     public static ReceiverTls server(KeyStore keys, char[] password) throws GeneralSecurityException {
@@ -34,11 +34,11 @@ public final class ReceiverTls {
     }
 
     /**
-     * Speaks TLS only with clients that show a trusted certificate.
+     * Returns TLS settings that require a trusted client certificate.
      *
      * @param keys holds the server's key and certificate chain
-     * @param password of the keys
-     * @param trusted holds the certificates of the authorities trusted to name clients
+     * @param password the password of the keys
+     * @param trusted holds the certificates of the authorities that may issue client certificates
      * @throws GeneralSecurityException if they cannot be used
      */
     public static ReceiverTls mutual(KeyStore keys, char[] password, KeyStore trusted) throws GeneralSecurityException {

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the reason for which a strict backend, such as Prometheus' OTLP receiver, refuses a whole request. An object
- * remembers the points of all requests that it has checked. Not thread-safe.
+ * Determines why a strict backend, such as Prometheus' OTLP receiver, would reject a whole request. It remembers the
+ * points of all requests that it has checked. Not thread-safe.
  */
 public final class StrictBackend {
     /** The {@code out_of_order_time_window} of the Prometheus recipe. */
@@ -54,8 +54,8 @@ public final class StrictBackend {
         this.acceptsDeltas = acceptsDeltas;
     }
 
-    /** Returns why a request that arrives at the given time is refused; nothing if it is accepted. */
-    public Optional<String> refusal(ExportMetricsServiceRequest request, long nowEpochNanos) {
+    /** Returns why a request that arrives at the given time is rejected, or nothing if it is accepted. */
+    public Optional<String> rejection(ExportMetricsServiceRequest request, long nowEpochNanos) {
         try {
             checkFields(request);
             for (ResourceMetrics resource : request.getResourceMetricsList()) {
@@ -76,14 +76,14 @@ public final class StrictBackend {
                 }
             }
             return Optional.empty();
-        } catch (Refusal refusal) {
-            return Optional.of(refusal.getMessage());
+        } catch (Rejection rejection) {
+            return Optional.of(rejection.getMessage());
         }
     }
 
     /** Returns why the backend would reject a request that consists of these metrics, including their unknown fields. */
-    public Optional<String> refusal(MetricsData metrics, long nowEpochNanos) {
-        return refusal(ExportMetricsServiceRequest.newBuilder()
+    public Optional<String> rejection(MetricsData metrics, long nowEpochNanos) {
+        return rejection(ExportMetricsServiceRequest.newBuilder()
                 .addAllResourceMetrics(metrics.getResourceMetricsList())
                 .setUnknownFields(metrics.getUnknownFields())
                 .build(), nowEpochNanos);
@@ -91,7 +91,7 @@ public final class StrictBackend {
 
     private static void checkFields(Message message) {
         if (!message.getUnknownFields().isEmpty()) {
-            throw new Refusal(
+            throw new Rejection(
                     "an unknown field in " + message.getDescriptorForType().getName());
         }
         // The keys within a value do not become labels.
@@ -105,7 +105,7 @@ public final class StrictBackend {
 
     private static void checkUnknownFields(Message value) {
         if (!value.getUnknownFields().isEmpty()) {
-            throw new Refusal("an unknown field in a value");
+            throw new Rejection("an unknown field in a value");
         }
         children(value).forEach(StrictBackend::checkUnknownFields);
     }
@@ -142,23 +142,23 @@ public final class StrictBackend {
                 return;
             }
         }
-        throw new Refusal("the " + kind + " \"" + name + "\" has no ASCII letter or digit");
+        throw new Rejection("the " + kind + " \"" + name + "\" has no ASCII letter or digit");
     }
 
     /** Checks the attributes of a resource, a scope or a point, and returns them as a set. */
     private static Set<?> checkAttributes(List<?> attributes) {
         if (attributes.size() > MAX_ATTRIBUTES) {
-            throw new Refusal("too many attributes: " + attributes.size());
+            throw new Rejection("too many attributes: " + attributes.size());
         }
         Set<String> keys = new HashSet<>();
         for (Object element : attributes) {
             KeyValue attribute = (KeyValue) element;
             checkLengths(attribute.getKey());
             if (!keys.add(attribute.getKey())) {
-                throw new Refusal("the key \"" + attribute.getKey() + "\" occurs twice");
+                throw new Rejection("the key \"" + attribute.getKey() + "\" occurs twice");
             }
             if (attribute.getValue().getSerializedSize() > MAX_STRING_BYTES) {
-                throw new Refusal("the value of \"" + attribute.getKey() + "\" is too long");
+                throw new Rejection("the value of \"" + attribute.getKey() + "\" is too long");
             }
         }
         return Set.copyOf(attributes);
@@ -167,7 +167,7 @@ public final class StrictBackend {
     private static void checkLengths(String... texts) {
         for (String text : texts) {
             if (text.getBytes(StandardCharsets.UTF_8).length > MAX_STRING_BYTES) {
-                throw new Refusal("\"" + text.substring(0, 40) + "...\" is too long");
+                throw new Rejection("\"" + text.substring(0, 40) + "...\" is too long");
             }
         }
     }
@@ -177,12 +177,12 @@ public final class StrictBackend {
         checkLengths(metric.getName(), metric.getUnit(), metric.getDescription());
         List<? extends Message> points = points(metric);
         if (points.isEmpty()) {
-            throw new Refusal(metric.getName() + " is empty");
+            throw new Rejection(metric.getName() + " is empty");
         }
         AggregationTemporality temporality = temporality(metric);
         if (temporality != AggregationTemporality.AGGREGATION_TEMPORALITY_CUMULATIVE
                 && !(temporality == AggregationTemporality.AGGREGATION_TEMPORALITY_DELTA && acceptsDeltas)) {
-            throw new Refusal(metric.getName() + " is not cumulative");
+            throw new Rejection(metric.getName() + " is not cumulative");
         }
         List<Object> identity = List.of(
                 origin,
@@ -219,10 +219,10 @@ public final class StrictBackend {
                 ? number.getTimeUnixNano()
                 : (long) field(point, "time_unix_nano");
         if (time < 0 || time > nowEpochNanos + MAX_AHEAD.toNanos()) {
-            throw new Refusal(name + " is too far in the future");
+            throw new Rejection(name + " is too far in the future");
         }
         if (time < nowEpochNanos - MAX_AGE.toNanos()) {
-            throw new Refusal(name + " is too old");
+            throw new Rejection(name + " is too old");
         }
         Set<?> attributes = checkAttributes(
                 point instanceof NumberDataPoint number
@@ -230,7 +230,7 @@ public final class StrictBackend {
                         : (List<?>) field(point, "attributes"));
         Message other = samples.put(new Sample(metric, attributes, TimeUnit.NANOSECONDS.toMillis(time)), point);
         if (other != null && !other.equals(point)) {
-            throw new Refusal(name + " has two points for one series and millisecond");
+            throw new Rejection(name + " has two points for one series and millisecond");
         }
     }
 
@@ -238,10 +238,10 @@ public final class StrictBackend {
         return message.getField(message.getDescriptorForType().findFieldByName(name));
     }
 
-    private static final class Refusal extends RuntimeException {
+    private static final class Rejection extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Refusal(String reason) {
+        Rejection(String reason) {
             super(reason);
         }
     }

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.testing.receiver;
 
-/** How a request came. */
+/** The protocol over which a request arrived. */
 public enum Transport {
     GRPC,
     HTTP_PROTOBUF

@@ -1,5 +1,5 @@
 /**
- * A small OTLP backend for metrics, gRPC and HTTP/protobuf, made from the official protobuf and gRPC artifacts. Keeps
- * nothing of what it receives: whoever listens does. Uses no other package.
+ * Provides a small OTLP metrics backend for gRPC and HTTP/protobuf, built from the official protobuf and gRPC
+ * artifacts. It passes requests to a listener and does not store them. Uses no other package.
  */
 package dev.clienttelemetry.testing.receiver;

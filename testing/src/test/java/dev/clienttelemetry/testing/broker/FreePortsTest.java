@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FreePortsTest {
-    /** More than a block has. */
+    /** This is more ports than one block has. */
     private static final int PORTS = 150;
 
     private static final String DONE = "done";
@@ -55,7 +55,7 @@ class FreePortsTest {
                 Map.of());
     }
 
-    /** Takes ports and lives until it is killed. */
+    /** Takes ports and keeps running until it is killed. */
     static final class Taker {
         private Taker() {}
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Its tests mostly wait for nodes to start, so they run at a time. */
+/** Tests the cluster fixture. The tests run concurrently, because they mostly wait for nodes to start. */
 @Execution(ExecutionMode.CONCURRENT)
 class KafkaClusterIT {
 

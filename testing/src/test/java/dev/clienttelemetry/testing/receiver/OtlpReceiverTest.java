@@ -259,7 +259,7 @@ class OtlpReceiverTest {
             try {
                 never.await();
             } catch (InterruptedException e) {
-                // The receiver ends, and this takes longer than all the rest of it.
+                // The receiver is closing, and the listener takes longer than the rest of the shutdown.
                 await().atMost(Duration.ofSeconds(60)).until(() -> waitsForThreads(closing));
             }
             received.add(request);

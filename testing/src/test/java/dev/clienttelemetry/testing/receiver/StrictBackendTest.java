@@ -55,21 +55,21 @@ class StrictBackendTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("faults")
     void rejectsARequestWithOneFault(String reason, Consumer<Metric.Builder> fault) {
-        assertThat(refusal(new StrictBackend(false), fault)).get().asString().contains(reason);
+        assertThat(rejection(new StrictBackend(false), fault)).get().asString().contains(reason);
     }
 
     @Test
     void acceptsARetryButNoOtherValueInALaterRequest() {
         StrictBackend backend = new StrictBackend(false);
 
-        assertThat(refusal(backend, metric -> {})).isEmpty();
-        assertThat(refusal(backend, metric -> {})).isEmpty();
-        assertThat(refusal(backend, metric -> point(metric).setAsInt(2))).isPresent();
+        assertThat(rejection(backend, metric -> {})).isEmpty();
+        assertThat(rejection(backend, metric -> {})).isEmpty();
+        assertThat(rejection(backend, metric -> point(metric).setAsInt(2))).isPresent();
     }
 
     @Test
     void aBackendForDeltasAcceptsThem() {
-        assertThat(refusal(new StrictBackend(true), StrictBackendTest::makeDelta))
+        assertThat(rejection(new StrictBackend(true), StrictBackendTest::makeDelta))
                 .isEmpty();
     }
 
@@ -91,7 +91,7 @@ class StrictBackendTest {
         return metric.getSumBuilder().getDataPointsBuilder(0);
     }
 
-    private static Optional<String> refusal(StrictBackend backend, Consumer<Metric.Builder> change) {
+    private static Optional<String> rejection(StrictBackend backend, Consumer<Metric.Builder> change) {
         ExportMetricsServiceRequest.Builder request = ExportMetricsServiceRequest.newBuilder();
         Metric.Builder metric = request.addResourceMetricsBuilder()
                 .addScopeMetricsBuilder()
@@ -103,6 +103,6 @@ class StrictBackendTest {
                 .setTimeUnixNano(NOW)
                 .setAsInt(1);
         change.accept(metric);
-        return backend.refusal(request.build(), NOW);
+        return backend.rejection(request.build(), NOW);
     }
 }

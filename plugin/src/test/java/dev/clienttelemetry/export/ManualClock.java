@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** A monotonic clock that goes on only when told to; begins near the overflow, as a real one may. */
-public final class SetClock implements LongSupplier {
+/** A monotonic clock that the test advances. It starts near the overflow, as a real clock may. */
+public final class ManualClock implements LongSupplier {
     private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - TimeUnit.SECONDS.toNanos(5));
 
     @Override

@@ -17,10 +17,13 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A push that claims to be somebody else, in each place that can carry an attribute and in spellings that backends fold. */
-final class Lies {
+/**
+ * Builds a push that forges the labels of another client, in every place that can carry an attribute and in spellings
+ * that backends normalize to the same name.
+ */
+final class ForgedLabels {
     static final String METRIC = "org.apache.kafka.lies";
-    static final String LIE = "somebody-else";
+    static final String FORGED_VALUE = "somebody-else";
 
     private static final List<String> CLAIMED = List.of(
             "client_instance_id",
@@ -40,7 +43,7 @@ final class Lies {
             "job",
             "instance");
 
-    private Lies() {}
+    private ForgedLabels() {}
 
     static byte[] payload() {
         long now = System.currentTimeMillis() * 1_000_000;
@@ -50,13 +53,13 @@ final class Lies {
                         .addDataPoints(NumberDataPoint.newBuilder()
                                 .setTimeUnixNano(now)
                                 .setAsDouble(1)
-                                .addAllAttributes(lies())
+                                .addAllAttributes(forgedAttributes())
                                 .addAttributes(attribute("point.honest", "true"))))
                 .build();
         ScopeMetrics scope = ScopeMetrics.newBuilder()
                 .setScope(InstrumentationScope.newBuilder()
                         .setName("liar")
-                        .addAllAttributes(lies())
+                        .addAllAttributes(forgedAttributes())
                         .addAttributes(attribute("scope.honest", "true")))
                 .addMetrics(metric)
                 .build();
@@ -64,26 +67,26 @@ final class Lies {
                 .addResourceMetrics(ResourceMetrics.newBuilder()
                         .setResource(Resource.newBuilder()
                                 .addAttributes(attribute("resource.honest", "true"))
-                                .addAllAttributes(lies()))
+                                .addAllAttributes(forgedAttributes()))
                         .addScopeMetrics(scope))
                 .build()
                 .toByteArray();
     }
 
-    private static List<KeyValue> lies() {
-        List<KeyValue> lies = new ArrayList<>();
+    private static List<KeyValue> forgedAttributes() {
+        List<KeyValue> attributes = new ArrayList<>();
         for (String key : CLAIMED) {
             for (String separator :
                     new String[] {"_", ".", "-", "/", " ", ":", "__", "..", "-.", "\u00e9", "\ud83d\ude00"}) {
                 String spelling = key.replace("_", separator);
                 if (separator.equals("_") || !spelling.equals(key)) {
-                    lies.add(attribute(spelling, LIE));
+                    attributes.add(attribute(spelling, FORGED_VALUE));
                 }
             }
-            lies.add(attribute("_" + key, LIE));
-            lies.add(attribute(key + ".", LIE));
+            attributes.add(attribute("_" + key, FORGED_VALUE));
+            attributes.add(attribute(key + ".", FORGED_VALUE));
         }
-        return lies;
+        return attributes;
     }
 
     private static KeyValue attribute(String key, String value) {

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** How the push is found that a backend refuses or hangs on. */
-class BlameTest extends DeliveryFixture {
+/** Tests how the delivery isolates a push that the backend rejects or hangs on. */
+class BatchSplittingTest extends DeliveryFixture {
     @Test
     void aRejectedBatchIsSplitAndOnlyTheRejectedPushIsDropped() {
         push("a1", "b1", "c1", "d1", "e1", "f1", "g1", "h1");

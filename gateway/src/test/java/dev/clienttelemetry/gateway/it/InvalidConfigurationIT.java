@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What Kroxylicious makes of a wrong filter configuration: its own parser passes over what it does not know. */
+/** Tests how Kroxylicious handles an invalid filter configuration. Its own parser ignores unknown keys. */
 @Tag("extended")
-class RefusedConfigurationIT {
+class InvalidConfigurationIT {
     private static final Path JAR = Path.of(System.getProperty("gateway.jar"));
 
     @TempDir

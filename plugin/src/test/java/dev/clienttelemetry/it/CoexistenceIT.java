@@ -32,11 +32,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker with the OpenTelemetry Java agent, another OpenTelemetry SDK with its OkHttp and Kotlin, another metrics reporter and a
- * second telemetry plugin: each does its work.
+ * Runs the plugin on a broker that also has the OpenTelemetry Java agent, another OpenTelemetry SDK with its OkHttp and
+ * Kotlin, another metrics reporter and a second telemetry plugin. All of them must work.
  */
 @Tag("extended")
-class BesideOthersIT {
+class CoexistenceIT {
     private static final String STRIMZI = "io.strimzi.kafka.metrics.KafkaPrometheusMetricsReporter";
 
     @TempDir
@@ -93,10 +93,10 @@ class BesideOthersIT {
     }
 
     private static List<Path> others() throws IOException {
-        try (InputStream pom = BesideOthersIT.class.getResourceAsStream("others.xml")) {
+        try (InputStream pom = CoexistenceIT.class.getResourceAsStream("others.xml")) {
             String text = new String(pom.readAllBytes(), StandardCharsets.UTF_8);
             Path directory =
-                    MavenArtifacts.layOut("others", text, "what runs beside the plugin", List.of(), artifact -> {});
+                    MavenArtifacts.install("others", text, "what runs beside the plugin", List.of(), artifact -> {});
             try (Stream<Path> jars = Files.list(directory.resolve("libs"))) {
                 return jars.toList();
             }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>For a longer search, set {@code -Dfuzz.seed} to the first seed and {@code -Dfuzz.runs} to the number of seeds.
  */
-class EntranceFuzzTest {
+class PushFloodFuzzTest {
     private static final int ROUNDS = 6;
     private static final int PUSHES_PER_ROUND = 20_000;
     private static final int NEIGHBOUR_PUSHES_PER_ROUND = 10;

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** State stays within its budget, expires, and is not shared between principals. */
-class MemoryPromiseTest {
+/** Checks that state stays within its budget, expires, and is not shared between principals. */
+class StateMemoryLimitTest {
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
     private static final double RECORDS_PER_PUSH = 12_900;
     private static final int SMALL_BUDGET = 8 << 20;

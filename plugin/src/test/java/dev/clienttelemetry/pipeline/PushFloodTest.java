@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A flood of pushes creates no uncounted state, and takes neither memory nor time from a neighbour. */
-class EntranceTest {
+/** Checks that a flood of pushes creates no uncounted state, and takes neither memory nor time from another owner. */
+class PushFloodTest {
     private static final int BUFFER_BYTES = 8 << 20;
     private static final int NEIGHBOUR_PUSHES = 20;
     private static final RecordedPush PRODUCER = new RecordedPush("java-4.4.0-producer-1");
@@ -52,7 +52,7 @@ class EntranceTest {
         return Stream.of(
                 Named.of("another principal", new Flood(i -> MALLORY, ALICE)),
                 Named.of("another anonymous address", new Flood(i -> anonymous(1), anonymous(2))),
-                Named.of("a new anonymous address for each push", new Flood(EntranceTest::anonymous, ALICE)));
+                Named.of("a new anonymous address for each push", new Flood(PushFloodTest::anonymous, ALICE)));
     }
 
     private static Client anonymous(int host) {
@@ -141,7 +141,7 @@ class EntranceTest {
         pipeline.stallWorkers();
         int pushes = 1000;
         for (int i = 0; i < pushes; i++) {
-            // Even ids, so that all pushes have the neighbour's worker.
+            // The ids are even, so that all pushes go to the same worker as the neighbour's.
             pipeline.push(new Uuid(2, 2L * i), flood.clients().apply(i), false, TINY);
         }
 

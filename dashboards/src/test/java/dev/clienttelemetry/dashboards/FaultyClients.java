@@ -33,7 +33,7 @@ import org.apache.kafka.streams.StreamsBuilder;
  * Clients of one cluster: a producer, a consumer and a Streams application without faults, and producers that
  * fail, are throttled or run out of buffer. Versions and libraries that cannot run here are simulated by recorded pushes.
  */
-final class TroubledClients implements AutoCloseable {
+final class FaultyClients implements AutoCloseable {
     private static final String ORDERS = "orders";
     private static final String SMALL_RECORDS = "small-records";
     private static final int PERIOD_MILLIS = 100;
@@ -42,10 +42,10 @@ final class TroubledClients implements AutoCloseable {
     private static final String LARGE = "x".repeat(10_000);
 
     private final BrokerWithPlugin broker;
-    private final Threads threads = new Threads();
+    private final ClientThreads threads = new ClientThreads();
     private final Deque<Closeable> clients = new ArrayDeque<>();
 
-    TroubledClients(BrokerWithPlugin broker) {
+    FaultyClients(BrokerWithPlugin broker) {
         this.broker = broker;
     }
 
@@ -65,7 +65,7 @@ final class TroubledClients implements AutoCloseable {
                             new NewTopic(SMALL_RECORDS, 1, (short) 1).configs(Map.of("max.message.bytes", "200"))))
                     .all()
                     .get();
-            // Its bursts are a little more than that in ten seconds. A client that is always delayed hardly pushes.
+            // Its bursts slightly exceed this quota over ten seconds. A client that is always throttled hardly pushes.
             admin.alterClientQuotas(List.of(new ClientQuotaAlteration(
                             new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "throttled-writer")),
                             List.of(new ClientQuotaAlteration.Op("producer_byte_rate", 20_000.0)))))

@@ -47,11 +47,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Whatever becomes of pushes: those received are those delivered, dropped, empty and pending, and the calls are those
- * received and refused. With real stages and a receiver that answers in all ways.
+ * Checks that the push counters balance for every outcome. Received pushes must equal the sum of delivered, dropped,
+ * empty and pending pushes, and calls must equal the sum of received and rejected pushes. The test uses the real stages
+ * and a receiver that gives every kind of response.
  */
 @Timeout(120)
-class PushEquationTest {
+class PushAccountingTest {
     private static final int MAX_PAYLOAD_BYTES = 100_000;
     private static final List<String> EXPORTERS = List.of("otlp", "topic");
     private static final byte[] CONSUMER = new RecordedPush("java-4.4.0-consumer-1").push(0);
@@ -71,7 +72,7 @@ class PushEquationTest {
             .build()
             .toByteArray();
 
-    /** Every kind of push, and how many of it there were. */
+    /** The kinds of pushes, and how many of each were sent. */
     private enum Kind {
         CONSUMERS,
         PRODUCERS,
@@ -90,7 +91,7 @@ class PushEquationTest {
     /** Whether the topic accepts records, or never answers. */
     private boolean topicAnswers = true;
 
-    /** The client instances whose pushes the receiver took. Each pushes once. */
+    /** The client instances whose pushes the receiver accepted. Each instance pushes once. */
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
 
     private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
@@ -188,7 +189,8 @@ class PushEquationTest {
         await().atMost(Duration.ofSeconds(60)).until(() -> answers.isEmpty() || value(Instrument.PUSHES_PENDING) == 0);
         answers.clear();
         awaitNothingPending();
-        // Alone in its request: what is refused before may have had company, and gone through without it.
+        // Only a push that is rejected alone is dropped. A push in a rejected batch may still be accepted after the
+        // split.
         usualAnswer = http(400);
         push(Kind.PRODUCERS, false);
         awaitNothingPending();
@@ -201,7 +203,7 @@ class PushEquationTest {
         assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isPositive();
         assertThat(value(Instrument.PUSHES_DELIVERED)).isPositive().isEqualTo(taken.size());
         assertThat(shown.value(Instrument.PUSHES_DELIVERED, "topic"))
-                .as("what one backend refuses, the other still gets")
+                .as("a push that one backend rejects still reaches the other")
                 .isEqualTo(value(Instrument.PUSHES)
                         - value(Instrument.PUSHES_EMPTY)
                         - of(Kind.TOO_LARGE)
@@ -244,7 +246,7 @@ class PushEquationTest {
         }
         pushAny(new Random(7), 50);
 
-        // The sender's end may come after the time for closing.
+        // The sender thread may finish after the close timeout.
         awaitNothingPending();
         assertTheEquation();
         assertThat(dropped(PushDropReason.SHUTDOWN)).isPositive();
@@ -292,7 +294,7 @@ class PushEquationTest {
                     case MALFORMED -> Arrays.copyOf(PRODUCER, PRODUCER.length - 1);
                     case TOO_LARGE -> tooLarge;
                 };
-        // A host that hands over no id is what makes the plugin itself fail.
+        // A missing id from the host makes the plugin itself fail.
         Uuid id = kind == Kind.OUR_FAULT ? null : Uuid.randomUuid();
         try {
             pipeline.accept(TestPush.of(id, "app", terminating, bytes));

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Sends the push of an odd client beside that of a healthy one through the whole reporter to a strict backend. */
-class OddClientsTest {
+/** Sends the pushes of an unusual client and a healthy client through the whole reporter to a strict backend. */
+class UnusualClientsTest {
     private static final RecordedPush PRODUCER = new RecordedPush("java-4.4.0-producer-1");
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
     private static final String SENT = "org.apache.kafka.producer.record.send.total";
@@ -140,11 +140,11 @@ class OddClientsTest {
     private void sendBesideAHealthyClient(byte[] payload) {
         send("odd", payload);
         send("healthy", PRODUCER.push(now - MINUTE, now));
-        await().until(() -> receiver.firstRefusal().isPresent()
+        await().until(() -> receiver.firstRejection().isPresent()
                 || (!values("odd", SENT).isEmpty()
                         && values("healthy", "kafka.application." + SENT).stream()
                                 .anyMatch(value -> value > 0)));
-        assertThat(receiver.firstRefusal()).isEmpty();
+        assertThat(receiver.firstRejection()).isEmpty();
         assertThat(values("healthy", SENT)).hasSize(2);
     }
 

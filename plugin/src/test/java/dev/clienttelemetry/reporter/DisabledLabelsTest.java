@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Searches all OTLP points and a scrape for the values of labels that are switched off. */
-class LabelsOffTest {
+/** Searches all OTLP points and a scrape for the values of disabled labels. */
+class DisabledLabelsTest {
     private static final String INSTANCE_ID = "c2VjcmV0LWluc3RhbmNlMQ";
     private static final String SOFTWARE = "secret-software";
     private static final String VERSION = "9.8.7-secret";
@@ -143,7 +143,7 @@ class LabelsOffTest {
     }
 
     /** Pushes once for each user, with an exceeded quota, and collects all kinds of output. */
-    @SuppressWarnings("removal") // KIP-714's interface is what brokers before 4.2 have.
+    @SuppressWarnings("removal") // Brokers before 4.2 only have KIP-714's interface.
     private void export(String clientId, String... users) throws IOException {
         int port = FreePorts.next();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));

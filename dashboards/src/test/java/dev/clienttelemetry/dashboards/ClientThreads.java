@@ -12,14 +12,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Repeats what clients do, on a thread for each of them. Remembers the first failure. */
-final class Threads implements AutoCloseable {
+/** Repeats client actions, each on its own thread, and records the first failure. */
+final class ClientThreads implements AutoCloseable {
     private static final int END_SECONDS = 10;
 
     private final List<ScheduledExecutorService> threads = new ArrayList<>();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
 
-    /** Repeats an action until the end, with a pause after each. */
+    /** Repeats an action until this object is closed, with a pause after each run. */
     void repeat(int pauseMillis, Callable<?> action) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
         threads.add(thread);
@@ -34,7 +34,7 @@ final class Threads implements AutoCloseable {
         }
     }
 
-    /** Ends all actions; throws what failed first, if anything did. */
+    /** Stops all actions, and throws the first failure if there was one. */
     @Override
     public void close() {
         threads.forEach(ScheduledExecutorService::shutdown);

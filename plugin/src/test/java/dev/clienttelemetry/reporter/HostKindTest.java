@@ -22,9 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The plugin is configured in processes to which no client pushes: there it logs one warning and does nothing. */
-class HostTest {
-    /** Stops a broker's start: in a host without telemetry not even a wrong setting has an effect. */
+/** Configures the plugin in processes that receive no pushes, where it must log one warning and do nothing else. */
+class HostKindTest {
+    /** These settings would fail a broker's startup, but they must have no effect in a host without telemetry. */
     private static final Map<String, String> INVALID_SETTINGS =
             Map.of("otel.exporter.otlp.protocol", "http/json", "client.telemetry.labels", "none_of_them");
 
@@ -84,7 +84,7 @@ class HostTest {
         }
     }
 
-    /** The keys that a distributed worker cannot do without, and what Kafka adds for the reporter. */
+    /** Uses the required keys of a distributed worker, and the keys that Kafka adds for the reporter. */
     @Test
     void inAConnectWorkerTheReporterOnlyWarns() {
         Map<String, Object> worker = new HashMap<>(INVALID_SETTINGS);
