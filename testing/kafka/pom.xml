@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Lays out a Kafka broker from its released artifacts. No module of the build: KafkaDistribution runs it as
+  Installs a Kafka broker from its released artifacts. This is not a module of the build. KafkaDistribution runs it as
       mvn -f testing/kafka/pom.xml -P kafka-4 -Dkafka.version=4.4.0 -DoutputDirectory=DIRECTORY dependency:copy-dependencies
-  with the profile of Kafka's major version, which chooses the logging backend that goes with it.
+  with the profile of Kafka's major version, which chooses the matching logging backend.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"

@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  Lays out a Kroxylicious proxy from its released runtime. No module of the build: KroxyliciousProxy runs it as
+  Installs a Kroxylicious proxy from its released runtime. This is not a module of the build. KroxyliciousProxy runs it as
       mvn -f testing/kroxylicious/pom.xml -Dkroxylicious.version=0.12.0 -DoutputDirectory=DIRECTORY dependency:copy-dependencies
-  0.12.0 is the newest whose runtime is on Maven Central with all that it needs.
+  0.12.0 is the newest version whose runtime and dependencies are all on Maven Central.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"

@@ -92,7 +92,7 @@ class OtlpReceiverTest {
 
         assertThatThrownBy(() -> grpc(InsecureChannelCredentials.create()).export(request.build()))
                 .hasMessage("INVALID_ARGUMENT: nothing is empty");
-        assertThat(receiver.firstRefusal()).contains("nothing is empty");
+        assertThat(receiver.firstRejection()).contains("nothing is empty");
         assertThat(received).isEmpty();
 
         close();
@@ -259,7 +259,7 @@ class OtlpReceiverTest {
             try {
                 never.await();
             } catch (InterruptedException e) {
-                // The receiver is closing, and the listener takes longer than the rest of the shutdown.
+                // The listener keeps running until the closing receiver waits for its threads.
                 await().atMost(Duration.ofSeconds(60)).until(() -> waitsForThreads(closing));
             }
             received.add(request);
