@@ -43,7 +43,6 @@
         <module>examples</module>
         <!-- These start after the plugin, in this order: the slow ones first. -->
         <module>gateway</module>
-        <module>cli/pom-it.xml</module>
         <module>dashboards</module>
         <module>benchmarks</module>
         <module>distribution</module>

@@ -22,8 +22,8 @@
         <gpg.skip>true</gpg.skip>
         <!-- Jetty is built against SLF4J 2. The plugin uses the broker's SLF4J 1. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
-        <!-- The plugin is built at the same time, and takes longer. -->
-        <test.forks>1</test.forks>
+        <!-- The gateway is built at the same time, and both should finish together. -->
+        <it.forks>2</it.forks>
     </properties>
 
     <dependencies>
@@ -140,6 +140,33 @@
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
             <scope>test</scope>
+        </dependency>
+        <!-- Only for the build order: the integration tests install the plugin's jar in a broker. -->
+        <dependency>
+            <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+            <type>pom</type>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <!-- Only for its axe-core script. -->
+        <dependency>
+            <groupId>com.deque.html.axe-core</groupId>
+            <artifactId>selenium</artifactId>
+            <version>${axe-core.version}</version>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
     </dependencies>
 

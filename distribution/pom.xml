@@ -49,14 +49,7 @@
             <version>${project.version}</version>
             <scope>provided</scope>
         </dependency>
-        <!-- These two come first also in a parallel build, because the summary counts their tests. -->
-        <dependency>
-            <groupId>dev.clienttelemetry</groupId>
-            <artifactId>kafka-client-telemetry-cli-it</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
+        <!-- Only for the build order: the summary of this module also counts the tests of dashboards. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry-dashboards</artifactId>
