@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code client-metrics apply}. */
-@Command(name = "apply", description = "Make a cluster's subscriptions equal to the files, changing only what differs.")
+@Command(name = "apply", description = "Update a cluster's subscriptions to match the files, changing only"
+        + " what differs.")
 final class ApplyCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
@@ -31,7 +32,7 @@ final class ApplyCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster;
 
-    @Option(names = "--prune", description = "Delete subscriptions that only the cluster has.")
+    @Option(names = "--prune", description = "Delete subscriptions that are not in the files.")
     private boolean prune;
 
     @Option(names = "--dry-run", description = "Show the changes without making them.")
@@ -47,25 +48,25 @@ final class ApplyCommand implements Callable<Integer> {
     public Integer call() throws InvalidSourceException, ClusterException {
         SubscriptionSet wanted = source.read();
         ChangeReport report;
-        Map<String, String> refused = Map.of();
+        Map<String, String> rejected = Map.of();
         boolean blocked;
         try (ClusterSubscriptions present = cluster.open()) {
             report = Comparison.of(wanted, present.read(), prune, review);
             blocked = review.strict() && !report.warnings().isEmpty();
             if (!dryRun && !blocked) {
-                refused = present.apply(report.changes());
+                rejected = present.apply(report.changes());
             }
         }
-        int applied = dryRun || blocked ? 0 : report.changes().size() - refused.size();
+        int applied = dryRun || blocked ? 0 : report.changes().size() - rejected.size();
         PrintWriter out = spec.commandLine().getOut();
         if (output.inJson()) {
             Map<String, Object> json = report.json();
             json.put("applied", applied);
-            json.put("refused", refused);
+            json.put("rejected", rejected);
             out.println(Json.indented(json));
         } else {
             report.print(out);
-            RejectedChanges.lines(refused).forEach(line -> out.println("ERROR " + line));
+            RejectedChanges.lines(rejected).forEach(line -> out.println("ERROR " + line));
             if (blocked) {
                 out.println("Nothing was changed: --strict treats warnings as errors");
             } else if (dryRun) {
@@ -74,6 +75,6 @@ final class ApplyCommand implements Callable<Integer> {
                 out.println(applied + (applied == 1 ? " subscription changed" : " subscriptions changed"));
             }
         }
-        return refused.isEmpty() && !blocked ? ExitCode.OK : ExitCode.DIFFERENT_OR_INVALID;
+        return rejected.isEmpty() && !blocked ? ExitCode.OK : ExitCode.DIFFERENT_OR_INVALID;
     }
 }

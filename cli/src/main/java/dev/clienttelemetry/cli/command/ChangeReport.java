@@ -14,13 +14,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The changes that make a cluster equal to the files, with the warnings about the result.
+ * Holds the changes that make a cluster match the files, and the warnings about the resulting subscriptions.
  *
  * @param changes the changes
- * @param unsupplied subscriptions that only the cluster has and that are not deleted
+ * @param onlyInCluster subscriptions that exist only in the cluster and that are not deleted
  * @param warnings the warnings of the review
  */
-record ChangeReport(List<SubscriptionChange> changes, List<String> unsupplied, List<SubscriptionWarning> warnings) {
+record ChangeReport(List<SubscriptionChange> changes, List<String> onlyInCluster, List<SubscriptionWarning> warnings) {
 
     void print(PrintWriter out) {
         warnings.forEach(warning -> out.println("WARNING " + warning));
@@ -40,7 +40,7 @@ record ChangeReport(List<SubscriptionChange> changes, List<String> unsupplied, L
                 }
             }
         }
-        for (String name : unsupplied) {
+        for (String name : onlyInCluster) {
             out.println("  " + Quoted.text(name) + " (only in the cluster; --prune would delete it)");
         }
     }
@@ -49,7 +49,7 @@ record ChangeReport(List<SubscriptionChange> changes, List<String> unsupplied, L
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("equal", changes.isEmpty());
         json.put("changes", changes.stream().map(ChangeReport::json).toList());
-        json.put("only_in_cluster", unsupplied);
+        json.put("only_in_cluster", onlyInCluster);
         json.put("warnings", warnings.stream().map(ReviewOptions::json).toList());
         return json;
     }

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "clients",
         description = {
-            "List the client software of the cluster: which applications run which version, which versions are known to be"
-                    + " harmful, and which software is connected but does not push.",
+            "List the client software that uses the cluster: which applications run which version, which"
+                    + " versions have known defects, and which software is connected but does not push metrics.",
             FleetOptions.PERMISSIONS
         })
 final class ClientsCommand implements Callable<Integer> {
@@ -88,14 +88,14 @@ final class ClientsCommand implements Callable<Integer> {
         lines.add("");
         for (SoftwareRow row : view.software()) {
             String software = row.softwareName() + " " + row.softwareVersion();
-            for (Harm harm : row.harms()) {
-                String kind = harm.kind().equals("*") ? "" : " (" + harm.kind() + ")";
+            for (Harm defect : row.defects()) {
+                String kind = defect.kind().equals("*") ? "" : " (" + defect.kind() + ")";
                 String users = row.applications().isEmpty()
                         ? ""
                         : " This version runs in " + Tables.names(row.applications(), MAX_NAMES) + ".";
                 lines.addAll(Paragraph.lines(
                         "! ",
-                        software + kind + " " + harm.text() + "." + users + " See " + harm.reference(),
+                        software + kind + " " + defect.text() + "." + users + " See " + defect.reference(),
                         tables.width()));
             }
             if (row.notPushingReason() != null) {
@@ -127,7 +127,10 @@ final class ClientsCommand implements Callable<Integer> {
         return lines;
     }
 
-    /** Names the defect that may have silenced some instances of a version whose other instances push. */
+    /**
+     * Describes the defect that may explain why some instances of a version have stopped pushing while others still
+     * push.
+     */
     private static List<String> silentInstances(FleetView view, Software software, Tables tables) {
         List<Harm> defects = HarmfulVersions.causedBy(Trigger.DISCONNECT, software);
         List<ApplicationId> silent = view.snapshot().instances().values().stream()
@@ -151,7 +154,7 @@ final class ClientsCommand implements Callable<Integer> {
     static List<String> csv(List<SoftwareRow> rows) {
         List<String> lines = new ArrayList<>();
         lines.add(
-                "software_name,software_version,instances,active,connections,applications,first_seen,last_seen,not_pushing_reason,harms");
+                "software_name,software_version,instances,active,connections,applications,first_seen,last_seen,not_pushing_reason,defects");
         for (SoftwareRow row : rows) {
             lines.add(Stream.of(
                             row.softwareName(),
@@ -165,8 +168,8 @@ final class ClientsCommand implements Callable<Integer> {
                             Objects.toString(row.firstSeen(), ""),
                             Objects.toString(row.lastSeen(), ""),
                             Objects.toString(row.notPushingReason(), ""),
-                            row.harms().stream()
-                                    .map(harm -> harm.text() + " (" + harm.reference() + ")")
+                            row.defects().stream()
+                                    .map(defect -> defect.text() + " (" + defect.reference() + ")")
                                     .collect(Collectors.joining("; ")))
                     .map(ClientsCommand::cell)
                     .collect(Collectors.joining(",")));
@@ -174,7 +177,7 @@ final class ClientsCommand implements Callable<Integer> {
         return lines;
     }
 
-    /** Quotes a cell by RFC 4180, and keeps a spreadsheet from running it as a formula. */
+    /** Quotes a cell according to RFC 4180, and prevents a spreadsheet from evaluating it as a formula. */
     private static String cell(String value) {
         String text = TerminalText.of(value);
         if (text.matches("[=+@-].*")) {

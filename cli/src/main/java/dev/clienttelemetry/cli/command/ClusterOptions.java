@@ -35,9 +35,9 @@ import picocli.CommandLine.Spec.Target;
 final class ClusterOptions {
     /** The Admin client's timeout, unless --command-config sets one. */
     private static final int API_TIMEOUT_MS = 30_000;
-    /** Leaves time to ask another broker if one is silent. */
+    /** Leaves enough time to try another broker if the first one does not respond. */
     private static final int REQUEST_TIMEOUT_MS = 10_000;
-    /** Shorter, so that a wrong address is reported soon. */
+    /** A shorter timeout for addresses where nothing listens, so that a wrong address is reported quickly. */
     private static final int NO_LISTENER_TIMEOUT_MS = 6_000;
 
     private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
@@ -55,27 +55,27 @@ final class ClusterOptions {
             names = "--bootstrap-server",
             paramLabel = "HOST:PORT",
             description =
-                    "Brokers of the cluster, separated by commas; by default from CLIENT_METRICS_BOOTSTRAP_SERVER.")
+                    "A comma-separated list of brokers. Defaults to CLIENT_METRICS_BOOTSTRAP_SERVER.")
     private @Nullable String bootstrapServer;
 
     @Option(
             names = "--command-config",
             paramLabel = "FILE",
-            description = "A properties file with settings of the Admin client, such as security.protocol;"
-                    + " by default from CLIENT_METRICS_COMMAND_CONFIG.")
+            description = "A properties file with Admin client settings, such as security.protocol."
+                    + " Defaults to CLIENT_METRICS_COMMAND_CONFIG.")
     private @Nullable Path commandConfig;
 
     /** The main class reads this option before any logger exists. */
     @Option(
             names = "--verbose",
-            description = "Show the warnings and errors that Kafka's client logs, on standard error.")
+            description = "Print the Kafka client's warnings and errors to standard error.")
     private boolean verbose;
 
     boolean isGiven() {
         return bootstrapServer != null || commandConfig != null;
     }
 
-    /** Returns whether the arguments name a cluster, as opposed to the environment. */
+    /** Returns whether the cluster was specified on the command line rather than in the environment. */
     boolean isArgument() {
         return spec.commandLine().getParseResult().hasMatchedOption("--bootstrap-server")
                 || spec.commandLine().getParseResult().hasMatchedOption("--command-config");
@@ -121,7 +121,7 @@ final class ClusterOptions {
         settings.put(SaslConfigs.SASL_LOGIN_READ_TIMEOUT_MS, Integer.toString(REQUEST_TIMEOUT_MS));
         Map<String, String> given = commandConfig();
         settings.putAll(given);
-        // Otherwise the command would appear among the clients.
+        // Otherwise the command would list itself among the cluster's clients.
         settings.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, "false");
         if (bootstrapServer != null) {
             settings.put(BOOTSTRAP, bootstrapServer);
@@ -186,16 +186,16 @@ final class ClusterOptions {
             return Map.of();
         }
         Map<String, String> given = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
-        given.keySet().stream().sorted().forEach(this::refuseMisspelt);
+        given.keySet().stream().sorted().forEach(this::rejectMisspelt);
         return given;
     }
 
     /**
-     * Refuses a misspelt key. Kafka's client ignores unknown keys, so a misspelt security.protocol would connect in
-     * plaintext. Accepts the keys of producers and consumers, which may share the file, and keys that resemble none,
-     * which a configured class may read.
+     * Rejects a misspelt key. Kafka's client ignores unknown keys, so with a misspelt security.protocol it would
+     * connect in plaintext. Producer and consumer keys are accepted because those clients may share the file. So are
+     * keys that resemble no known key, because a configured class may read them.
      */
-    private void refuseMisspelt(String key) {
+    private void rejectMisspelt(String key) {
         boolean ofAnotherClient = ProducerConfig.configNames().contains(key)
                 || ConsumerConfig.configNames().contains(key);
         String meant = ofAnotherClient ? null : NearestName.correctionOf(key, AdminClientConfig.configNames());

@@ -37,7 +37,7 @@ final class CommandConfig {
      * Creates a reader; the file is not opened yet.
      *
      * @param file the file
-     * @param timeout how long a pipe may take to end
+     * @param timeout how long to wait for the writer to close a pipe
      */
     CommandConfig(Path file, Duration timeout) {
         this.file = file;
@@ -46,7 +46,7 @@ final class CommandConfig {
     }
 
     /**
-     * Reads the settings; a pipe can be read once only.
+     * Reads the settings. A pipe can be read only once.
      *
      * @throws SettingsException if the file cannot be read; the message says why
      */

@@ -30,7 +30,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Follows the fleet on the command's thread and hands each snapshot to the console. */
+/**
+ * Runs {@code client-metrics console}: reads the cluster on the command's thread and passes each snapshot to the
+ * console.
+ */
 @Command(
         name = "console",
         description = {
@@ -54,7 +57,7 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(
             names = "--state",
             paramLabel = "FILE",
-            description = "Keeps open findings and the usual pauses of readers across restarts.")
+            description = "Keep open findings and the consumers' baselines in this file across restarts.")
     private @Nullable Path stateFile;
 
     @Mixin
@@ -63,31 +66,36 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(
             names = "--interval",
             paramLabel = "PERIOD",
-            description = "The time between two samples of offsets; 15s by default. Each sample is evaluated at once.")
+            description = "The time between two samples of offsets; 15s by default. Each sample is"
+                    + " evaluated immediately.")
     private Duration interval = Duration.ofSeconds(15);
 
     @Option(
             names = "--partition-lag",
-            description = "Adds the metrics of kafka_exporter: lag and offsets by partition, replicas and brokers.")
+            description = "Also export the metrics of kafka_exporter: lag and offsets by partition,"
+                    + " replicas and brokers.")
     private boolean partitionLag;
 
     @Mixin
     private TrafficOptions traffic;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "${DEFAULT-VALUE} by default; 0 selects a free port.")
+    @Option(names = "--port", paramLabel = "PORT", description = "The port to listen on; ${DEFAULT-VALUE}"
+            + " by default. 0 selects a free port.")
     private int port = 8080;
 
     @Option(
             names = "--bind",
             paramLabel = "ADDRESS",
             description =
-                    "${DEFAULT-VALUE} by default. Any address but loopback requires --basic-auth-file or --behind-proxy.")
+                    "The address to listen on; ${DEFAULT-VALUE} by default. Any address other than loopback"
+                            + " requires --basic-auth-file or --behind-proxy.")
     private String bind = "localhost";
 
-    @Option(names = "--basic-auth-file", paramLabel = "FILE", description = "One user:password per line.")
+    @Option(names = "--basic-auth-file", paramLabel = "FILE", description = "A file with one user:password per line.")
     private @Nullable Path basicAuthFile;
 
-    @Option(names = "--behind-proxy", description = "Requires no password, because a proxy authenticates the users.")
+    @Option(names = "--behind-proxy", description = "Do not require a password, because a proxy"
+            + " authenticates the users.")
     private boolean behindProxy;
 
     @Option(names = "--tls-certificate", paramLabel = "FILE", description = "The certificate chain, as PEM.")
@@ -96,14 +104,15 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--tls-key", paramLabel = "FILE", description = "The unencrypted PKCS#8 key, as PEM.")
     private @Nullable Path key;
 
-    @Option(names = "--path-prefix", paramLabel = "PATH", description = "Serves everything under this path.")
+    @Option(names = "--path-prefix", paramLabel = "PATH", description = "Serve everything under this path.")
     private String pathPrefix = "";
 
     @Option(
             names = "--external-url",
             paramLabel = "URL",
             description =
-                    "The URL that users open. Alerts link to it, and a console on loopback accepts its host name.")
+                    "The URL at which users reach the console. Alerts link to it, and a console that"
+                            + " listens on loopback accepts its host name.")
     private @Nullable URI externalUrl;
 
     @Override

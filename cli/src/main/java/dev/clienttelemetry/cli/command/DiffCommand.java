@@ -29,7 +29,7 @@ final class DiffCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster;
 
-    @Option(names = "--prune", description = "Also show the deletion of subscriptions that only the cluster has.")
+    @Option(names = "--prune", description = "Also show the deletion of subscriptions that are not in the files.")
     private boolean prune;
 
     @Mixin

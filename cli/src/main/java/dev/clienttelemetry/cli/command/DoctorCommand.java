@@ -39,18 +39,22 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description = {
-            "Find clients that lose data, have stopped or fall behind, and say why and what to do.",
+            "Find clients that are losing data, have stopped or are falling behind, and explain the cause"
+                    + " and the remedy.",
             FleetOptions.PERMISSIONS
         },
         footer = {
             "",
-            "Exit code: 0 no finding reaches --fail-on; 1 a finding does; 2 wrong arguments; "
+            "Exit code: 0 no finding reaches --fail-on; 1 a finding does; 2 invalid arguments; "
                     + "3 a read failed, or nothing could be examined; 4 an internal error."
         })
 final class DoctorCommand implements Callable<Integer> {
     private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
 
-    /** Twice the default interval of automatic commits. A group with more lag may become a suspect during the sampling. */
+    /**
+     * Twice the default interval of automatic commits. A group with more lag may start to look unhealthy during the
+     * sampling.
+     */
     private static final int NOTABLE_LAG_SECONDS = 10;
 
     private static final List<Field<Finding>> FIELDS = List.of(
@@ -81,7 +85,8 @@ final class DoctorCommand implements Callable<Integer> {
             defaultValue = "60s",
             converter = PeriodOrZero.class,
             description =
-                    "How long to sample groups whose lag trend is unclear; ${DEFAULT-VALUE} by default, 0 to skip it.")
+                    "How long to sample the groups whose lag trend is unclear; ${DEFAULT-VALUE} by default,"
+                            + " 0 to skip it.")
     private Duration sampling;
 
     @Option(
@@ -99,7 +104,7 @@ final class DoctorCommand implements Callable<Integer> {
                     + "topic or host, for example 'application = billing'.")
     private @Nullable String where;
 
-    @Option(names = "--advice", description = "Show advice in full, not as one line for each rule.")
+    @Option(names = "--advice", description = "Show advice in full instead of one line per rule.")
     private boolean advice;
 
     @Mixin
@@ -139,7 +144,7 @@ final class DoctorCommand implements Callable<Integer> {
         return report(result.snapshot(), result.diagnosis(), selected, result.lengthMs());
     }
 
-    /** Opens the fleet, after all options have been validated. */
+    /** Opens the {@link FleetReader}. It is called after all options have been validated. */
     interface Opener {
         FleetReader open() throws ClusterException;
     }
@@ -159,7 +164,8 @@ final class DoctorCommand implements Callable<Integer> {
                     && diagnosis.findings().stream()
                             .anyMatch(finding ->
                                     finding.rule().equals(Rule.PRODUCER_CHURN.toString()) && finding.topic() == null)) {
-                // The reader describes producers once it has seen their rate. That names the topic.
+                // The reader describes producers only after it has seen their rate. The finding needs that to name the
+                // topic.
                 snapshot = reader.nextSample();
                 diagnosis = examine(snapshot, doctor, reader);
             }
@@ -187,7 +193,10 @@ final class DoctorCommand implements Callable<Integer> {
         return diagnosis;
     }
 
-    /** Returns the suspects, the groups that lag, and those that only samples can observe because they do not push. */
+    /**
+     * Returns the groups that the doctor suspects, the groups that have lag, and the groups that do not push and can
+     * therefore be observed only by sampling.
+     */
     static Set<String> groupsToSample(Snapshot snapshot, Diagnosis diagnosis) {
         Set<String> groups = new HashSet<>(diagnosis.suspectGroups());
         snapshot.groups().values().stream()

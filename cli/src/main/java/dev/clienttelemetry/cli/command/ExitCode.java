@@ -10,11 +10,11 @@ final class ExitCode {
     static final int OK = 0;
     /** A difference, a finding, or invalid input. */
     static final int DIFFERENT_OR_INVALID = 1;
-    /** Wrong arguments. */
+    /** The arguments are invalid. */
     static final int USAGE = 2;
-    /** The cluster does not answer, or denies access. */
+    /** The cluster does not respond, or denies access. */
     static final int UNREACHABLE = 3;
-    /** A bug in this program, or too little memory. */
+    /** This program has a bug, or has run out of memory. */
     static final int INTERNAL_ERROR = 4;
 
     private ExitCode() {}

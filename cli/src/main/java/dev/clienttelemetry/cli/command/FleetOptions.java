@@ -36,7 +36,9 @@ final class FleetOptions {
             "Needs READ on the telemetry topic, and DESCRIBE on groups, topics and transactional ids.";
 
     private static final long PROGRESS_PERIOD_NANOS = 250_000_000;
-    /** Keeps a command that needs one sample from taking more while it replays the topic. */
+    /**
+     * A period so long that a command which needs only one sample takes no further samples while it replays the topic.
+     */
     private static final Duration ONE_SAMPLE = Duration.ofMinutes(1);
 
     @Spec(Target.MIXEE)
@@ -50,14 +52,14 @@ final class FleetOptions {
             paramLabel = "NAME",
             defaultValue = "client-telemetry",
             description =
-                    "The topic that the plugin writes (client.telemetry.topic.name); ${DEFAULT-VALUE} by default.")
+                    "The topic that the plugin writes to (client.telemetry.topic.name); ${DEFAULT-VALUE} by default.")
     private String topic;
 
     @Option(
             names = "--include-groups",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Observe only these groups; * stands for any text.")
+            description = "Monitor only these groups; * matches any text.")
     private List<String> includedGroups = new ArrayList<>();
 
     @Option(
@@ -67,14 +69,14 @@ final class FleetOptions {
             description = "Ignore these groups and their clients.")
     private List<String> excludedGroups = new ArrayList<>();
 
-    @Option(names = "--include-topics", paramLabel = "PATTERN", split = ",", description = "Observe only these topics.")
+    @Option(names = "--include-topics", paramLabel = "PATTERN", split = ",", description = "Monitor only these topics.")
     private List<String> includedTopics = new ArrayList<>();
 
     @Option(
             names = "--exclude-topics",
             paramLabel = "PATTERN",
             split = ",",
-            description = "Ignore these topics, and groups that read no others.")
+            description = "Ignore these topics, and groups that consume only these topics.")
     private List<String> excludedTopics = new ArrayList<>();
 
     private long progressNanos;
@@ -102,10 +104,10 @@ final class FleetOptions {
     }
 
     /**
-     * Replays the topic, with progress on a terminal.
+     * Replays the topic, and shows the progress if the output is a terminal.
      *
-     * @throws ClusterException if the topic cannot be read and the Admin API shows no group either. The message has the
-     *     reasons of both sources
+     * @throws ClusterException if the topic cannot be read and the Admin API shows no group either. The message gives
+     *     the reason for each source
      */
     Snapshot load(FleetReader reader) throws ClusterException, InterruptedException {
         Snapshot snapshot;

@@ -12,9 +12,9 @@ import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The forms in which clients, brokers and backends write a client instance id: 22 characters of URL-safe Base64
- * (Kafka), standard Base64 with or without padding (librdkafka), 32 hexadecimal digits (franz-go), and a UUID with
- * dashes.
+ * Parses the formats in which clients, brokers and backends write a client instance id: 22 characters of URL-safe
+ * Base64 (Kafka), standard Base64 with or without padding (librdkafka), 32 hexadecimal digits (franz-go), and a UUID
+ * with dashes.
  */
 final class InstanceIdText {
     /** The accepted forms, for error messages. */
@@ -40,7 +40,7 @@ final class InstanceIdText {
             String base64 = text.replaceFirst("==$", "").replace('+', '-').replace('/', '_');
             byte[] bytes =
                     base64.length() == BASE64_LENGTH ? Base64.getUrlDecoder().decode(base64) : new byte[0];
-            // Refuses a text whose last character has bits beyond the 16 bytes.
+            // Rejects a text whose last character has bits beyond the 16 bytes.
             return bytes.length == BYTES && id(bytes).toString().equals(base64)
                     ? Optional.of(id(bytes))
                     : Optional.empty();

@@ -31,8 +31,8 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "list-metrics",
         description = {
-            "List the metrics that clients offer, by the names and prefixes that subscriptions use: those of the Java"
-                    + " clients of Kafka 4.4.0 and of librdkafka.",
+            "List the metrics that the Java clients of Kafka 4.4.0 and librdkafka provide, under the names"
+                    + " that subscriptions use.",
             "Each line ends with the clients that have the metric."
         })
 final class ListMetricsCommand implements Callable<Integer> {
@@ -43,14 +43,15 @@ final class ListMetricsCommand implements Callable<Integer> {
             paramLabel = "PREFIX",
             arity = "0..1",
             defaultValue = "*",
-            description = "Only names that begin with it.")
+            description = "List only the names that start with this prefix.")
     private String prefix;
 
     @Option(
             names = "--client",
             paramLabel = "TYPE",
             converter = TypeName.class,
-            description = "Only metrics of clients of this type: producer, consumer, share-consumer, admin, streams,"
+            description = "List only the metrics of this client type: producer, consumer, share-consumer,"
+                    + " admin, streams,"
                     + " librdkafka-producer or librdkafka-consumer. May be given several times.")
     private List<ClientType> types;
 
@@ -100,7 +101,7 @@ final class ListMetricsCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns every name and every beginning of a name that ends with a dot. */
+    /** Returns every name and every prefix of a name that ends with a dot. */
     private static Set<String> prefixesOfAll() {
         Set<String> all = new TreeSet<>();
         for (NavigableSet<String> names : ClientMetricNames.load().askedFor("*").values()) {

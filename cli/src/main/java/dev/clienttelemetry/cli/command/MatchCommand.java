@@ -52,22 +52,23 @@ final class MatchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "PATH",
             arity = "0..1",
-            description = "A YAML file, or a directory of YAML files; instead of a cluster.")
+            description = "A YAML file, or a directory of YAML files, to use instead of a cluster.")
     private @Nullable Path path;
 
     @Mixin
     private ClusterOptions cluster;
 
-    @Option(names = "--client-id", paramLabel = "ID", description = "client.id.")
+    @Option(names = "--client-id", paramLabel = "ID", description = "The client's client.id.")
     private @Nullable String clientId;
 
-    @Option(names = "--group-id", paramLabel = "ID", description = "group.id, for the application name.")
+    @Option(names = "--group-id", paramLabel = "ID", description = "The client's group.id, used to derive"
+            + " the application name.")
     private @Nullable String groupId;
 
     @Option(
             names = "--principal",
             paramLabel = "PRINCIPAL",
-            description = "For example User:alice, for the application name.")
+            description = "The client's principal, such as User:alice, used to derive the application name.")
     private @Nullable String principal;
 
     @Option(
@@ -92,8 +93,8 @@ final class MatchCommand implements Callable<Integer> {
             names = "--instance-id",
             paramLabel = "ID",
             description = "The client instance id: 22 characters as Kafka writes it, standard Base64 (librdkafka), 32"
-                    + " hexadecimal digits (franz-go) or a UUID. With a PATH, the SubscriptionId is also shown; it differs"
-                    + " from a broker's.")
+                    + " hexadecimal digits (franz-go) or a UUID. With a PATH, the SubscriptionId is also"
+                    + " shown, but it differs from the one that a broker computes.")
     private @Nullable String instanceId;
 
     @Mixin
@@ -164,7 +165,7 @@ final class MatchCommand implements Callable<Integer> {
         throw wrong("--port", port, "a number up to 65535");
     }
 
-    /** Returns the address as brokers write it, because selectors match that text. */
+    /** Returns the address in the format that brokers use, because selectors match that text. */
     private @Nullable String address() {
         if (address == null) {
             return null;

@@ -6,14 +6,14 @@ package dev.clienttelemetry.cli.command;
 
 import java.util.Locale;
 
-/** How results are written. */
+/** The output formats of a command. */
 enum OutputFormat {
-    /** For people. */
+    /** Human-readable text. */
     TEXT,
-    /** For programs: one JSON object. */
+    /** One JSON object. */
     JSON;
 
-    /** Returns the name as the option takes it. */
+    /** Returns the name as it is written on the command line. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.command;
 
 import picocli.CommandLine.Option;
 
-/** How results are written. */
+/** The option that selects the output format. */
 final class OutputOptions {
     @Option(
             names = "--format",

@@ -11,8 +11,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Parses a path. Refuses an empty one, which would mean the working directory and is usually an unset variable of a
- * script.
+ * Parses a path. An empty path is rejected, because it would mean the working directory and usually comes from an unset
+ * variable in a script.
  */
 final class PathArgument implements ITypeConverter<Path> {
     @Override

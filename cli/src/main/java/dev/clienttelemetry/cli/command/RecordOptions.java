@@ -29,7 +29,7 @@ final class RecordOptions {
         return file != null;
     }
 
-    /** Starts the recording with what the doctor has learned, if the option is given. */
+    /** Starts the recording with the doctor's current state, if the option is given. */
     FleetReader attach(FleetReader reader, FleetSettings settings, Doctor doctor, Consumer<String> log) {
         if (file != null) {
             Recording.Start start = new Recording.Start(settings.window().toMillis(), doctor.save());

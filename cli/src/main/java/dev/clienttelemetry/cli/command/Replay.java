@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a recording to a doctor, and collects every finding that was open during it. */
+/** Replays a recording through a doctor, and collects every finding that was open at any time. */
 final class Replay {
     private final Doctor doctor;
     private final List<Finding> resolved = new ArrayList<>();
@@ -37,9 +37,9 @@ final class Replay {
     private long startMs;
 
     /**
-     * The end of a replay.
+     * The result of a replay.
      *
-     * @param diagnosis the last one, with the findings and errors of the whole recording
+     * @param diagnosis the last diagnosis, with the findings and errors of the whole recording
      */
     record Result(Snapshot snapshot, Diagnosis diagnosis, long lengthMs) {}
 
@@ -51,7 +51,7 @@ final class Replay {
      * Replays a file.
      *
      * @param log receives a line if the file is truncated
-     * @throws SettingsException if the file is no valid recording
+     * @throws SettingsException if the file is not a valid recording
      */
     static Result of(Path file, Doctor doctor, Consumer<String> log) {
         String name = "--replay " + Quoted.text(file.toString());

@@ -18,8 +18,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The options for the review of subscriptions. */
 final class ReviewOptions {
-    // Fields and not methods: help lists fields in the order of the source, but methods in an order that the JVM
-    // chooses.
+    // These options are fields, because the help lists fields in source order but methods in an order that depends on
+    // the JVM.
     @Option(names = "--strict", description = "Treat warnings as errors.")
     private boolean strict;
 
@@ -50,8 +50,8 @@ final class ReviewOptions {
         return strict;
     }
 
-    List<SubscriptionWarning> review(SubscriptionSet inForce) {
-        return SubscriptionReview.of(inForce, clients);
+    List<SubscriptionWarning> review(SubscriptionSet active) {
+        return SubscriptionReview.of(active, clients);
     }
 
     static Map<String, Object> json(SubscriptionWarning warning) {

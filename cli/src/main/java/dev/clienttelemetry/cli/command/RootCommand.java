@@ -67,8 +67,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
         },
         footer = {
             "",
-            "Exit code: 0 valid, equal or done; 1 a difference, a finding, or something invalid, refused or not found;"
-                    + " 2 wrong arguments;"
+            "Exit code: 0 valid, equal or done; 1 a difference, a finding, or something invalid, rejected"
+                    + " or not found; 2 invalid arguments;"
                     + " 3 the cluster cannot be reached, denies access or does not support subscriptions;"
                     + " 4 an internal error."
         })
@@ -78,7 +78,7 @@ public final class RootCommand implements Runnable {
             "--bootstrap-server", "CLIENT_METRICS_BOOTSTRAP_SERVER",
             "--command-config", "CLIENT_METRICS_COMMAND_CONFIG");
 
-    /** The heading above a command that is the first of its task. */
+    /** The headings of the command list in the help, by the first command under each heading. */
     private static final Map<String, String> TASKS = Map.of(
             "doctor", "Find problems",
             "top", "Look at clients",

@@ -21,7 +21,7 @@ final class RulesOptions {
     @Option(
             names = "--rules",
             paramLabel = "FILE",
-            description = "A YAML file that changes thresholds, turns rules off, or silences findings.")
+            description = "A YAML file that changes thresholds, disables rules, or silences findings.")
     private @Nullable Path file;
 
     private boolean rereadable;
@@ -40,8 +40,8 @@ final class RulesOptions {
     }
 
     /**
-     * Returns the rules if the file has changed and is valid. Two calls must see the same text, because a file that is
-     * half written can be valid.
+     * Returns the rules if the file has changed and is valid. Two consecutive calls must see the same text, because a
+     * partly written file can be valid too.
      */
     Optional<RuleSettings> changed(Consumer<String> log) {
         if (file == null || !rereadable) {

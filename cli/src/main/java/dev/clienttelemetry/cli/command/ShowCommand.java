@@ -67,7 +67,7 @@ final class ShowCommand implements Callable<Integer> {
     @Mixin
     private OutputOptions output;
 
-    /** Everything that is shown about a name. */
+    /** Everything that the command shows for a name. */
     private record Details(
             List<ApplicationRow> applications,
             List<Finding> findings,
@@ -119,7 +119,7 @@ final class ShowCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns the applications and the group with the name together, because they are usually the same thing. */
+    /** Returns both the applications and the group that have the name, because they are usually the same thing. */
     private Optional<Details> applicationOrGroup(FleetView view) {
         List<ApplicationRow> applications = new ArrayList<>();
         Set<Finding> findings = new LinkedHashSet<>();
@@ -145,7 +145,7 @@ final class ShowCommand implements Callable<Integer> {
                         applications, List.copyOf(findings), List.copyOf(instances), List.copyOf(groups), List.of()));
     }
 
-    /** Returns the named instances; only the active ones if there are any. */
+    /** Returns the instances that have the name. If some of them are active, it returns only those. */
     private Details instances(FleetView view, BiPredicate<String, String> isNamed) {
         List<Instance> named = view.snapshot().instances().values().stream()
                 .filter(each -> isNamed.test(each.id(), each.clientId()))
@@ -190,7 +190,7 @@ final class ShowCommand implements Callable<Integer> {
                 .collect(Collectors.joining(System.lineSeparator().repeat(2)));
     }
 
-    /** Lists the texts of a row under their names in JSON. */
+    /** Lists the text fields of a row under their JSON names. */
     private static List<String> labels(InstanceRow row) {
         return Json.mapper().valueToTree(row).properties().stream()
                 .filter(field -> field.getValue().isTextual()

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** The files with the subscriptions. */
+/** The argument that names the subscription files. */
 final class SourceArgument {
     @Spec(Target.MIXEE)
     private CommandSpec spec;
@@ -26,7 +26,7 @@ final class SourceArgument {
         return read(path, spec);
     }
 
-    /** Reads files, and warns of one that may be incomplete. */
+    /** Reads the files, and warns about any file that may be incomplete. */
     static SubscriptionSet read(Path path, CommandSpec spec) throws InvalidSourceException {
         return SubscriptionFiles.read(path, file -> spec.commandLine()
                 .getErr()

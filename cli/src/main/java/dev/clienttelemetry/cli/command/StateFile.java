@@ -17,7 +17,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 
-/** Keeps what the doctor has learned in a file. A failure of the file never stops the console. For one thread. */
+/**
+ * Persists the doctor's state in a file. A failure to read or write the file never stops the console. Not thread-safe.
+ */
 final class StateFile implements AutoCloseable {
     private static final long SAVE_PERIOD_MS = 60_000;
 

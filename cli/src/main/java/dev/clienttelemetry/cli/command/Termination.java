@@ -7,7 +7,10 @@ package dev.clienttelemetry.cli.command;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Turns SIGTERM and Ctrl-C into an interrupt of the creating thread, and lets the JVM wait until it is closed. */
+/**
+ * Turns SIGTERM and Ctrl-C into an interrupt of the creating thread, and delays the JVM's shutdown until this object is
+ * closed.
+ */
 final class Termination implements AutoCloseable {
     /** Less than Kubernetes' default grace period. */
     private static final long MAX_WAIT_SECONDS = 20;

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "top",
         description = {
-            "Show the applications of the cluster live, worst first, with rates, lag and findings.",
+            "Show a live table of the cluster's applications, worst first, with rates, lag and findings.",
             FleetOptions.PERMISSIONS
         })
 final class TopCommand implements Callable<Integer> {
@@ -61,31 +61,34 @@ final class TopCommand implements Callable<Integer> {
             names = "--by",
             paramLabel = "ROW",
             defaultValue = "application",
-            description = "application (the default) or instance.")
+            description = "Show one row per application (the default) or per instance.")
     private Grouping by;
 
     @Option(
             names = "--sort",
             paramLabel = "FIELD",
             description =
-                    "A field such as application, lag, lag_seconds or produced_per_second. An unknown name prints all fields.")
+                    "Sort by a field such as application, lag, lag_seconds or produced_per_second. An"
+                            + " unknown name prints all fields.")
     private @Nullable String sort;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
-            description = "Only rows that match, for example 'client_software_version<3.9 and lag>1000' or"
-                    + " 'application~billing-.*'. Fields as in --sort; operators =, !=, <, <=, >, >=, ~ and !~.")
+            description = "Show only the rows that match, for example 'client_software_version<3.9 and lag>1000' or"
+                    + " 'application~billing-.*'. The fields are those of --sort, and the operators are =,"
+                    + " !=, <, <=, >, >=, ~ and !~.")
     private @Nullable String where;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of rows. By default all that fit.")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of rows. By default, all"
+            + " rows that fit are shown.")
     private int limit = Integer.MAX_VALUE;
 
     @Option(
             names = "--every",
             paramLabel = "SECONDS",
             defaultValue = "2",
-            description = "Time between two tables, ${DEFAULT-VALUE} s by default.")
+            description = "The refresh interval; ${DEFAULT-VALUE} s by default.")
     private int every;
 
     @Mixin
@@ -99,7 +102,7 @@ final class TopCommand implements Callable<Integer> {
         INSTANCE
     }
 
-    /** One kind of rows: their name, their fields, their source and their table. */
+    /** Describes one kind of row: its name, its fields, where the rows come from and how they are formatted. */
     private record Rows<T>(
             String noun,
             List<Field<T>> fields,
@@ -121,7 +124,7 @@ final class TopCommand implements Callable<Integer> {
 
     private List<ApplicationRow> applications(FleetView view) {
         return view.applications().stream()
-                .filter(row -> output.inJson() || !row.dead())
+                .filter(row -> output.inJson() || !row.inactive())
                 .toList();
     }
 
@@ -181,7 +184,7 @@ final class TopCommand implements Callable<Integer> {
                         + Words.count(all.size(), rows.noun()) + ", " + count(findings, Severity.CRITICAL)
                         + " critical (!!), "
                         + Words.count((double) count(findings, Severity.WARNING), "warning") + " (!)"
-                        + (view.deadGroups() == 0 ? "" : ", " + Words.count(view.deadGroups(), "dead group")));
+                        + (view.inactiveGroups() == 0 ? "" : ", " + Words.count(view.inactiveGroups(), "inactive group")));
         lines.addAll(rows.table().apply(new Tables(screen.columns(), snapshot.timeMs()), selected.subList(0, shown)));
         if (once) {
             if (!diagnosis.suspectGroups().isEmpty()) {

@@ -26,11 +26,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "topics",
         description = {
-            "Show which applications write and read each topic, with rates and lag.",
+            "Show which applications produce to and consume from each topic, with rates and lag.",
             FleetOptions.PERMISSIONS
         })
 final class TopicsCommand implements Callable<Integer> {
-    /** Consumers commit every five seconds by default, so a rate of commits needs at least that long. */
+    /**
+     * Consumers commit every five seconds by default, so measuring a rate from committed offsets takes at least that
+     * long.
+     */
     private static final Duration SAMPLE_PERIOD = Duration.ofSeconds(5);
 
     @Spec
@@ -72,10 +75,10 @@ final class TopicsCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns whether a reader pushes no rate, so that its rate must come from committed offsets. */
+    /** Returns whether a consumer does not push its rate, so that its rate must come from committed offsets. */
     private boolean needsSecondSample(Snapshot snapshot) {
         return rows(snapshot).stream()
-                .flatMap(row -> row.activeReaders().stream())
+                .flatMap(row -> row.activeConsumers().stream())
                 .anyMatch(reader -> Double.isNaN(reader.recordsPerSecond()) && !Double.isNaN(reader.lag()));
     }
 

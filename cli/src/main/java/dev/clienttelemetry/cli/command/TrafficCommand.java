@@ -51,17 +51,19 @@ final class TrafficCommand implements Callable<Integer> {
     @Option(
             names = "--sort",
             paramLabel = "FIELD",
-            description = "A field such as application or cross_zone_share. An unknown name prints all fields.")
+            description = "Sort by a field such as application or cross_zone_share. An unknown name prints all fields.")
     private @Nullable String sort;
 
     @Option(
             names = "--where",
             paramLabel = "CONDITION",
-            description = "Only rows that match, for example 'cross_zone_share>0.5 and application~billing-.*'."
-                    + " Fields as in --sort; operators as in top.")
+            description = "Show only the rows that match, for example 'cross_zone_share>0.5 and"
+                    + " application~billing-.*'."
+                    + " The fields are those of --sort, and the operators are those of top.")
     private @Nullable String where;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of rows. By default all.")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of rows. By default, all"
+            + " rows are shown.")
     private int limit = Integer.MAX_VALUE;
 
     @Mixin

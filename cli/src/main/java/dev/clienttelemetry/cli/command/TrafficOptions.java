@@ -20,7 +20,7 @@ final class TrafficOptions {
     @Option(
             names = "--zones",
             paramLabel = "FILE",
-            description = "Maps client addresses to zones, with lines such as '10.0.0.0/20 use1-az1'.")
+            description = "A file that maps client addresses to zones, with lines such as '10.0.0.0/20 use1-az1'.")
     private @Nullable Path file;
 
     @Option(

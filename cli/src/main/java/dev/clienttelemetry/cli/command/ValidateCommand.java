@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code client-metrics validate}. */
 @Command(
         name = "validate",
-        description = "Check subscription files: list every error with its position, and warn of subscriptions that"
-                + " hurt clients or brokers.")
+        description = "Check subscription files: list every error with its position, and warn about"
+                + " subscriptions that can harm clients or brokers.")
 final class ValidateCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Rejects a client key in a format that the SDK cannot read, because the SDK's message blames the certificates. */
+/**
+ * Rejects a client key in a format that the SDK cannot read, because the SDK's own error message wrongly points to the
+ * certificates.
+ */
 final class ClientKeyFormat {
     /** Only unencrypted PKCS#8 has no word before PRIVATE. Others have RSA (PKCS#1), EC or ENCRYPTED there. */
     private static final Pattern OTHER_FORMAT = Pattern.compile("-----BEGIN \\w+ PRIVATE KEY-----");

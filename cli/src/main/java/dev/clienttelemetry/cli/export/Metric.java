@@ -36,7 +36,7 @@ record Metric(
                     reading -> reading.byGroup(Group::lag)),
             gauge(
                     "group.lag.seconds",
-                    "Highest estimated lag of a partition.",
+                    "Highest estimated time lag of any partition.",
                     reading -> reading.byGroup(Group::lagSeconds)),
             counter("traffic.bytes", "Bytes between clients and brokers, by zone.", Reading::traffic),
             gauge("console.ready", "1 if the evaluation is recent and the cluster can be read.", Reading::readiness),
@@ -49,17 +49,17 @@ record Metric(
                     Reading::lastSuccesses),
             gauge(
                     "console.backlog.records",
-                    "Unread records of the topic.",
+                    "Unconsumed records in the telemetry topic.",
                     reading -> reading.health(Coverage::remaining)),
             gauge("console.model.bytes", "Estimated size of the model.", reading -> reading.health(Coverage::bytes)),
             counter("console.pushes", "Pushes read.", reading -> reading.health(Coverage::pushes)),
             counter(
                     "console.skipped_records",
-                    "Invalid records of the topic.",
+                    "Invalid records in the telemetry topic.",
                     reading -> reading.health(Coverage::skipped)),
             counter(
                     "console.evictions",
-                    "Entries dropped for lack of memory.",
+                    "Entries evicted to stay within the memory budget.",
                     reading -> reading.health(Coverage::evicted)),
             exporter("consumer_group.lag", "consumergroup_lag", "1", "Lag in a partition.", Reading::lagOfPartitions),
             exporter(
@@ -68,7 +68,8 @@ record Metric(
                     "1",
                     "Lag in a topic.",
                     reading -> reading.sumsByTopic(GroupPartition::lag)),
-            exporter("consumer_group.offset", "consumergroup_current_offset", "1", "Last commit.", Reading::commits),
+            exporter("consumer_group.offset", "consumergroup_current_offset", "1", "Last committed"
+                    + " offset.", Reading::commits),
             exporter(
                     "consumer_group.offset_sum",
                     "consumergroup_current_offset_sum",
@@ -116,7 +117,7 @@ record Metric(
                     "1 if an assigned replica is not in sync.",
                     reading -> reading.byLog(log -> log.isUnderReplicated() ? 1 : 0)));
 
-    /** Without a unit, Prometheus' translation of the name in OTLP equals the scraped name. */
+    /** Defines a gauge. It has no unit, so that Prometheus translates its OTLP name to the scraped name. */
     private static Metric gauge(String name, String help, Function<Reading, Stream<Point>> source) {
         return new Metric(PREFIX + name, (PREFIX + name).replace('.', '_'), "", false, help, source);
     }
@@ -125,7 +126,10 @@ record Metric(
         return new Metric(PREFIX + name, (PREFIX + name).replace('.', '_') + "_total", "", true, help, source);
     }
 
-    /** Takes the name and unit of the Collector's Kafka metrics receiver, and the name of kafka_exporter. */
+    /**
+     * Defines a metric that has the name and unit of the Collector's Kafka metrics receiver in OTLP, and
+     * kafka_exporter's name in scrapes.
+     */
     private static Metric exporter(
             String name, String scrapedName, String unit, String help, Function<Reading, Stream<Point>> source) {
         return new Metric("kafka." + name, "kafka_" + scrapedName, unit, false, help, ifPartitionLag(source));

@@ -53,7 +53,8 @@ public final class OtlpExport implements AutoCloseable {
             // A random id would replace all series at each restart, and double their sums for some minutes.
             "otel.java.disabled.resource.providers", ServiceInstanceIdResourceProvider.class.getName());
 
-    // An export holds the attributes of all series, and their keys would be half of that. Only our code names labels.
+    // Attribute keys are shared, because they would otherwise take half of the memory of an export. Label names come only
+    // from our code, so these maps are bounded.
     private final Map<String, AttributeKey<String>> stringKeys = new ConcurrentHashMap<>();
     private final Map<String, AttributeKey<Long>> longKeys = new ConcurrentHashMap<>();
     private final GaugeProducer gauges = new GaugeProducer(SERVICE_NAME, this::attributes);
@@ -112,7 +113,7 @@ public final class OtlpExport implements AutoCloseable {
                 : resource;
     }
 
-    /** Exports the current metrics at each interval. A series that a reading lacks gets no point. */
+    /** Exports the current metrics at each interval. A series that is missing from a reading is not exported. */
     public void observe(Supplier<Reading> readings) {
         gauges.observe(readings);
         // Counters are instruments, so that the SDK applies the configured temporality.
@@ -181,7 +182,7 @@ public final class OtlpExport implements AutoCloseable {
     /** Exports pending data, but waits at most three seconds for the backend. */
     @Override
     public void close() {
-        // The SDK would export the log records only after the metrics, for which it blocks.
+        // The SDK would block on the metrics first, and only then export the log records.
         CompletableResultCode logs = sdk.getSdkLoggerProvider().shutdown();
         CompletableResultCode metrics = new CompletableResultCode();
         Thread closer = new Thread(() -> sdk.getSdkMeterProvider().shutdown().whenComplete(metrics::succeed), "otlp");

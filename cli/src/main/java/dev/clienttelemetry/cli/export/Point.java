@@ -39,7 +39,10 @@ record Point(Map<String, Object> labels, double value) {
         return new Point(more, value);
     }
 
-    /** The hash keeps series apart. The result exceeds the limit, so it cannot equal a label that was not shortened. */
+    /**
+     * Shortens a label, and appends a hash that keeps the series distinct. The result exceeds the limit, so it cannot
+     * equal a label that was not shortened.
+     */
     private static String shortened(String text) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));

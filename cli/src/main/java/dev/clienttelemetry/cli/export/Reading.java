@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param snapshot the fleet of the last evaluation
  * @param findings the open findings of the last evaluation
  * @param coverage the current state of the sources
- * @param ready whether the evaluation is recent and the cluster can be read. Otherwise there are no points of lag
+ * @param ready whether the evaluation is recent and the cluster can be read. If not, no lag is reported
  * @param url the address of the pages
  * @param partitionLag whether to include the metrics of lag exporters
  */
@@ -99,7 +99,10 @@ public record Reading(
                 .map(count -> new Point(count.getKey(), count.getValue().doubleValue()));
     }
 
-    /** Has no points while pushes cannot be read, because a constant counter would mean that there is no traffic. */
+    /**
+     * Returns the traffic counters. There are no points while pushes cannot be read, because a constant counter would
+     * mean that there is no traffic.
+     */
     Stream<Point> traffic() {
         return Stream.ofNullable(ready ? snapshot : null)
                 .filter(fleet -> fleet.coverage().topic().current())

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /**
  * Streams the metrics in Prometheus' text format. Prometheus' own library needs all points in memory, and a few slow
- * readers of a large cluster would exhaust the heap.
+ * scrapers of a large cluster would exhaust the heap.
  */
 public final class Scrape {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";

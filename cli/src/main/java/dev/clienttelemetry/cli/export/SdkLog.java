@@ -50,7 +50,7 @@ final class SdkLog extends Handler {
         sdk.addHandler(this);
     }
 
-    /** Takes from the SDK's settings what a message must hide, and what it should advise. */
+    /** Reads from the SDK's settings which secrets to hide, and which advice to add to a message. */
     void use(ConfigProperties config) {
         hideSecretsOf(config);
         boolean tls = OPTION_PREFIXES.stream()

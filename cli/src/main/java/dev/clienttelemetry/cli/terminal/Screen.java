@@ -17,7 +17,10 @@ import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 import org.jspecify.annotations.Nullable;
 
-/** Redraws tables and progress in place on a terminal. Elsewhere it appends tables and shows no progress. For one thread. */
+/**
+ * Redraws tables and progress in place on a terminal. If the output is not a terminal, it appends tables and shows no
+ * progress. Not thread-safe.
+ */
 public final class Screen implements AutoCloseable {
     private static final int UNLIMITED = 10_000;
 

@@ -137,15 +137,15 @@ public record Tables(int width, long nowMs) {
                 .lines(rows, width);
     }
 
-    /** Returns a line for each topic, followed by one for each of its writers and readers. */
+    /** Returns a line for each topic, followed by one for each of its producers and consumers. */
     public List<String> topics(List<TopicRow> topics) {
         record Line(String name, Flow flow) {}
         List<Line> lines = new ArrayList<>();
         for (TopicRow topic : topics) {
             lines.add(new Line(topic.topic(), withoutApplication(topic.recordsPerSecond())));
-            topic.writers().forEach(flow -> lines.add(new Line("  written by " + flow.application(), flow)));
-            topic.activeReaders().forEach(flow -> lines.add(new Line("  read by    " + flow.application(), flow)));
-            int inactive = topic.readers().size() - topic.activeReaders().size();
+            topic.producers().forEach(flow -> lines.add(new Line("  written by " + flow.application(), flow)));
+            topic.activeConsumers().forEach(flow -> lines.add(new Line("  read by    " + flow.application(), flow)));
+            int inactive = topic.consumers().size() - topic.activeConsumers().size();
             if (inactive > 0) {
                 lines.add(new Line("  inactive groups: " + inactive, withoutApplication(Double.NaN)));
             }
@@ -202,7 +202,7 @@ public record Tables(int width, long nowMs) {
                 .number("CONNECTIONS", SoftwareRow::connections)
                 .seconds("AGE", row -> age(row.lastSeen()))
                 .name("APPLICATIONS", row -> names(row.applications(), 2))
-                .whole("NOTE", row -> ((row.harms().isEmpty() ? "" : "harmful, ")
+                .whole("NOTE", row -> ((row.defects().isEmpty() ? "" : "harmful, ")
                                 + (row.notPushingReason() == null ? "" : "not pushing"))
                         .replaceFirst(", $", ""))
                 .hideFirst("AGE", "SEEN", "APPLICATIONS", "CONNECTIONS")

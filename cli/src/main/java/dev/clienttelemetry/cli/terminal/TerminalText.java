@@ -9,8 +9,8 @@ import java.text.Normalizer;
 import org.jline.utils.WCWidth;
 
 /**
- * Escapes text from clients for a terminal: each character that moves the cursor, changes the direction of text or has
- * no width of its own. So a text is exactly as wide as {@link #width} says.
+ * Escapes text from clients for display on a terminal. It escapes each character that moves the cursor, changes the
+ * text direction or has no width of its own, so the result is exactly as wide as {@link #width} reports.
  */
 public final class TerminalText {
     private static final String CUT = "..";

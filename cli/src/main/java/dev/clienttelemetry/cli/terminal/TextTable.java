@@ -67,7 +67,7 @@ final class TextTable<T> {
         return this;
     }
 
-    /** Returns the titles and a line for each row; nothing if there are no rows. */
+    /** Returns the header and a line for each row, or no lines if there are no rows. */
     List<String> lines(List<T> rows, int width) {
         if (rows.isEmpty()) {
             return List.of();

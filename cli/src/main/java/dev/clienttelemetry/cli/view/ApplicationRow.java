@@ -13,12 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application.
+ * The row of an application.
  *
  * @param instances the number of active instances that push
- * @param membersNotPushing the number of group members that push nothing
+ * @param membersNotPushing the number of group members that do not push
  * @param current whether the offsets of all its groups are current
- * @param dead whether it has only dead groups, and no warning or critical finding
+ * @param inactive whether it has only inactive groups, and no warning or critical finding
  * @param severity the severity of the worst finding
  * @param findings the rules of the findings, worst first
  */
@@ -32,7 +32,7 @@ public record ApplicationRow(
         List<Software> software,
         @JsonUnwrapped Load load,
         boolean current,
-        boolean dead,
+        boolean inactive,
         @Nullable Instant lastPush,
         @Nullable Severity severity,
         List<String> findings)

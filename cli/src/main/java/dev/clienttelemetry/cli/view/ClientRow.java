@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The part that rows of applications and instances share. */
+/** The fields that application rows and instance rows have in common. */
 public interface ClientRow {
-    /** Sorts by the worst finding, then by errors, lag and throughput. Advice does not count, because it implies no harm. */
+    /**
+     * Sorts by the worst finding, then by errors, lag and throughput. Advice is ignored, because it implies no impact.
+     */
     Comparator<ClientRow> WORST_FIRST = Comparator.comparing(
                     (ClientRow row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE))
             .thenComparingDouble(row -> -Load.sum(0, row.load().errors()))

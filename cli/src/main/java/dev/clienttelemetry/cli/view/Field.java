@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A property of rows by which users select and sort: a number, or any number of texts. Immutable. */
+/** A field by which users filter and sort rows. Its value is either a number or any number of strings. Immutable. */
 public final class Field<T> {
     private final String name;
     private final @Nullable ToDoubleFunction<T> number;
@@ -68,12 +68,12 @@ public final class Field<T> {
                 name, number, texts, Stream.of(values).map(Object::toString).toList());
     }
 
-    /** Returns this field for rows that contain a row of this field's type. */
+    /** Adapts this field to an outer row type that contains a row of this field's type. */
     <R> Field<R> within(Function<R, T> part) {
         return new Field<>(name, isNumber() ? row -> number(part.apply(row)) : null, part.andThen(texts), choices);
     }
 
-    /** Rejects a value that no row can have, because a typing error would hide all rows. */
+    /** Rejects a value that no row can have, because a typo would hide all rows. */
     void requirePossible(String value) {
         if (!choices.isEmpty() && !choices.contains(value)) {
             throw new IllegalArgumentException(

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of one snapshot. The lists of the whole fleet are computed once. Immutable. */
+/** Provides the rows of one snapshot. The fleet-wide lists are computed only once. Immutable. */
 public final class FleetView {
     private final Snapshot snapshot;
     private final Map<String, List<Finding>> byApplication = new HashMap<>();
@@ -84,9 +84,12 @@ public final class FleetView {
         return applications;
     }
 
-    /** Returns the number of dead groups. Tables for people omit them, and the applications that have nothing else. */
-    public long deadGroups() {
-        return groups.stream().filter(GroupRow::dead).count();
+    /**
+     * Returns the number of inactive groups. Tables omit these groups, and applications that consist only of such
+     * groups.
+     */
+    public long inactiveGroups() {
+        return groups.stream().filter(GroupRow::inactive).count();
     }
 
     /** Returns the instances that push, own a partition or have a warning, and the members that do not push; worst first. */
@@ -94,12 +97,15 @@ public final class FleetView {
         return instances;
     }
 
-    /** Returns all instances of an application, also ended ones, and its members that do not push; worst first. */
+    /**
+     * Returns all instances of an application, including terminated ones, and its members that do not push; worst
+     * first.
+     */
     public List<InstanceRow> instances(Application application) {
         return rows(application, instance -> true).sorted(ClientRow.WORST_FIRST).toList();
     }
 
-    /** Returns the instances that speak for a group, and its members that do not push; worst first. */
+    /** Returns the instances whose pushes are trusted for a group, and its members that do not push; worst first. */
     public List<InstanceRow> instances(Group group) {
         return Stream.concat(
                         group.instanceIds().stream()
@@ -128,7 +134,7 @@ public final class FleetView {
         return software;
     }
 
-    /** Returns the findings that name an application as cause or victim, worst first. */
+    /** Returns the findings that an application causes or is affected by, worst first. */
     public List<Finding> findings(Application application) {
         List<Finding> named = byApplication.getOrDefault(application.id().name(), List.of());
         if (applicationsByName.getOrDefault(application.id().name(), 0) <= 1) {

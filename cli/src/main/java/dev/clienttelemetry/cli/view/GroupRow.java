@@ -14,7 +14,7 @@ public record GroupRow(
         String state,
         String application,
         boolean current,
-        boolean dead,
+        boolean inactive,
         int members,
         double lag,
         double lagSeconds,

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client instance, or a group member that pushes nothing.
+ * A client instance, or a group member that does not push.
  *
- * @param clientInstanceId absent for a member that pushes nothing
+ * @param clientInstanceId absent for a member that does not push
  * @param state {@code active}, {@code silent}, {@code terminated} or {@code not-pushing}
  * @param severity the severity of the worst finding
  * @param findings the rules of the findings, worst first

@@ -52,7 +52,7 @@ final class Inventory {
                 : instances.stream().map(Instance::kind).distinct();
         String reason = instances.isEmpty()
                 ? reason(software)
-                : "stopped pushing: the clients ended, a push was refused, or no subscription matches"
+                : "stopped pushing: the clients were closed, a push was rejected, or no subscription matches"
                         + orDisconnected(software);
         return new SoftwareRow(
                 software.name(),
@@ -94,8 +94,9 @@ final class Inventory {
             }
             return isBefore(library, "3.7.0")
                     ? "too old: Java clients push from 3.7"
-                    : "no subscription matches, enable.metrics.push is false (as in brokers and admin tools), or it was not"
-                            + " restarted since the plugin was installed" + orDisconnected(software);
+                    : "no subscription matches, enable.metrics.push is false (as in brokers and admin"
+                            + " tools), or the client was not restarted since the plugin was"
+                            + " installed" + orDisconnected(software);
         }
         if (library.name().equals(Software.LIBRDKAFKA)) {
             if (omitted != null) {

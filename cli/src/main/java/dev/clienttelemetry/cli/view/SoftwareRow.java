@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param active the number of those that still push
  * @param connections the open connections to all brokers
  * @param notPushingReason the likely reason, if the software is connected and no instance pushes
- * @param harms the known harms; for software that does not push, those of all kinds of client
+ * @param defects the known defects. For software that does not push, these are the defects of all client types
  */
 public record SoftwareRow(
         String softwareName,
@@ -29,4 +29,4 @@ public record SoftwareRow(
         @Nullable Instant firstSeen,
         @Nullable Instant lastSeen,
         @Nullable String notPushingReason,
-        List<Harm> harms) {}
+        List<Harm> defects) {}

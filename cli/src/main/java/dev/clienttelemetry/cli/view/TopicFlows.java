@@ -29,25 +29,29 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds who writes and reads each topic. Writers come from pushes. Readers come from pushes and from groups, which also
- * cover librdkafka and clients that do not push. Clients choose the topics in their pushes, so their number is limited.
+ * Finds the producers and consumers of each topic. Producers are known from their pushes. Consumers are known from
+ * pushes and from groups, which also covers librdkafka and clients that do not push. Clients can push any topic name,
+ * so the number of topics is limited.
  */
 final class TopicFlows {
     private static final int MAX_PUSHED_FLOWS = 100_000;
-    /** The most topics that only pushes name. */
+    /** The maximum number of topics that appear in pushes but that the cluster does not list. */
     private static final int MAX_UNLISTED_TOPICS = 1_000;
 
     private final Snapshot snapshot;
     private final Set<String> unlisted = new HashSet<>();
     private int pushedFlows;
-    private final Map<String, Map<End, Flow>> writers = new HashMap<>();
-    private final Map<String, Map<End, Flow>> readers = new HashMap<>();
-    /** The instances, and the groups of instances without assignment, that pushed their rate of a topic. */
+    private final Map<String, Map<Participant, Flow>> producers = new HashMap<>();
+    private final Map<String, Map<Participant, Flow>> consumers = new HashMap<>();
+    /**
+     * The instances that have pushed their rate for a topic. For an instance without an assignment, its group is
+     * recorded instead.
+     */
     private final Set<Counted> countedInstances = new HashSet<>();
 
     private final Set<Counted> countedGroups = new HashSet<>();
 
-    private record End(ApplicationId application, String groupId) {
+    private record Participant(ApplicationId application, String groupId) {
         Flow flow(double records, double bytes, double lag, double lagSeconds, boolean inactive) {
             return new Flow(
                     application.name(), application.principal(), groupId, records, bytes, lag, lagSeconds, inactive);
@@ -62,7 +66,7 @@ final class TopicFlows {
 
     static List<TopicRow> of(Snapshot snapshot) {
         TopicFlows flows = new TopicFlows(snapshot);
-        // The limits hit the largest pushes first.
+        // The largest pushes are the first to be cut off by the limits.
         snapshot.instances().values().stream()
                 .filter(Instance::hasCurrentRates)
                 .sorted(Comparator.comparingInt(Instance::signalCount))
@@ -70,8 +74,8 @@ final class TopicFlows {
                 .forEach(flows::addPushes);
         snapshot.groups().values().forEach(flows::addOffsets);
         SortedSet<String> names = new TreeSet<>(snapshot.topics().keySet());
-        names.addAll(flows.writers.keySet());
-        names.addAll(flows.readers.keySet());
+        names.addAll(flows.producers.keySet());
+        names.addAll(flows.consumers.keySet());
         return names.stream()
                 .map(name -> flows.row(name, snapshot.topics().get(name)))
                 .toList();
@@ -79,23 +83,23 @@ final class TopicFlows {
 
     private void addPushes(Instance instance) {
         Map<String, Series> sent = instance.byTopic(Signal.TOPIC_BYTES_SENT);
-        End writer = new End(instance.application(), "");
+        Participant producer = new Participant(instance.application(), "");
         admitted(instance.byTopic(Signal.TOPIC_RECORDS_SENT))
-                .forEach((topic, records) -> add(writers, topic, writer, rate(records), rate(sent.get(topic))));
+                .forEach((topic, records) -> add(producers, topic, producer, rate(records), rate(sent.get(topic))));
         Group group = snapshot.groups().get(instance.groupId());
-        boolean isStranger = group != null && !group.instanceIds().contains(instance.id());
-        End reader = new End(instance.application(), isStranger ? "" : instance.groupId());
+        boolean isUntrusted = group != null && !group.instanceIds().contains(instance.id());
+        Participant consumer = new Participant(instance.application(), isUntrusted ? "" : instance.groupId());
         Map<String, Series> consumed = instance.byTopic(Signal.TOPIC_BYTES_CONSUMED);
         boolean inBursts = instance.countsInBursts();
         Map<String, Double> positionRates = inBursts ? instance.positionRates() : Map.of();
         admitted(instance.byTopic(Signal.TOPIC_RECORDS_CONSUMED)).forEach((topic, records) -> {
             double rate = inBursts ? positionRates.getOrDefault(topic, Double.NaN) : rate(records);
-            add(readers, topic, reader, rate, rate(consumed.get(topic)));
+            add(consumers, topic, consumer, rate, rate(consumed.get(topic)));
             if (!Double.isNaN(rate)) {
                 countedInstances.add(new Counted(instance.id(), topic));
             }
             if (rate > 0 && instance.partitions().isEmpty()) {
-                countedGroups.add(new Counted(reader.groupId(), topic));
+                countedGroups.add(new Counted(consumer.groupId(), topic));
             }
         });
     }
@@ -123,7 +127,7 @@ final class TopicFlows {
                     .distinct()
                     .filter(this::admits)
                     .forEach(topic ->
-                            add(readers, topic, new End(member.application(), group.id()), Double.NaN, Double.NaN));
+                            add(consumers, topic, new Participant(member.application(), group.id()), Double.NaN, Double.NaN));
         }
         Set<String> unknown = new HashSet<>(group.unknownTopics());
         group.partitions().stream()
@@ -135,13 +139,13 @@ final class TopicFlows {
             boolean isCounted = owner != null && owner.instanceId() != null
                     ? countedInstances.contains(new Counted(owner.instanceId(), topic))
                     : countedGroups.contains(new Counted(group.id(), topic));
-            End reader = new End(owner == null ? group.application() : owner.application(), group.id());
+            Participant consumer = new Participant(owner == null ? group.application() : owner.application(), group.id());
             boolean known = !unknown.contains(topic);
             add(
-                    readers,
+                    consumers,
                     topic,
-                    reader,
-                    reader.flow(
+                    consumer,
+                    consumer.flow(
                             isCounted ? Double.NaN : partition.commitRate(),
                             Double.NaN,
                             known ? partition.currentLag() : Double.NaN,
@@ -150,12 +154,12 @@ final class TopicFlows {
         }
     }
 
-    private static void add(Map<String, Map<End, Flow>> flows, String topic, End end, double records, double bytes) {
-        add(flows, topic, end, end.flow(records, bytes, Double.NaN, Double.NaN, false));
+    private static void add(Map<String, Map<Participant, Flow>> flows, String topic, Participant participant, double records, double bytes) {
+        add(flows, topic, participant, participant.flow(records, bytes, Double.NaN, Double.NaN, false));
     }
 
-    private static void add(Map<String, Map<End, Flow>> flows, String topic, End end, Flow flow) {
-        flows.computeIfAbsent(topic, name -> new HashMap<>()).merge(end, flow, TopicFlows::sum);
+    private static void add(Map<String, Map<Participant, Flow>> flows, String topic, Participant participant, Flow flow) {
+        flows.computeIfAbsent(topic, name -> new HashMap<>()).merge(participant, flow, TopicFlows::sum);
     }
 
     private static Flow sum(Flow one, Flow other) {
@@ -171,8 +175,8 @@ final class TopicFlows {
     }
 
     private TopicRow row(String name, @Nullable Topic topic) {
-        List<Flow> writing = sorted(writers, name);
-        List<Flow> reading = sorted(readers, name);
+        List<Flow> writing = sorted(producers, name);
+        List<Flow> reading = sorted(consumers, name);
         Collection<Partition> partitions =
                 topic == null ? List.of() : topic.partitions().values();
         boolean current = partitions.stream().allMatch(Partition::current);
@@ -195,7 +199,7 @@ final class TopicFlows {
                 reading);
     }
 
-    private static List<Flow> sorted(Map<String, Map<End, Flow>> flows, String topic) {
+    private static List<Flow> sorted(Map<String, Map<Participant, Flow>> flows, String topic) {
         return flows.getOrDefault(topic, Map.of()).values().stream()
                 .sorted(Comparator.comparing(Flow::application)
                         .thenComparing(Flow::principal)

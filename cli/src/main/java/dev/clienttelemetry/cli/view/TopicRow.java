@@ -7,23 +7,25 @@ package dev.clienttelemetry.cli.view;
 import java.util.List;
 
 /**
- * A topic with the applications that write and read it.
+ * A topic with the applications that produce to it and consume from it.
  *
  * @param partitions 0 if the cluster does not list the topic
- * @param recordsPerSecond the growth of the end offsets; before their second sample, the sum of the writers
- * @param lag the highest lag of a reader that is not inactive
+ * @param recordsPerSecond the growth of the end offsets; until they have been sampled twice, the sum of the producers'
+ *     rates
+ * @param lag the highest lag of a consumer that is not inactive
  */
 public record TopicRow(
-        String topic, int partitions, double recordsPerSecond, double lag, List<Flow> writers, List<Flow> readers) {
-    /** Returns the readers that tables for people show. */
-    public List<Flow> activeReaders() {
-        return readers.stream().filter(flow -> !flow.inactive()).toList();
+        String topic, int partitions, double recordsPerSecond, double lag, List<Flow> producers, List<Flow> consumers) {
+    /** Returns the consumers that tables show. */
+    public List<Flow> activeConsumers() {
+        return consumers.stream().filter(flow -> !flow.inactive()).toList();
     }
 
     /**
-     * The records that one application writes to the topic, or reads from it in one group. A writer has no group and no lag.
+     * The records that one application produces to the topic, or consumes from it in one group. A producer has no group
+     * and no lag.
      *
-     * @param inactive whether the group is dead, or has retired from the topic
+     * @param inactive whether the group is inactive, or no longer consumes the topic
      */
     public record Flow(
             String application,

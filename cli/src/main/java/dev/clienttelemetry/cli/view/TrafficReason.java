@@ -12,7 +12,7 @@ public enum TrafficReason {
     NO_RACK,
     /** No broker has the client's rack. */
     RACK_MATCHES_NO_BROKER,
-    /** The zones file places the client's address in another zone than its rack. */
+    /** The zones file places the client's address in a zone that differs from its rack. */
     RACK_DIFFERS_FROM_FILE,
     /** The zones file places the client in a zone without a broker. */
     NO_BROKER_IN_ZONE,

@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The traffic of an application. Rates are NaN until one of its instances has pushed twice.
  *
- * @param described the application's row in {@code top}, which filters read
+ * @param described the application's row in {@code top}, which {@code --where} and {@code --sort} use
  * @param crossZoneBytesPerSecond NaN if all traffic has an unknown zone
  * @param unknownZoneBytesPerSecond the traffic whose client or broker is in an unknown zone
  * @param crossZoneShare the part of the traffic between known zones that crosses zones, from 0 to 1
  * @param crossZoneGbPerDay in units of 10<sup>9</sup> bytes, at the current rate
  * @param costPerMonth the price of 30 days of cross-zone traffic; NaN without a price
- * @param reason what causes the most traffic that crosses zones or has an unknown client zone; null if nothing needs to change
+ * @param reason what causes the most traffic that crosses zones or has an unknown client zone; null if nothing needs to
+ *     change
  * @param advice the sentences that say what to change
  */
 public record TrafficRow(

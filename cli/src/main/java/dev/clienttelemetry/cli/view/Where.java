@@ -15,10 +15,12 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * The language of {@code --where}: conditions joined by {@code and}. A condition is a field, an operator and a value.
+ * Parses and evaluates {@code --where}, which takes conditions joined by {@code and}. A condition is a field, an
+ * operator and a value.
  *
- * <p>{@code <}, {@code <=}, {@code >} and {@code >=} compare texts as versions. {@code ~} and {@code !~} match a whole text with a regular expression.
- * A field with several texts matches if one of them does. A condition on a field that a row does not have is false. Immutable.
+ * <p>{@code <}, {@code <=}, {@code >} and {@code >=} compare texts as versions. {@code ~} and {@code !~} match a whole
+ * text with a regular expression. A field with several texts matches if one of them does. A condition on a field that a
+ * row does not have is false. Immutable.
  */
 public final class Where<T> implements Predicate<T> {
     private static final Pattern CONDITION = Pattern.compile(
@@ -31,7 +33,7 @@ public final class Where<T> implements Predicate<T> {
         this.conditions = conditions;
     }
 
-    /** Returns a condition that every row fulfils. */
+    /** Returns a condition that every row satisfies. */
     public static <T> Where<T> everything() {
         return new Where<>(List.of());
     }
@@ -72,7 +74,7 @@ public final class Where<T> implements Predicate<T> {
         Field<T> field = Field.named(name, fields);
         if (field.isNumber()) {
             double number = number(name, operator, value);
-            return row -> fulfils(field.number(row), operator, number);
+            return row -> satisfies(field.number(row), operator, number);
         }
         if (!operator.endsWith("~")) {
             field.requirePossible(value);
@@ -82,7 +84,7 @@ public final class Where<T> implements Predicate<T> {
                 ? regex(value)::matches
                 : operator.equals("=") || negated
                         ? value::equals
-                        : text -> fulfils(field.compare(text, value), operator, 0);
+                        : text -> satisfies(field.compare(text, value), operator, 0);
         return row -> !field.texts(row).isEmpty() && field.texts(row).stream().anyMatch(matches) != negated;
     }
 
@@ -108,7 +110,7 @@ public final class Where<T> implements Predicate<T> {
         }
     }
 
-    private static boolean fulfils(double number, String operator, double value) {
+    private static boolean satisfies(double number, String operator, double value) {
         return !Double.isNaN(number)
                 && switch (operator) {
                     case "=" -> number == value;

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the JSON of the command line. */
+/** Serves the API, which returns the same JSON objects as the command line. */
 final class Api {
     private static final ObjectWriter WRITER = Json.mapper().writer().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
     private static final Map<String, Function<Evaluation, List<?>>> COLLECTIONS = Map.of(

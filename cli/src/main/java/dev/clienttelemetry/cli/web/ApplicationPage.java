@@ -48,7 +48,8 @@ final class ApplicationPage {
         }
         return new Page(
                         name,
-                        named.isEmpty() ? "This application has no instance or group now." : "Select the principal.")
+                        named.isEmpty() ? "This application currently has no instances or"
+                                + " groups." : "Select the principal.")
                 .add(new FindingList(evaluation, location).renderIfAny(findings))
                 .add(Tables.applications(evaluation, named).render(location));
     }
@@ -82,9 +83,9 @@ final class ApplicationPage {
     }
 
     private static Table<Row> partitions(Evaluation evaluation, Application application, List<Finding> findings) {
-        boolean allDead = application.groups().stream().allMatch(Group::dead);
+        boolean allInactive = application.groups().stream().allMatch(Group::dead);
         List<Row> rows = application.groups().stream()
-                .filter(group -> allDead || !group.dead())
+                .filter(group -> allInactive || !group.inactive())
                 .map(evaluation.view()::group)
                 .flatMap(group -> group.partitions().stream().map(partition -> new Row(group, partition)))
                 .sorted(Comparator.comparingDouble(row -> -row.partition().lag()))
@@ -115,7 +116,7 @@ final class ApplicationPage {
                                         .map(Finding::severity)
                                         .findFirst()
                                         .orElse(null)))
-                .seconds("Lag in time", row -> row.partition().lagSeconds())
+                .seconds("Time lag", row -> row.partition().lagSeconds())
                 .text("Group", row -> row.group().groupId())
                 .text(
                         "Member",
@@ -127,7 +128,7 @@ final class ApplicationPage {
                                         : row.partition().clientId()));
     }
 
-    /** Has no separators, so that it can be copied into a command. */
+    /** Formats an offset without separators, so that it can be copied into a command. */
     private static @Nullable String offset(double offset) {
         return Double.isNaN(offset) ? null : Long.toString((long) offset);
     }

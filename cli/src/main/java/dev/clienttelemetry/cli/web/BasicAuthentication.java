@@ -22,7 +22,7 @@ final class BasicAuthentication {
 
     private final List<byte[]> tokens = new ArrayList<>();
 
-    /** Reads the file. Messages never contain its text. */
+    /** Reads the file. Error messages never quote its content. */
     BasicAuthentication(Path file) throws IOException {
         if (!Files.isReadable(file)) {
             throw new IOException("cannot read " + file);

@@ -20,19 +20,19 @@ import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the history of an application: the data for {@code charts.js}, and small pictures for tables. */
+/** Renders the history of an application: the data for {@code charts.js}, and sparklines and bars for tables. */
 final class Charts {
     private static final int WIDTH = 120;
     private static final int HEIGHT = 18;
 
-    /** Keeps the usual lag between two commits from filling the height of a trend. */
+    /** Prevents the normal lag between two commits from filling the whole height of a sparkline. */
     private static final double MIN_LAG_SCALE = 1000;
 
     private static final List<Chart> CHARTS = List.of(
             new Chart("Produced", "records/s", Load::produced),
             new Chart("Consumed", "records/s", Load::consumed),
             new Chart("Lag", "records", Load::lag),
-            new Chart("Lag in time", "s, estimated", Load::lagSeconds),
+            new Chart("Time lag", "s, estimated", Load::lagSeconds),
             new Chart("Errors", "records/s", Load::errors),
             new Chart("Produce latency", "ms", Load::latencyMs));
 

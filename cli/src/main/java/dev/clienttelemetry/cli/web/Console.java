@@ -76,7 +76,8 @@ public final class Console implements AutoCloseable {
     }
 
     /**
-     * Examines a snapshot and publishes the result. After an internal error, the previous result stays and ages.
+     * Examines a snapshot and publishes the result. After an internal error, the previous result remains published
+     * until it becomes stale.
      *
      * @return the diagnosis, unless the snapshot is still loading or the doctor has failed
      */
@@ -101,7 +102,10 @@ public final class Console implements AutoCloseable {
         return Optional.ofNullable(diagnosis);
     }
 
-    /** Logs the first failure and the recovery at once, and a change between failures at most once a minute. */
+    /**
+     * Logs the first failure and the recovery immediately, and a change from one failure to another at most once a
+     * minute.
+     */
     private void logFailures(Coverage coverage) {
         String failures = coverage.gaps().stream()
                 .filter(Gap::isFailure)
@@ -120,7 +124,10 @@ public final class Console implements AutoCloseable {
                         : "A read has failed. Open findings stay open, and the console keeps trying. " + failures);
     }
 
-    /** A time in the future is not recent either, so that a step of the clock cannot silence the log. */
+    /**
+     * Returns whether a message was logged recently. A time in the future does not count, so that a clock jump cannot
+     * suppress logging.
+     */
     private boolean isRecent(Instant logged) {
         return Duration.between(logged, clock.instant()).abs().compareTo(ERROR_LOG_PERIOD) < 0;
     }
@@ -139,7 +146,7 @@ public final class Console implements AutoCloseable {
                 partitionLag);
     }
 
-    /** Returns the page that shows a finding, also for a day after its end. */
+    /** Returns the page that shows a finding. The link works until a day after the finding has resolved. */
     public URI link(Finding finding) {
         return externalUrl.resolve(FindingsPage.locate(finding.subject()).href());
     }

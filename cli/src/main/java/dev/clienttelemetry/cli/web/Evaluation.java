@@ -56,8 +56,8 @@ final class Evaluation {
         applicationsByName = view.applications().stream().collect(Collectors.groupingBy(ApplicationRow::application));
         for (TopicRow topic : view.topics()) {
             topicsByName.put(topic.topic(), topic);
-            topic.writers().forEach(flow -> index(writes, new TopicFlow(topic, flow)));
-            topic.activeReaders().forEach(flow -> index(reads, new TopicFlow(topic, flow)));
+            topic.producers().forEach(flow -> index(writes, new TopicFlow(topic, flow)));
+            topic.activeConsumers().forEach(flow -> index(reads, new TopicFlow(topic, flow)));
         }
         for (Finding finding : diagnosis.findings()) {
             if (finding.topic() != null) {
@@ -67,7 +67,7 @@ final class Evaluation {
             }
         }
         applications = view.applications().stream()
-                .filter(row -> !row.dead())
+                .filter(row -> !row.inactive())
                 .sorted(Tables.stableOrder(ApplicationRow::application))
                 .toList();
         topics = view.topics().stream()
@@ -109,7 +109,7 @@ final class Evaluation {
         return topics;
     }
 
-    /** Returns the applications that are not dead, by severity and name. */
+    /** Returns the applications that are not inactive, by severity and name. */
     List<ApplicationRow> applications() {
         return applications;
     }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Renders findings with their evidence and remedy. Advice is folded away. */
+/** Renders findings with their evidence and remedy. Advice is collapsed. */
 final class FindingList {
     private static final int PAGE_SIZE = 5;
     private static final int MAX_CONSEQUENCES = 5;
@@ -30,7 +30,7 @@ final class FindingList {
         this.location = location;
     }
 
-    /** Returns the class of the style sheet for a severity. */
+    /** Returns the CSS class for a severity. */
     static String tone(@Nullable Severity severity) {
         return severity == null ? "" : severity.name().toLowerCase(Locale.ROOT);
     }
@@ -42,20 +42,20 @@ final class FindingList {
 
     /** Renders findings that are sorted worst first. */
     Element render(List<Finding> findings) {
-        int harmful = (int) findings.stream()
+        int alerts = (int) findings.stream()
                 .takeWhile(finding -> finding.severity() != Severity.ADVICE)
                 .count();
-        List<Finding> advice = findings.subList(harmful, findings.size());
+        List<Finding> advice = findings.subList(alerts, findings.size());
         List<String> notChecked = evaluation.diagnosis().notChecked();
         return card(
                 "findings",
                 "Findings",
-                harmful == 0
+                alerts == 0
                         ? tag(
                                 "span.badge." + (notChecked.isEmpty() ? "good" : "advice"),
-                                "no warning or critical finding")
-                        : tag("span.count", Html.number(harmful)),
-                page("findings", findings.subList(0, harmful)),
+                                "no warnings or critical findings")
+                        : tag("span.count", Html.number(alerts)),
+                page("findings", findings.subList(0, alerts)),
                 advice.isEmpty()
                         ? null
                         : tag(

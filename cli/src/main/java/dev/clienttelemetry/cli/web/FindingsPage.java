@@ -7,7 +7,10 @@ package dev.clienttelemetry.cli.web;
 import dev.clienttelemetry.cli.finding.Finding;
 import java.util.function.Predicate;
 
-/** Shows the open findings and those of the last day, of one subject or of all. Alerts link to it. */
+/**
+ * Shows the open findings and those resolved in the last day, for one subject or for all subjects. Alerts link to this
+ * page.
+ */
 final class FindingsPage {
     private FindingsPage() {}
 

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Draws a topic between its writers and readers, or an application between its topics. Each node is a link. */
+/** Draws a topic between its producers and consumers, or an application between its topics. Each node is a link. */
 final class FlowPicture {
     /** In pixels, as in the style sheet. */
     private static final int ROW_HEIGHT = 60;
@@ -57,19 +57,19 @@ final class FlowPicture {
         return picture(
                 side(
                         "in",
-                        topic.writers().stream()
+                        topic.producers().stream()
                                 .map(flow -> new TopicFlow(topic, flow))
                                 .toList(),
                         node,
-                        "No writer reports this topic."),
+                        "No producer has reported this topic."),
                 topicNode(topic),
                 side(
                         "out",
-                        topic.activeReaders().stream()
+                        topic.activeConsumers().stream()
                                 .map(flow -> new TopicFlow(topic, flow))
                                 .toList(),
                         node,
-                        "No known reader."));
+                        "No known consumer."));
     }
 
     @Nullable

@@ -22,7 +22,7 @@ final class Frame {
 
     static Reply reply(Page page, Location location, ConsoleState state, Instant now) {
         Element offline = tag(
-                        "p.banner.critical", "The console does not answer. This page is from ", Html.time(now), ".")
+                        "p.banner.critical", "The console is not responding. This page is from ", Html.time(now), ".")
                 .id("offline")
                 .attr("role", "alert")
                 .attr("hidden", true);

@@ -15,7 +15,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jspecify.annotations.Nullable;
 
-/** Builds pages as trees. A string always becomes text, so no view can turn a client's text into markup. */
+/** Builds pages as trees. A string always becomes text, so that no view can turn a client's text into markup. */
 final class Html {
     private static final Pattern DOT = Pattern.compile("\\.");
 

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Names a view. Paths are relative and have one segment, so that links work under any prefix. Names are parameters,
- * because proxies and browsers rewrite paths that contain a slash or dots.
+ * Identifies a page and its parameters. Paths are relative and have one segment, so that links work under any prefix.
+ * Names are passed as query parameters, because proxies and browsers rewrite paths that contain a slash or dots.
  *
  * @param path the path after the prefix, without a leading slash
  */

@@ -23,7 +23,7 @@ import java.util.Locale;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the findings, the applications, and who does not push. */
+/** Shows the findings, the applications, and the clients that do not push. */
 final class OverviewPage {
     private record NotPushing(String name, Location target, double count, String unit, String reason) {}
 
@@ -40,7 +40,7 @@ final class OverviewPage {
                     .total("Applications", Html.number(evaluation.applications().size()))
                     .total("Instances", Html.number(view.instances().size()))
                     .total("Topics", Html.number(view.topics().size()))
-                    .total("Dead groups", Html.number(view.deadGroups()))
+                    .total("Inactive groups", Html.number(view.inactiveGroups()))
                     .add(new FindingList(evaluation, location).render(findings))
                     .add(Tables.applications(evaluation, evaluation.applications())
                             .render(location));
@@ -62,7 +62,7 @@ final class OverviewPage {
         }
         return card(
                 "setup",
-                "No pushes arrive",
+                "No pushes are arriving",
                 tag(
                         "span.badge.warning",
                         "missing: " + step.name().toLowerCase(Locale.ROOT).replace('_', ' ')),

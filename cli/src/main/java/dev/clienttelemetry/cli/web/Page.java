@@ -59,7 +59,7 @@ final class Page {
         return total("Produced/s", Html.number(load.produced()))
                 .total("Consumed/s", Html.number(load.consumed()))
                 .total("Lag", Html.whole(load.lag()))
-                .total("Lag in time", Html.seconds(load.lagSeconds()))
+                .total("Time lag", Html.seconds(load.lagSeconds()))
                 .total("Errors/s", Html.number(load.errors()));
     }
 

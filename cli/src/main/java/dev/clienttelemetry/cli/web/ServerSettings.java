@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says where the console listens and who may use it.
+ * Specifies where the console listens and who may use it.
  *
  * @param address the local address; port 0 selects a free port
  * @param pathPrefix the path under which everything is served, such as {@code /kafka}; empty for none

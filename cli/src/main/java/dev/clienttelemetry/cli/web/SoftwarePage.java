@@ -39,11 +39,11 @@ final class SoftwarePage {
     static Page of(Evaluation evaluation, Location location) {
         List<SoftwareRow> all = evaluation.view().software();
         if (location.get("name").isEmpty()) {
-            long harmful = all.stream().filter(row -> !row.harms().isEmpty()).count();
+            long harmful = all.stream().filter(row -> !row.defects().isEmpty()).count();
             return new Page(
                             "Software",
                             all.isEmpty()
-                                    ? "No client is known yet."
+                                    ? "No clients have been seen yet."
                                     : "The client libraries that push or are connected")
                     .total("Versions", all.size())
                     .total("Harmful", tag(harmful == 0 ? "span" : "span.toned.warning", harmful))
@@ -51,7 +51,7 @@ final class SoftwarePage {
                                     evaluation,
                                     all.stream()
                                             .sorted(Comparator.comparing(
-                                                    row -> row.harms().isEmpty()))
+                                                    row -> row.defects().isEmpty()))
                                             .toList())
                             .render(location));
         }
@@ -92,8 +92,8 @@ final class SoftwarePage {
     private static Element notes(SoftwareRow row) {
         return tag(
                 "ul.notes",
-                row.harms().isEmpty() ? tag("li.muted", "No known defect") : null,
-                row.harms().stream()
+                row.defects().isEmpty() ? tag("li.muted", "No known defect") : null,
+                row.defects().stream()
                         .map(harm -> tag(
                                 "li",
                                 tag("span.badge.warning", "harmful"),

@@ -104,7 +104,7 @@ final class Table<T> {
         return this;
     }
 
-    /** Returns the table in a card; nothing if the list is empty. */
+    /** Returns the table in a card, or null if the list is empty. */
     @Nullable
     Element render(Location location) {
         if (rows.isEmpty()) {

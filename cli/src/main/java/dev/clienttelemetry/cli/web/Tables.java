@@ -27,7 +27,7 @@ final class Tables {
 
     private Tables() {}
 
-    /** Sorts by severity and name. An order by lag or rate would move the rows under the pointer at each refresh. */
+    /** Sorts by severity and name. Sorting by lag or rate would move the rows under the pointer at each refresh. */
     static <T extends ClientRow> Comparator<T> stableOrder(Function<T, String> name) {
         return Comparator.comparing((T row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE))
                 .thenComparing(name);
@@ -48,7 +48,7 @@ final class Tables {
                 .number("Consumed/s", row -> row.load().consumed())
                 .number("Errors/s", row -> row.load().errors())
                 .whole("Lag", row -> row.load().lag())
-                .seconds("Lag in time", row -> row.load().lagSeconds())
+                .seconds("Time lag", row -> row.load().lagSeconds())
                 .column(
                         "Lag trend",
                         null,
@@ -88,8 +88,8 @@ final class Tables {
         return new Table<>("topics", "Topics", rows)
                 .text("Topic", TopicRow::topic, row -> topicLink(row.topic()))
                 .column("Findings", null, row -> badge(evaluation.findingsOfTopic(row.topic())))
-                .column("Writers", null, row -> flowLinks(evaluation, row.writers()))
-                .column("Readers", null, row -> flowLinks(evaluation, row.activeReaders()))
+                .column("Producers", null, row -> flowLinks(evaluation, row.producers()))
+                .column("Consumers", null, row -> flowLinks(evaluation, row.activeConsumers()))
                 .number("Partitions", row -> row.partitions() == 0 ? null : row.partitions())
                 .number("Records/s", TopicRow::recordsPerSecond)
                 .whole("Highest lag", TopicRow::lag);

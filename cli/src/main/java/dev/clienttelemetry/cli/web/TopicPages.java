@@ -7,36 +7,37 @@ package dev.clienttelemetry.cli.web;
 import dev.clienttelemetry.cli.view.TopicRow;
 import java.util.List;
 
-/** Shows who writes and who reads topics. */
+/** Shows the producers and consumers of topics. */
 final class TopicPages {
     private TopicPages() {}
 
     static Page all(Evaluation evaluation, Location location) {
         List<TopicRow> topics = evaluation.topics();
-        return new Page("Topics", topics.isEmpty() ? "No topic is known yet." : "Who writes and who reads each topic")
+        return new Page("Topics", topics.isEmpty() ? "No topics have been seen yet." : "The producers and"
+                + " consumers of each topic")
                 .add(Tables.topics(evaluation, topics).render(location));
     }
 
     static Page one(Evaluation evaluation, Location location) {
         TopicRow topic = evaluation.topic(location.get("name"));
         if (topic == null) {
-            return Page.notFound("This topic does not exist, or the console may not describe it.");
+            return Page.notFound("This topic does not exist, or the console is not authorized to describe it.");
         }
         return new Page(Html.name(topic.topic()), "Topic")
-                .total("Writers", Html.number(topic.writers().size()))
-                .total("Readers", Html.number(topic.activeReaders().size()))
+                .total("Producers", Html.number(topic.producers().size()))
+                .total("Consumers", Html.number(topic.activeConsumers().size()))
                 .total(
                         "Inactive groups",
                         Html.number(
-                                topic.readers().size() - topic.activeReaders().size()))
+                                topic.consumers().size() - topic.activeConsumers().size()))
                 .total("Records/s", Html.number(topic.recordsPerSecond()))
                 .total("Highest lag", Html.whole(topic.lag()))
                 .add(new FlowPicture(evaluation, location).of(topic))
                 .add(new FindingList(evaluation, location).renderIfAny(evaluation.findingsOfTopic(topic.topic())))
-                .add(flows(evaluation, "writers", "Writers", topic.writers()).render(location))
-                .add(flows(evaluation, "readers", "Readers", topic.activeReaders())
+                .add(flows(evaluation, "producers", "Producers", topic.producers()).render(location))
+                .add(flows(evaluation, "consumers", "Consumers", topic.activeConsumers())
                         .whole("Lag", TopicRow.Flow::lag)
-                        .seconds("Lag in time", TopicRow.Flow::lagSeconds)
+                        .seconds("Time lag", TopicRow.Flow::lagSeconds)
                         .text("Group", TopicRow.Flow::groupId)
                         .render(location));
     }

@@ -41,7 +41,7 @@ final class TrafficPage {
                 .add(Html.card("notes", "Notes", null, tag("div.body", tag("ul.notes", notes))));
     }
 
-    /** Returns the traffic of one application for its own page; nothing if the application has no row. */
+    /** Returns the traffic of one application for its own page, or null if the application has no row. */
     static @Nullable Element card(Evaluation evaluation, Location location, ApplicationId id) {
         List<TrafficRow> rows = evaluation.traffic().row(id).stream().toList();
         return applications(evaluation, TITLE, rows).render(location);

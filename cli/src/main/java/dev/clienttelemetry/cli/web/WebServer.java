@@ -39,7 +39,7 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the routes with Jetty, and decides who may read them. Knows nothing of their content. */
+/** Serves the routes with Jetty, and enforces access control. It does not depend on the content of the routes. */
 final class WebServer implements AutoCloseable {
     private static final int MAX_THREADS = 32;
     private static final int MAX_CONNECTIONS = 1000;
@@ -77,12 +77,13 @@ final class WebServer implements AutoCloseable {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
-        // Otherwise Jetty replaces credentials by earlier ones of the connection that differ only in case.
+        // Otherwise Jetty reuses earlier credentials of the same connection if they differ only in case.
         http.setHeaderCacheCaseSensitive(true);
         if (pem != null) {
             tls.setKeyStore(pem.load());
             tls.setKeyStorePassword(PemFiles.PASSWORD);
-            // No check of SNI: probes and scrapers connect to an IP address that the certificate does not name.
+            // SNI is not checked, because probes and scrapers connect to an IP address that the certificate does not
+            // name.
             http.addCustomizer(new SecureRequestCustomizer(false));
         }
         HttpConnectionFactory connections = new HttpConnectionFactory(http);
@@ -163,7 +164,7 @@ final class WebServer implements AutoCloseable {
         return routes.apply(new Location(path, parameters));
     }
 
-    /** Prevents DNS rebinding, by which a foreign web page could read a server on the loopback address. */
+    /** Prevents DNS rebinding, by which a third-party web page could read a server on the loopback address. */
     private boolean isExpectedHost(String host) {
         return !settings.address().getAddress().isLoopbackAddress()
                 || LOOPBACK_HOST.matcher(host).matches()

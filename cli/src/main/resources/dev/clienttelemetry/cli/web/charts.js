@@ -69,7 +69,7 @@ class Chart {
         };
     }
 
-    /** Marks the start of each finding; at the left edge if it is older than the chart. */
+    /** Marks the start of each finding. A finding that is older than the chart is marked at the left edge. */
     drawMarks(plot) {
         const {ctx, bbox} = plot;
         ctx.save();

@@ -14,7 +14,9 @@ function localizeTimes(root) {
     }
 }
 
-/** Makes a node equal to a new one. Unchanged nodes stay, and with them focus, selection and scroll position. */
+/**
+ * Updates a node to match a new one. Unchanged nodes are kept, which preserves focus, selection and scroll position.
+ */
 function update(node, next) {
     if (node.nodeName !== next.nodeName || node.id !== next.id) {
         node.replaceWith(next);

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The commands on files; those on a cluster are in {@code ClientMetricsIT}. */
+/** Tests the commands that work on files. {@code ClientMetricsCliIT} tests those that need a cluster. */
 class ClientMetricsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String SOUND = """
@@ -68,7 +68,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void validateShowsEveryErrorWithItsPlace() throws Exception {
+    void validateShowsEveryErrorWithItsPosition() throws Exception {
         String file = write("subscriptions:\n  - nam: x\n    metrics: [*]\n");
         Run run = run("validate", file);
         assertThat(run.exitCode).isEqualTo(1);
@@ -97,7 +97,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void validateJudgesByWhatItIsToldOfTheCluster() throws Exception {
+    void validateUsesTheGivenNumberOfClients() throws Exception {
         String file = write(
                 "subscriptions: [{name: a, metrics: ['*'], interval: 10s, match: {client_software_name: apache-kafka-java}}]");
         assertThat(run("validate", file).out).contains("telemetry.max.bytes").doesNotContain("pushes per second");
@@ -151,7 +151,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void matchAnswersInJson() throws Exception {
+    void matchPrintsJson() throws Exception {
         JsonNode json = JSON.readTree(run("match", write(SOUND), "--client-id", "billing-1", "--format", "json").out);
         assertThat(json.at("/subscriptions/0/subscription").asText()).isEqualTo("billing");
         assertThat(json.at("/subscriptions/0/matches").asBoolean()).isFalse();
@@ -209,7 +209,7 @@ class ClientMetricsTest {
                 "validate ''",
                 "diff {} --bootstrap-server b:1 --command-config ''"
             })
-    void wrongArgumentsEndWithTwo(String arguments) throws Exception {
+    void invalidArgumentsExitWith2(String arguments) throws Exception {
         String file = write(SOUND);
         String[] all = arguments.isEmpty()
                 ? new String[0]
@@ -224,7 +224,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void aClusterThatCannotBeReachedEndsWithThree() throws Exception {
+    void anUnreachableClusterExitsWith3() throws Exception {
         Run unknown = run("export", "--bootstrap-server", "no-such-host.invalid:9092");
         assertThat(unknown.exitCode).isEqualTo(3);
         assertThat(unknown.err)
@@ -238,7 +238,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void aListenerThatSpeaksTlsIsSpokenToInPlaintext() throws Exception {
+    void explainsAPlaintextConnectionToATlsListener() throws Exception {
         try (Listener listener =
                 new Listener(SSLContext.getDefault().getServerSocketFactory().createServerSocket(0))) {
             Run run = impatiently("", listener.address());
@@ -250,10 +250,12 @@ class ClientMetricsTest {
         }
     }
 
-    /** As a broker does: it answers what is no TLS by an alert, which Kafka's client takes for a length of 352 MB. */
+    /**
+     * Like a broker, the listener answers plaintext with a TLS alert, which Kafka's client reads as a length of 352 MB.
+     */
     @ParameterizedTest
     @CsvSource({"3,true", "4,false"})
-    void aListenerThatAnswersByAnAlertIsToldBeforeAClientIsMade(byte version, boolean tls) throws Exception {
+    void detectsATlsAlertBeforeCreatingAClient(byte version, boolean tls) throws Exception {
         try (ServerSocket server = new ServerSocket(0)) {
             Thread alert = new Thread(() -> {
                 try (Socket socket = server.accept()) {
@@ -270,9 +272,9 @@ class ClientMetricsTest {
         }
     }
 
-    /** The system takes connections for it, and nobody answers them. */
+    /** The operating system accepts the connections, but nothing answers them. */
     @Test
-    void aListenerThatNeverAnswersIsNotTakenForOneInPlaintext() throws Exception {
+    void anUnresponsiveListenerIsNotMistakenForAPlaintextListener() throws Exception {
         try (ServerSocket server = new ServerSocket(0)) {
             Run run = impatiently("security.protocol=SSL\n", "localhost:" + server.getLocalPort());
             assertThat(run.exitCode).isEqualTo(3);
@@ -283,7 +285,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void aListenerInPlaintextIsSpokenToInTls() throws Exception {
+    void explainsATlsConnectionToAPlaintextListener() throws Exception {
         try (Listener listener = new Listener(new ServerSocket(0))) {
             Run run = impatiently("security.protocol=SSL\n", listener.address());
             assertThat(run.exitCode).isEqualTo(3);
@@ -297,7 +299,7 @@ class ClientMetricsTest {
         }
     }
 
-    /** Takes connections, and ends them at the first bytes that it does not understand: every one. */
+    /** Accepts connections, and closes each one at its first bytes, because it understands none of them. */
     private static final class Listener implements AutoCloseable {
         private final ServerSocket server;
         private final Thread thread = new Thread(this::serve, "listener");
@@ -317,7 +319,7 @@ class ClientMetricsTest {
                     socket.setSoTimeout(5_000);
                     socket.getInputStream().read();
                 } catch (IOException e) {
-                    // A handshake that failed, or the end.
+                    // The handshake has failed, or the test has ended.
                 }
             }
         }
@@ -341,7 +343,7 @@ class ClientMetricsTest {
         "Security.Protocol, security.protocol",
         "sasl.jaas.confg, sasl.jaas.config"
     })
-    void aMisspeltKeyIsRefusedWithTheKeyThatWasMeant(String key, String meant) throws Exception {
+    void aMisspeltKeyIsRejectedWithASuggestion(String key, String meant) throws Exception {
         Path file = Files.writeString(dir.resolve("c"), key + "=s3cret\n");
         Run run = run("export", "--bootstrap-server", "localhost:1", "--command-config", file.toString());
         assertThat(run.exitCode).isEqualTo(2);
@@ -352,7 +354,7 @@ class ClientMetricsTest {
 
     /** One file for all of an operator's clients. */
     @Test
-    void keysOfOtherClientsAndOfClassesThatSettingsNameAreNoSlips() throws Exception {
+    void acceptsTheKeysOfOtherClientsAndOfConfiguredClasses() throws Exception {
         Set<String> keys = new TreeSet<>(ProducerConfig.configNames());
         keys.addAll(ConsumerConfig.configNames());
         keys.removeAll(AdminClientConfig.configNames());
@@ -362,7 +364,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void wrongSettingsEndWithTwoAndWithoutUsage() throws Exception {
+    void invalidSettingsExitWith2WithoutPrintingTheUsage() throws Exception {
         Path fifo = dir.resolve("fifo");
         assertThat(new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor())
                 .isZero();
@@ -411,7 +413,7 @@ class ClientMetricsTest {
     }
 
     @Test
-    void aFileWithErrorsEndsWithOneBeforeTheClusterIsAsked() throws Exception {
+    void anInvalidFileExitsWith1BeforeTheClusterIsContacted() throws Exception {
         Run run = run("apply", write("subscriptions:"), "--bootstrap-server", "localhost:1");
         assertThat(run.exitCode).isEqualTo(1);
         assertThat(run.err).contains("s.yaml:1:15: found nothing");

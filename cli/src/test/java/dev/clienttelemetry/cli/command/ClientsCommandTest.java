@@ -72,7 +72,7 @@ class ClientsCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"5", "-1h", "1w"})
-    void refusesInvalidPeriods(String period) {
+    void rejectsInvalidPeriods(String period) {
         assertThat(CommandRun.of("clients", "--bootstrap-server", "localhost:1", "--last", period)
                         .exitCode())
                 .isEqualTo(ExitCode.USAGE);

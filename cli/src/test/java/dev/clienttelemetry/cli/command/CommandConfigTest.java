@@ -25,7 +25,7 @@ class CommandConfigTest {
     @TempDir
     private Path dir;
 
-    /** As a shell's {@code <(...)} is one: it can be read once, and says that it ends by being closed. */
+    /** A shell's {@code <(...)} is such a pipe. It can be read only once, and ends when its writer closes it. */
     @Test
     void readsAPipeToItsEnd() throws Exception {
         Path pipe = pipe();
@@ -41,19 +41,19 @@ class CommandConfigTest {
     }
 
     @Test
-    void waitsForAPipeNoLongerThanItsPatience() throws Exception {
+    void stopsWaitingForAPipeAfterTheTimeout() throws Exception {
         Path pipe = pipe();
         assertThatThrownBy(() -> new CommandConfig(pipe, Duration.ofMillis(100)).read())
                 .isInstanceOf(SettingsException.class)
                 .hasMessage(
                         "--command-config " + pipe
                                 + " is not a regular file, and did not end within 100 ms; the process that writes to it must close it");
-        // Lets the thread end that waits for somebody who writes.
+        // Releases the thread that is waiting for a writer.
         Files.newOutputStream(pipe).close();
     }
 
     @Test
-    void readsNoMoreThanItsBoundOfWhatNeverEnds() {
+    void stopsReadingAnEndlessFileAtTheSizeLimit() {
         assertThatThrownBy(() -> new CommandConfig(Path.of("/dev/zero"), LONG).read())
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("/dev/zero has more than 1048576 bytes");

@@ -48,7 +48,7 @@ class DoctorCommandTest {
     @TempDir
     private Path directory;
 
-    /** Replays observations, and is the clock of that time. */
+    /** Replays observations, and provides a clock that follows them. */
     private static final class Playback implements Source, InstantSource {
         private final Iterator<Observation> observations;
         private long nowMs;
@@ -199,7 +199,7 @@ class DoctorCommandTest {
 
     @ParameterizedTest
     @CsvSource({"severity >= warning, 1", "severity < warning, 0", "severity ~ crit.*, 1"})
-    void comparesSeveritiesByHarm(String condition, int exitCode) throws Exception {
+    void comparesSeveritiesByRank(String condition, int exitCode) throws Exception {
         assertThat(run(producer("checkout", 0, 5, 10, 15), "--where", condition).exitCode())
                 .isEqualTo(exitCode);
     }

@@ -159,7 +159,7 @@ class ReplayTest {
         "PK archive of something else, not a recording",
         "'client-metrics recording\n7', version 55"
     })
-    void refusesAForeignFile(String content, String message) throws IOException {
+    void rejectsAFileThatIsNotARecording(String content, String message) throws IOException {
         CommandRun run = replay(Files.writeString(directory.resolve("foreign"), content));
 
         assertThat(run.exitCode()).isEqualTo(2);
@@ -168,7 +168,7 @@ class ReplayTest {
 
     @ParameterizedTest
     @CsvSource({"2, 2147483647, {}", "2, -1, {}", "9, 2, {}", "0, 2, {}", "2, 2, {}", "2, 3, \033[J"})
-    void refusesAForgedEntry(int type, int length, String json) throws IOException {
+    void rejectsAForgedEntry(int type, int length, String json) throws IOException {
         Path file = directory.resolve("forged");
         Files.write(file, Arrays.copyOf(Files.readAllBytes(incident()), HEADER_BYTES));
         try (DataOutputStream out =

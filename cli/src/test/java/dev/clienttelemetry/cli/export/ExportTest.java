@@ -308,7 +308,7 @@ class ExportTest {
     }
 
     @Test
-    void aFailedSampleEndsAllPointsOfLag() throws IOException {
+    void aFailedSampleEndsAllLagSeries() throws IOException {
         fleet.add(ClusterSample.failed(timeMs + 15_000, new Gap(Gap.Kind.UNAVAILABLE, "No answer.")));
         snapshot = fleet.snapshot(timeMs + 15_000);
 
@@ -444,7 +444,7 @@ class ExportTest {
 
     @Test
     @Timeout(120)
-    void aSilentBackendBlocksNeitherFindingsNorTheShutdown() throws IOException {
+    void anUnresponsiveBackendBlocksNeitherFindingsNorTheShutdown() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
                 OtlpExport export = export(Map.of(
                         ENDPOINT, "http://127.0.0.1:" + silent.getLocalPort(), "otel.exporter.otlp.timeout", "1h"))) {
@@ -503,7 +503,7 @@ class ExportTest {
 
     @Test
     @SuppressWarnings("try")
-    void aRefusedKeyIsLoggedOnceAndHidden() {
+    void aRejectedKeyIsLoggedOnceAndHidden() {
         refusesKey = true;
 
         try (OtlpExport export =

@@ -170,13 +170,13 @@ class BlindIT {
 
     @Test
     @Order(1)
-    void lagInTimeReachesBackAWeekAndDeadGroupsAreOnlyCounted() throws Exception {
+    void timeLagReachesBackAWeekAndInactiveGroupsAreOnlyCounted() throws Exception {
         Map<String, Double> seconds = byApplication(top(), "lag_seconds");
 
         assertThat(seconds.get("week")).isCloseTo(163 * 3600.0, withinPercentage(20));
         assertThat(seconds.get("days")).isCloseTo(90 * 3600.0, withinPercentage(20));
         assertThat(run("top", "--once").out())
-                .contains("near0", "2 dead groups")
+                .contains("near0", "2 inactive groups")
                 .doesNotContain("week");
     }
 
@@ -224,7 +224,7 @@ class BlindIT {
 
     @Test
     @Order(4)
-    void aMalformedAssignmentCostsOnlyItsGroup() throws Exception {
+    void aMalformedAssignmentAffectsOnlyItsGroup() throws Exception {
         Node coordinator = coordinator("near0");
         try (RawClient member = new RawClient(coordinator.host() + ":" + coordinator.port(), "hostile")) {
             String memberId = joinWithAssignment(member, "near0", new byte[3]);
@@ -244,7 +244,7 @@ class BlindIT {
 
     @Test
     @Order(4)
-    void aCommitWithoutAGroupIdIsNoFailedRead() throws Exception {
+    void aCommitWithoutAGroupIdIsNotAFailedRead() throws Exception {
         OffsetCommitRequestData commit = new OffsetCommitRequestData()
                 .setGroupId("")
                 .setTopics(List.of(new OffsetCommitRequestTopic()
@@ -264,7 +264,7 @@ class BlindIT {
 
     @Test
     @Order(4)
-    void recordsThatArriveDuringASampleAreNoOpenTransaction() throws Exception {
+    void recordsThatArriveDuringASampleAreNotAnOpenTransaction() throws Exception {
         admin.createTopics(List.of(new NewTopic("busy", Map.of(0, List.of(1)))))
                 .all()
                 .get();
@@ -321,7 +321,7 @@ class BlindIT {
 
     @Test
     @Order(5)
-    void aSilentBrokerIsNamedAndCostsOnlyItsGroupsAndPartitions() throws Exception {
+    void anUnresponsiveBrokerIsNamedAndAffectsOnlyItsGroupsAndPartitions() throws Exception {
         List<String> readable = new ArrayList<>();
         for (int i = 0; i < GROUPS; i++) {
             if (coordinator("near" + i).id() != 3) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script with the packaged jar, on the jars of several versions of Kafka and against brokers of these. */
+/** Runs the script and the packaged jar with the jars of several Kafka versions, against brokers of those versions. */
 class ClientMetricsCliIT {
     private static final Path SCRIPT = ClientMetricsScript.SCRIPT;
 
@@ -115,7 +115,7 @@ class ClientMetricsCliIT {
         assertThat(run(Arrays.copyOf(refused, refused.length - 1)).err()).isEqualTo(CONNECTION_REFUSED);
     }
 
-    /** 12,000 records, more than the controller takes at once. */
+    /** 12,000 records, more than the controller accepts in one request. */
     @Test
     @Tag("extended")
     void appliesAndPrunesMoreThanTheControllerTakesAtOnce() throws Exception {

@@ -41,7 +41,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Measures the console's traffic with a real broker that has thousands of dead groups. Each sample advances the clock by 15 s. */
+/**
+ * Measures the console's traffic with a real broker that has thousands of inactive groups. Each sample advances the
+ * clock by 15 s.
+ */
 @Tag("extended")
 class DeadGroupsIT {
     private static final int GROUPS = 3_000;
@@ -85,7 +88,7 @@ class DeadGroupsIT {
     }
 
     @Test
-    void deadGroupsCostAtMostTwoMegabytesAMinute() throws Exception {
+    void inactiveGroupsCostAtMostTwoMegabytesAMinute() throws Exception {
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                 .property("log.retention.ms", "-1")
                 .start()) {
@@ -111,7 +114,7 @@ class DeadGroupsIT {
                 Snapshot snapshot = follow(reader, MINUTES);
 
                 double perMinute = (Traffic.bytes() - before) / MINUTES;
-                System.out.printf("Traffic with %d dead groups: %.2f MB a minute%n", GROUPS, perMinute / 1e6);
+                System.out.printf("Traffic with %d inactive groups: %.2f MB a minute%n", GROUPS, perMinute / 1e6);
                 assertThat(perMinute).isBetween(1e5, 2e6);
                 assertThat(snapshot.groups().values())
                         .hasSize(GROUPS)

@@ -379,7 +379,7 @@ class LiveIT {
     }
 
     @Test
-    void topicsNamesWritersAndReaders() {
+    void topicsNamesProducersAndConsumers() {
         assertThat(run("operator", "topics", ORDERS).out())
                 .contains("written by shop")
                 .containsPattern("read by +billing .* 900 ")

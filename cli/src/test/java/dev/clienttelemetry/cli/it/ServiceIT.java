@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the packaged console as a service of a secured cluster, with the logins of {@code command-line.md}. */
+/** Runs the packaged console as a service of a secured cluster, with the SASL settings from {@code command-line.md}. */
 @Tag("extended")
 class ServiceIT {
     private static final String SECRET = "from-the-environment";
@@ -202,7 +202,7 @@ class ServiceIT {
     }
 
     @Test
-    void prometheusFiresForAWrongLogin() throws Exception {
+    void prometheusFiresForWrongCredentials() throws Exception {
         startConsole(environment("PLAIN", "wrong"));
         awaitMetrics("console_gaps");
 

@@ -18,7 +18,7 @@ import java.security.interfaces.RSAPublicKey;
 import java.time.Instant;
 import java.util.Base64;
 
-/** Plays an OAuth server: it gives signed tokens to the client {@code ops} with the right secret. */
+/** Simulates an OAuth server that issues signed tokens to the client {@code ops} with the right secret. */
 final class TokenEndpoint implements AutoCloseable {
     private final KeyPair keys;
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

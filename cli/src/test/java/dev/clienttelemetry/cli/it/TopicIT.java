@@ -44,7 +44,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The telemetry topic of real clusters, read by the command line's reader. */
+/** Tests the telemetry topic on real clusters, and reads it with the command line's own code. */
 class TopicIT {
     private static final String TOPIC = "client-telemetry";
 
@@ -133,7 +133,7 @@ class TopicIT {
         }
     }
 
-    /** Also after the topic was deleted, and after a limit that no push keeps. */
+    /** This also holds after the topic was deleted, and with a size limit that every push exceeds. */
     @Test
     void pushesWaitWhileTheTopicCannotBeWrittenTo() throws Exception {
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
@@ -147,14 +147,14 @@ class TopicIT {
             String client = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL).toString();
             awaitPush(broker, client, 0, Long.MAX_VALUE);
 
-            // Whoever is in no ACL may do nothing as soon as there is one.
+            // As soon as an ACL exists, every principal that it does not name is denied.
             AclBinding readOnly = new AclBinding(
                     new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL),
                     new AccessControlEntry("User:*", "*", AclOperation.READ, AclPermissionType.ALLOW));
             admin.createAcls(List.of(readOnly)).all().get();
             awaitLine(broker, "Topic client-telemetry: TOPIC_AUTHORIZATION_FAILED");
             long until = System.currentTimeMillis();
-            // The refused push may have arrived before the ACL, but after the last one in the topic.
+            // The rejected push may have arrived before the ACL, but after the last one in the topic.
             long since = 1
                     + records(broker).stream()
                             .filter(record -> record.key().equals(client))
@@ -194,7 +194,7 @@ class TopicIT {
         await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> broker.node().log().contains(text));
     }
 
-    /** Has clients push until the event, and another one after it, then closes them. */
+    /** Lets clients push until the event and another client push after it, and then closes them. */
     private static Set<Uuid> pushFor(BrokerWithPlugin brokers, int clients, Event event) throws Exception {
         List<KafkaProducer<String, String>> producers = new ArrayList<>();
         Set<Uuid> ids = new HashSet<>();

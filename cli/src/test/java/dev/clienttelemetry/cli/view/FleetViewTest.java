@@ -81,10 +81,10 @@ class FleetViewTest {
                         .lag())
                 .startsWith(tuple("not-pushing", 10.0, 150.0), tuple("active", 20.0, 60.0));
         assertThat(view.topics()).singleElement().satisfies(topic -> {
-            assertThat(topic.writers())
+            assertThat(topic.producers())
                     .extracting(Flow::application, Flow::recordsPerSecond)
                     .containsExactly(tuple("shop", 50.0));
-            assertThat(topic.readers())
+            assertThat(topic.consumers())
                     .extracting(Flow::application, Flow::recordsPerSecond, Flow::lag)
                     .containsExactly(tuple("billing", 30.0, 210.0));
         });
@@ -134,7 +134,7 @@ class FleetViewTest {
                 .singleElement()
                 .satisfies(row -> {
                     assertThat(row.notPushingReason()).startsWith(reason).contains(detail);
-                    assertThat(row.harms().isEmpty()).isNotEqualTo(harmful);
+                    assertThat(row.defects().isEmpty()).isNotEqualTo(harmful);
                 });
     }
 
@@ -192,7 +192,7 @@ class FleetViewTest {
         FleetView view = new FleetView(fleet.snapshot(T + 20_000), List.of());
 
         assertThat(view.applications().get(0).load().consumed()).isEqualTo(25);
-        assertThat(view.topics().get(0).readers().get(0).recordsPerSecond()).isEqualTo(25);
+        assertThat(view.topics().get(0).consumers().get(0).recordsPerSecond()).isEqualTo(25);
     }
 
     @Test

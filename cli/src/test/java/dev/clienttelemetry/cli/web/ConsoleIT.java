@@ -82,7 +82,7 @@ class ConsoleIT {
                 .all()
                 .get();
         int port = FreePorts.next();
-        // The consumer is stuck from its start. Without an objective, it would page only after ten minutes.
+        // The consumer is stuck from its start. Without a max-lag, it would page only after ten minutes.
         Path rules = Files.writeString(directory.resolve("rules.yaml"), "overrides: [{topic: payments, max-lag: 10s}]");
         console = ClientMetricsScript.in(directory)
                 .start(
@@ -145,7 +145,7 @@ class ConsoleIT {
         }
     }
 
-    /** A cluster refuses such a topic name, but a client can push it. */
+    /** A cluster rejects such a topic name, but a client can push it. */
     @Test
     @Order(1)
     void scriptInClientIdsTopicsAndPrincipalsStaysText() throws Exception {
@@ -272,7 +272,7 @@ class ConsoleIT {
 
     @Test
     @Order(7)
-    void showsTheAgeOfItsDataWhileTheClusterIsAwayAndRecovers() throws Exception {
+    void showsTheAgeOfItsDataWhileTheClusterIsDownAndRecovers() throws Exception {
         broker.node().stop();
 
         eventually(

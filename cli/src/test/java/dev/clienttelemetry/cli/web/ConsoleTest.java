@@ -189,7 +189,7 @@ class ConsoleTest {
     }
 
     @Test
-    void isNotReadyWithAWrongLogin() throws Exception {
+    void isNotReadyWithWrongCredentials() throws Exception {
         console.update(fleet.fail(Gap.Kind.DENIED));
 
         assertThat(viewer.get("metrics").body()).contains(ready(0), "console_gaps{kind=\"denied\"}");

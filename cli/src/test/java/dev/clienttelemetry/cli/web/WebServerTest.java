@@ -67,7 +67,7 @@ class WebServerTest {
         "localhost.evil.example, 403",
         "127.0.0.1.evil.example, 403"
     })
-    void refusesAForeignHostOnLoopback(String host, int status) throws IOException {
+    void rejectsAnUnexpectedHostOnLoopback(String host, int status) throws IOException {
         start(new ServerSettings(LOOPBACK, "", URI.create("https://ops.example.com"), null, false, null, null));
 
         assertThat(send("GET /", "Host: " + host)).startsWith("HTTP/1.1 " + status);
@@ -99,7 +99,7 @@ class WebServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"s3cret", "s3cret:", "ann:$2y$05$s3cret", "# s3cret"})
-    void refusesAnInvalidUserFileWithoutQuotingIt(String content) throws IOException {
+    void rejectsAnInvalidUserFileWithoutQuotingIt(String content) throws IOException {
         Path users = Files.writeString(directory.resolve("users"), content);
 
         assertThatThrownBy(() -> new BasicAuthentication(users))
@@ -168,7 +168,7 @@ class WebServerTest {
     }
 
     @Test
-    void answersAgainAfterMoreReadersThanThreadsHaveStalled() throws Exception {
+    void answersAgainAfterMoreClientsThanThreadsHaveStalled() throws Exception {
         CountDownLatch busy = new CountDownLatch(25);
         Reply endless = new Reply(200, "text/plain", out -> {
             busy.countDown();

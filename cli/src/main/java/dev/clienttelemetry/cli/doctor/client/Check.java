@@ -6,7 +6,10 @@ package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 
-/** Finds one kind of problem. It guards the work for each subject, so that an internal error costs only that subject. */
+/**
+ * Finds one kind of problem. A check guards its work on each subject, so that an internal error affects only that
+ * subject.
+ */
 interface Check {
     void examine(Examination examination);
 }

@@ -18,18 +18,19 @@ import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 
-/** Reports the errors in a client's pushes, other than failed records. They are a warning while they go on. */
+/** Reports the errors that a client pushes, other than failed records. Errors are a warning while they continue. */
 final class ClientErrors implements Check {
-    private static final String RENEW = "Renew the client's password, token or certificate before its remaining"
+    private static final String RENEW_CREDENTIALS = "Renew the client's password, token or certificate before its remaining"
             + " connections close. The broker's log has the reason.";
-    private static final String IN_TIME = "These records are delivered again. Process each batch within the group's"
-            + " share.record.lock.duration.ms: raise it, or lower max.poll.records.";
+    private static final String PROCESS_IN_TIME = "These records will be redelivered. Each batch must be"
+            + " processed within the group's share.record.lock.duration.ms, so raise that setting or lower"
+            + " max.poll.records.";
     private static final List<Counter> COUNTERS = List.of(
-            new Counter(Signal.PRODUCER_FAILED_AUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW),
-            new Counter(Signal.PRODUCER_FAILED_REAUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW),
-            new Counter(Signal.CONSUMER_FAILED_AUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW),
-            new Counter(Signal.CONSUMER_FAILED_REAUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW),
-            new Counter(Signal.SHARE_ACK_ERRORS, Rule.ACKNOWLEDGEMENTS_FAIL, "acknowledgement", IN_TIME));
+            new Counter(Signal.PRODUCER_FAILED_AUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW_CREDENTIALS),
+            new Counter(Signal.PRODUCER_FAILED_REAUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW_CREDENTIALS),
+            new Counter(Signal.CONSUMER_FAILED_AUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW_CREDENTIALS),
+            new Counter(Signal.CONSUMER_FAILED_REAUTH, Rule.AUTHENTICATION_FAILS, "authentication", RENEW_CREDENTIALS),
+            new Counter(Signal.SHARE_ACK_ERRORS, Rule.ACKNOWLEDGEMENTS_FAIL, "acknowledgement", PROCESS_IN_TIME));
 
     private record Counter(Signal signal, Rule rule, String noun, String remedy) {}
 
@@ -38,8 +39,8 @@ final class ClientErrors implements Check {
         examination.guardEach(examination.snapshot().instances().values(), instance -> {
             if (instance.state() != Instance.State.TERMINATED) {
                 COUNTERS.forEach(counter -> judge(examination, instance, counter));
-                polls(examination, instance);
-                streams(examination, instance);
+                checkPolling(examination, instance);
+                checkStreams(examination, instance);
             }
         });
     }
@@ -47,9 +48,9 @@ final class ClientErrors implements Check {
     private static void judge(Examination examination, Instance instance, Counter counter) {
         Series errors = instance.series(counter.signal());
         if (errors.increase() > 0) {
-            boolean goesOn = instance.isActive() && Trends.keepsRising(errors);
+            boolean ongoing = instance.isActive() && Trends.keepsRising(errors);
             examination
-                    .report(counter.rule(), goesOn ? Severity.WARNING : Severity.ADVICE, instance)
+                    .report(counter.rule(), ongoing ? Severity.WARNING : Severity.ADVICE, instance)
                     .since(Trends.rises(errors).timeMs(0))
                     .evidence(Words.count(errors.increase(), counter.noun()) + " failed within "
                             + Words.duration(errors.spanMs()) + ".")
@@ -57,8 +58,11 @@ final class ClientErrors implements Check {
         }
     }
 
-    /** The offsets of a listed group tell more, so this is only for the others. */
-    private static void polls(Examination examination, Instance instance) {
+    /**
+     * Reports a hung consumer whose group the Admin API does not list. For a listed group, the offsets are better
+     * evidence.
+     */
+    private static void checkPolling(Examination examination, Instance instance) {
         double seconds = PollLoop.secondsSincePoll(instance);
         if (seconds >= examination.limit(Threshold.NO_POLL_SECONDS, Scope.of(instance))
                 && PollLoop.isOverdue(instance)
@@ -66,15 +70,16 @@ final class ClientErrors implements Check {
                 && !examination.snapshot().groupIds().contains(instance.groupId())) {
             examination
                     .report(Rule.CONSUMER_HUNG, Severity.WARNING, instance)
-                    .evidence("At its last push, it had not called poll() for " + Words.seconds(seconds) + ".")
+                    .evidence("At its last push, the consumer had not called poll()"
+                            + " for " + Words.seconds(seconds) + ".")
                     .remedy(PollLoop.HUNG_REMEDY);
         }
     }
 
-    private static void streams(Examination examination, Instance instance) {
+    private static void checkStreams(Examination examination, Instance instance) {
         Series alive = instance.series(Signal.ALIVE_THREADS);
         Series failures = instance.series(Signal.FAILED_THREADS);
-        // The pushed total restarts whenever the Admin client of Kafka Streams pushes to another broker.
+        // The pushed total is reset whenever the Admin client of Kafka Streams pushes to another broker.
         double failed = Load.max(instance.pushed(Signal.FAILED_THREADS), failures.latest());
         if (failures.increase() > 0 || (failed > 0 && alive.latest() == 0)) {
             boolean lost = instance.isActive() && (alive.latest() == 0 || alive.latest() < alive.max());

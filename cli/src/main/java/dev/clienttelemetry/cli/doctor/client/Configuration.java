@@ -27,27 +27,27 @@ final class Configuration implements Check {
 
     @Override
     public void examine(Examination examination) {
-        Map<List<Object>, List<Harm>> harms = new HashMap<>();
+        Map<List<Object>, List<Harm>> defects = new HashMap<>();
         examination.guardEach(examination.snapshot().instances().values(), instance -> {
             if (instance.isActive()) {
                 Software software = instance.software();
                 String kind = instance.kind().toString();
                 List<Harm> known =
-                        harms.computeIfAbsent(List.of(software, kind), key -> HarmfulVersions.of(software, kind));
+                        defects.computeIfAbsent(List.of(software, kind), key -> HarmfulVersions.of(software, kind));
                 version(examination, instance, known);
                 settings(examination, instance);
             }
         });
     }
 
-    private static void version(Examination examination, Instance instance, List<Harm> harms) {
-        if (!harms.isEmpty()) {
+    private static void version(Examination examination, Instance instance, List<Harm> defects) {
+        if (!defects.isEmpty()) {
             FindingBuilder finding = examination
                     .reportApplication(Rule.HARMFUL_VERSION, Severity.ADVICE, instance)
                     .remedy("Upgrade the client library to a version that has the fix.");
             String version =
                     instance.software().name() + " " + instance.software().version();
-            harms.forEach(harm -> finding.evidence(version + " " + harm.text() + " (" + harm.reference() + ")."));
+            defects.forEach(defect -> finding.evidence(version + " " + defect.text() + " (" + defect.reference() + ")."));
         }
     }
 
@@ -64,15 +64,16 @@ final class Configuration implements Check {
         if (records > Limits.BUSY_RECORDS_PER_SECOND && records < Limits.BATCH_RECORDS * requests) {
             examination
                     .report(Rule.RECORDS_NOT_BATCHED, Severity.ADVICE, instance)
-                    .evidence("It sends " + Words.number(records) + " records/s, fewer than two in a request.")
-                    .remedy("Raise linger.ms, and in Kafka Streams commit.interval.ms. If your code waits, flushes or"
-                            + " commits after each record, do that once for many records.");
+                    .evidence("The producer sends " + Words.number(records) + " records/s, with fewer than"
+                            + " two records per request.")
+                    .remedy("Raise linger.ms, and in Kafka Streams also commit.interval.ms. If your code"
+                            + " waits, flushes or commits after each record, do so once per batch of records instead.");
         }
         double bytes = instance.series(Signal.PRODUCER_BYTES).rate();
         if (bytes > Limits.BUSY_BYTES_PER_SECOND && instance.latest(Signal.COMPRESSION_RATE) == 1) {
             examination
                     .report(Rule.NO_COMPRESSION, Severity.ADVICE, instance)
-                    .evidence("It sends " + Words.number(bytes / 1e6) + " MB/s uncompressed.")
+                    .evidence("The producer sends " + Words.number(bytes / 1e6) + " MB/s uncompressed.")
                     .remedy("Set compression.type to lz4 or zstd, unless the data is already compressed.");
         }
         double delayMs = Load.max(instance.latest(Signal.FETCH_THROTTLE), instance.latest(Signal.SHARE_THROTTLE));
@@ -82,7 +83,8 @@ final class Configuration implements Check {
                     .evidence("Brokers delay each fetch by " + Words.number(delayMs) + " ms on average.")
                     .remedy(
                             "Raise consumer_byte_rate or request_percentage for this user or client id;"
-                                    + " kafka-configs.sh shows which is set. More members do not help if they share the quota.");
+                                    + " kafka-configs.sh shows which is set. Adding consumers does not help"
+                                    + " if they share the quota.");
         }
     }
 }

@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Compares the offsets of a dead-letter topic with those of its source, because its producer may not push. */
+/**
+ * Compares the offsets of a dead-letter topic with those of its source topic. It uses offsets because the producer may
+ * not push.
+ */
 final class DeadLetters implements Check {
     @Override
     public void examine(Examination examination) {
@@ -32,31 +35,34 @@ final class DeadLetters implements Check {
         }
     }
 
-    private static void judge(Examination examination, String topic, double letters) {
+    private static void judge(Examination examination, String topic, double deadLetters) {
         Optional<Topic> source = source(topic, examination.snapshot().topics());
         List<Group> groups =
                 source.map(Topic::name).map(examination::liveGroups).orElse(List.of());
         // Offsets do not tell which of several groups writes the dead letters.
-        Optional<Group> writer = groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
-        Scope scope = writer.map(Scope::of).orElse(Scope.CLUSTER).withTopic(topic);
+        Optional<Group> producingGroup = groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
+        Scope scope = producingGroup.map(Scope::of).orElse(Scope.CLUSTER).withTopic(topic);
         double input = source.map(each -> input(each, groups)).orElse(Double.NaN);
-        if (letters < Limits.DEAD_LETTER_SHARE * input
+        if (deadLetters < Limits.DEAD_LETTER_SHARE * input
                 || !examination.settings().isDeadLetterTopic(topic, scope)) {
             return;
         }
         FindingBuilder finding = examination
                 .report(Rule.DEAD_LETTERS, Double.isNaN(input) ? Severity.ADVICE : Severity.WARNING, "topic " + topic)
                 .topic(topic)
-                .evidence("It received " + Words.count(letters, "record") + ".")
-                .remedy("The application's log or the headers of these records have the exception. Fix it, and then"
-                        + " send the records to their source again.");
+                .evidence("The topic received " + Words.count(deadLetters, "record") + ".")
+                .remedy("Look for the exception in the application's log or in the headers of these"
+                        + " records. Fix it, and then send the records to the source topic again.");
         if (!Double.isNaN(input)) {
-            finding.evidence("Its source " + source.orElseThrow().name() + " had " + Words.number(input) + ".");
+            finding.evidence("Its source topic " + source.orElseThrow().name() + " had " + Words.number(input) + ".");
         }
-        writer.ifPresent(each -> finding.application(each.application().name()).affects(each));
+        producingGroup.ifPresent(each -> finding.application(each.application().name()).affects(each));
     }
 
-    /** Returns the topic with the longest name that is the part before or after a separator in another name. */
+    /**
+     * Returns the source of a dead-letter topic: the topic with the longest name that equals the part of {@code name}
+     * before or after a separator.
+     */
     private static Optional<Topic> source(String name, Map<String, Topic> topics) {
         return IntStream.range(0, name.length())
                 .filter(index -> "-._".contains(name.substring(index, index + 1)))
@@ -67,9 +73,12 @@ final class DeadLetters implements Check {
                 .map(topics::get);
     }
 
-    /** A group that works off a backlog reads more than its topic receives. */
-    private static double input(Topic source, List<Group> readers) {
-        return readers.stream()
+    /**
+     * Returns the number of records that were produced to or consumed from the source, whichever is higher. A group
+     * that is catching up consumes more than the topic receives.
+     */
+    private static double input(Topic source, List<Group> groups) {
+        return groups.stream()
                 .mapToDouble(group -> group.partitions().stream()
                         .filter(each -> each.id().topic().equals(source.name()))
                         .mapToDouble(each -> each.committed().increase())
@@ -77,7 +86,7 @@ final class DeadLetters implements Check {
                 .reduce(written(source), Load::max);
     }
 
-    /** Returns the records of the window, or NaN unless all partitions are current. */
+    /** Returns the number of records produced within the window, or NaN unless all partitions are current. */
     private static double written(Topic topic) {
         return topic.partitions().values().stream()
                 .mapToDouble(each -> each.current() ? each.end().increase() : Double.NaN)

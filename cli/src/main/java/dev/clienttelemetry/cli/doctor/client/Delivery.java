@@ -19,16 +19,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Judges the harm of one producer: records that fail or wait.
+ * Assesses the impact on one producer, which means records that fail or are delayed.
  *
- * @param rivals the producers of its principal with its transactional id, including itself
+ * @param rivals the producers that have the same principal and transactional id, including this one
  */
 record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
     /**
      * Summarizes the producers that share a transactional id.
      *
-     * @param failed those that have had an error, by the time of their last push
-     * @param overlapping those that have run beside the newest one. In a restart, the old producer ends soon
+     * @param failed the producers that have had an error, sorted by the time of their last push
+     * @param overlapping the producers that have kept running alongside the newest one. This excludes a restart, in
+     *     which the old producer ends soon
      */
     record Rivals(List<Instance> failed, Set<Instance> overlapping) {
         static Rivals of(List<Instance> all) {
@@ -44,14 +45,14 @@ record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
         }
     }
 
-    /** Returns whether a transactional producer has had an error, also before the window. */
+    /** Returns whether a transactional producer has had an error, even before the window. */
     static boolean hasAborted(Instance producer) {
         return !producer.transactionalId().isEmpty() && producer.pushed(Signal.RECORD_ERRORS) > 0;
     }
 
     static boolean isIdle(Instance producer) {
         Series sent = Trends.recent(producer, Signal.RECORDS_SENT);
-        // librdkafka counts no records; its latency is 0 without requests.
+        // librdkafka does not count records, but its latency is 0 while it sends no requests.
         return sent.isEmpty() ? !(producer.latest(Signal.PRODUCER_LATENCY) > 0) : sent.increase() == 0;
     }
 
@@ -63,7 +64,7 @@ record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
         return ofFailures == Severity.ADVICE && waits() ? Severity.WARNING : ofFailures;
     }
 
-    /** Returns whether records have failed, unless waiting records are the greater harm. */
+    /** Returns whether records have failed, unless delayed records are the greater impact. */
     boolean fails() {
         return errors().increase() > 0 && (severityOfFailures() != Severity.ADVICE || !waits());
     }
@@ -73,16 +74,16 @@ record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
         if (failures.isEmpty() || snapshot.timeMs() - Trends.lastMs(failures) >= Limits.FAILURE_MS) {
             return Severity.ADVICE;
         }
-        // A producer that sends rarely fails rarely, but it delivers nothing in between.
+        // A producer that rarely sends also rarely fails, so check whether it delivered anything in between.
         Series sent = producer.series(Signal.RECORDS_SENT).since(failures.timeMs(0));
         boolean deliversNothing = failures.spanMs() >= Limits.LASTING_MS && !(sent.increase() > failures.increase());
-        boolean goesOn = producer.isActive() && (deliversNothing || Trends.keepsRising(errors()));
-        // An abort fails the pending records, and so does a close. The application knows of both.
+        boolean ongoing = producer.isActive() && (deliversNothing || Trends.keepsRising(errors()));
+        // Aborting a transaction or closing the producer fails the pending records. The application is aware of both.
         if (!producer.transactionalId().isEmpty()) {
-            return !goesOn ? Severity.ADVICE : deliversNothing ? Severity.CRITICAL : Severity.WARNING;
+            return !ongoing ? Severity.ADVICE : deliversNothing ? Severity.CRITICAL : Severity.WARNING;
         }
         boolean atClose = producer.state() == Instance.State.TERMINATED && failures.timeMs(0) == producer.lastMs();
-        return goesOn ? Severity.CRITICAL : atClose ? Severity.ADVICE : Severity.WARNING;
+        return ongoing ? Severity.CRITICAL : atClose ? Severity.ADVICE : Severity.WARNING;
     }
 
     boolean waits() {
@@ -94,7 +95,7 @@ record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
                         || (missesMetadata() && producer.pushed(Signal.RECORDS_SENT) == 0));
     }
 
-    /** Returns whether it sends nothing, while another producer runs with its transactional id. */
+    /** Returns whether the producer is idle while another producer is running with the same transactional id. */
     boolean isDisplaced() {
         return rivals.overlapping().size() > 1
                 && rivals.overlapping().contains(producer)
@@ -102,7 +103,7 @@ record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
                 && isIdle(producer);
     }
 
-    /** Returns whether it is the latest of many producers that failed with one transactional id. */
+    /** Returns whether the producer is the latest of many that have failed with the same transactional id. */
     boolean failsInTurn() {
         List<Instance> failed = rivals.failed();
         return failed.size() >= Limits.FAILED_RIVALS
@@ -110,14 +111,20 @@ record Delivery(Snapshot snapshot, Instance producer, Rivals rivals) {
                 && snapshot.timeMs() - producer.lastMs() < Limits.FAILURE_MS;
     }
 
-    /** A backlog of throttled requests fills the connection that pushes use too. */
+    /**
+     * Returns whether a throttled producer has stopped pushing. Pushes share a connection with produce requests, so a
+     * backlog of throttled requests blocks them.
+     */
     boolean isSilencedByQuota() {
         return producer.latest(Signal.PRODUCE_THROTTLE) > 0
                 && producer.state() != Instance.State.TERMINATED
                 && !producer.isPushing();
     }
 
-    /** Transactions retry routinely, after CONCURRENT_TRANSACTIONS. */
+    /**
+     * Returns whether nearly all records are being retried. Transactional producers are excluded, because they
+     * routinely retry after CONCURRENT_TRANSACTIONS.
+     */
     boolean retriesAll() {
         return producer.transactionalId().isEmpty()
                 && isNearlyAll(Signal.RECORD_RETRIES, producer.series(Signal.RECORDS_SENT))

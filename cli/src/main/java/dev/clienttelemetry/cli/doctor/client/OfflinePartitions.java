@@ -20,8 +20,8 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reports the partitions without a leader, by the broker of their first replica. Pushes do not count, because anyone can push any
- * topic. A producer whose records fail has its own finding.
+ * Reports the partitions that have no leader, grouped by the broker of their first replica. Pushes are ignored, because
+ * any client can push any topic name. A producer whose records fail gets its own finding.
  */
 final class OfflinePartitions implements Check {
     @Override
@@ -49,9 +49,10 @@ final class OfflinePartitions implements Check {
                 .report(Rule.PARTITION_OFFLINE, Severity.WARNING, subject)
                 .pendingFor(Limits.OFFLINE_MS)
                 .at(ids.get(0), Double.NaN)
-                .evidence("Nobody can write or read " + Words.list(ids) + ".")
+                .evidence("Clients cannot produce to or consume from " + Words.list(ids) + ".")
                 .remedy("Start a broker that has an in-sync replica; 'kafka-topics.sh --describe"
-                        + " --unavailable-partitions' lists them. An unclean election also helps, but loses records.");
+                        + " --unavailable-partitions' lists the affected partitions. An unclean leader"
+                        + " election also restores them, but loses records.");
         topics.stream()
                 .flatMap(topic -> examination.liveGroups(topic).stream())
                 .filter(group -> examination.shows(Rule.PARTITION_OFFLINE, Scope.of(group)))

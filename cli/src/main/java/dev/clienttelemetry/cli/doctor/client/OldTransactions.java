@@ -13,7 +13,7 @@ import dev.clienttelemetry.cli.finding.Words;
 import dev.clienttelemetry.cli.source.Transaction;
 import org.apache.kafka.common.TopicPartition;
 
-/** Gives advice about each old transaction. A reader that it blocks has a harm of its own. */
+/** Gives advice about each long-running transaction. A consumer that such a transaction blocks gets its own finding. */
 final class OldTransactions implements Check {
     @Override
     public void examine(Examination examination) {
@@ -35,7 +35,7 @@ final class OldTransactions implements Check {
                         .report(Rule.OPEN_TRANSACTION, Severity.ADVICE, subject)
                         .topic(topic)
                         .since(transaction.startMs())
-                        .evidence("It has been open for " + Words.duration(ageMs) + "; its timeout is "
+                        .evidence("The transaction has been open for " + Words.duration(ageMs) + "; its timeout is "
                                 + Words.duration(transaction.timeoutMs()) + ".")
                         .remedy("Make the producer commit or abort. Restarting it with the same transactional.id"
                                 + " aborts the transaction. A lower transaction.timeout.ms limits how long"

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Reports the produce quotas that brokers apply, unless the pushes of a producer show as much. */
+/** Reports the produce throttling that brokers measure, unless a producer's own pushes already show it. */
 final class ProduceQuotas implements Check {
     static final String REMEDY = "Raise producer_byte_rate or request_percentage for this user or client id"
             + " (kafka-configs.sh shows which is set), or send less: compression and larger batches help.";
@@ -78,7 +78,8 @@ final class ProduceQuotas implements Check {
                 .report(Rule.THROTTLED_BY_QUOTA, severity, subject(quota))
                 .since(delay.timeMs(0))
                 .evidence(describe(delay.latest())
-                        + " No push shows this delay. A producer's backlog can block its pushes.")
+                        + " The producers' own metrics do not show this delay, possibly because a backlog"
+                        + " of requests is blocking their pushes.")
                 .consequence("Records wait in the producer's buffer, and fail after delivery.timeout.ms.")
                 .remedy(REMEDY);
         producers.forEach(finding::affects);

@@ -29,31 +29,34 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds producers that are created for a few records each. Most never push, but brokers count their producer ids. */
+/**
+ * Finds short-lived producers that send only a few records each. Most of them never push, but the brokers count their
+ * producer ids.
+ */
 final class ProducerChurn implements Check {
     @Override
     public void examine(Examination examination) {
         Snapshot snapshot = examination.snapshot();
         double perMinute = snapshot.brokers().values().stream()
                 .filter(broker -> snapshot.timeMs() - broker.lastMs() <= Limits.BROKER_REPORT_MS)
-                .mapToDouble(broker -> lastingPerMinute(broker.series(Broker.Counter.INIT_PRODUCER_ID)))
+                .mapToDouble(broker -> sustainedPerMinute(broker.series(Broker.Counter.INIT_PRODUCER_ID)))
                 .sum();
-        Map<ApplicationId, List<Instance>> brief = new HashMap<>();
+        Map<ApplicationId, List<Instance>> shortLived = new HashMap<>();
         int deployed = 0;
         for (Instance each : examination.instances(ClientKind.PRODUCER)) {
-            if (isBrief(each)) {
-                brief.computeIfAbsent(each.application(), id -> new ArrayList<>())
+            if (isShortLived(each)) {
+                shortLived.computeIfAbsent(each.application(), id -> new ArrayList<>())
                         .add(each);
             } else if (snapshot.timeMs() - Trends.startMs(each) < Limits.DEPLOYMENT_MS) {
                 deployed++;
             }
         }
-        brief.values().removeIf(producers -> !churns(examination, producers, perMinute));
-        brief.forEach((id, producers) -> examination.guard("application " + id.name(), () -> {
+        shortLived.values().removeIf(producers -> !churns(examination, producers, perMinute));
+        shortLived.forEach((id, producers) -> examination.guard("application " + id.name(), () -> {
             FindingBuilder finding =
                     examination.reportApplication(Rule.PRODUCER_CHURN, Severity.WARNING, producers.get(0));
             producers.forEach(finding::affects);
-            explain(finding, producers.size() + " producers of this application pushed once and ended.");
+            explain(finding, producers.size() + " producers of this application pushed only once before they ended.");
         }));
         Optional<Topic> topic = snapshot.topics().values().stream()
                 .filter(each -> singleUseIds(each) >= Limits.MIN_SINGLE_USE_IDS)
@@ -61,25 +64,27 @@ final class ProducerChurn implements Check {
         Scope scope = topic.map(Topic::name).map(Scope.CLUSTER::withTopic).orElse(Scope.CLUSTER);
         double limit = examination.limit(Threshold.PRODUCERS_PER_MINUTE, scope);
         if (perMinute >= limit) {
-            // Pushes can explain the ids, by an application's churn or by a deployment, whose producers stay.
-            // Anyone can push that, so they do not overrule a topic's own ids.
-            boolean explained = topic.isEmpty() && (!brief.isEmpty() || perMinute - deployed < limit);
+            // Pushes can attribute the ids to an application's churn, or to a deployment whose producers keep running.
+            // Any client can forge such pushes, so they do not override the ids that were found in a topic.
+            boolean explained = topic.isEmpty() && (!shortLived.isEmpty() || perMinute - deployed < limit);
             FindingBuilder finding =
                     examination.report(Rule.PRODUCER_CHURN, explained ? Severity.ADVICE : Severity.WARNING, "cluster");
-            explain(finding, "The brokers issue " + Words.number(perMinute) + " producer ids a minute.");
+            explain(finding, "The brokers are issuing " + Words.number(perMinute) + " producer ids per minute.");
             topic.ifPresentOrElse(
-                    each -> finding.topic(each.name()).evidence(singleUseIds(each) + " ids wrote one record each."),
-                    () -> finding.evidence("'kafka-transactions.sh describe-producers' shows which topic has them."));
+                    each -> finding.topic(each.name()).evidence(singleUseIds(each) + " producer ids wrote"
+                            + " only one record each."),
+                    () -> finding.evidence("'kafka-transactions.sh describe-producers' shows which topic"
+                            + " they write to."));
         }
     }
 
-    private static boolean churns(Examination examination, List<Instance> brief, double idsPerMinute) {
-        long minutes = brief.stream()
+    private static boolean churns(Examination examination, List<Instance> shortLived, double idsPerMinute) {
+        long minutes = shortLived.stream()
                 .map(each -> each.lastMs() / Limits.MINUTE_MS)
                 .distinct()
                 .count();
-        double limit = examination.limit(Threshold.PRODUCERS_PER_MINUTE, Scope.of(brief.get(0)));
-        return minutes >= Limits.REPEATED_MINUTES && (idsPerMinute >= limit || brief.size() >= limit * minutes);
+        double limit = examination.limit(Threshold.PRODUCERS_PER_MINUTE, Scope.of(shortLived.get(0)));
+        return minutes >= Limits.REPEATED_MINUTES && (idsPerMinute >= limit || shortLived.size() >= limit * minutes);
     }
 
     private static void explain(FindingBuilder finding, String evidence) {
@@ -88,16 +93,22 @@ final class ProducerChurn implements Check {
                 .remedy(ProducerLeaks.REUSE);
     }
 
-    /** Producers that fence each other are brief too, but have their own rule. */
-    private static boolean isBrief(Instance producer) {
+    /**
+     * Returns whether a producer was short-lived. Producers that fence each other are excluded, because they have their
+     * own rule.
+     */
+    private static boolean isShortLived(Instance producer) {
         return producer.pushes().size() == 1
                 && !producer.isPushing()
                 && !Delivery.hasAborted(producer)
                 && producer.lastMs() - Trends.startMs(producer) < Limits.BRIEF_PRODUCER_MS;
     }
 
-    /** Returns the lower of a counter's rates in its recent part and in the part before, so that a burst counts as 0. */
-    private static double lastingPerMinute(Series counter) {
+    /**
+     * Returns the sustained rate of a counter: the lower of its recent rate and the rate before that, so that a single
+     * burst counts as 0.
+     */
+    private static double sustainedPerMinute(Series counter) {
         Series whole = Trends.tail(counter, Limits.LASTING_MS);
         Series recent = Trends.tail(counter, Limits.RECENT_MS);
         double earlierRate = 1000 * (recent.first() - whole.first()) / (whole.spanMs() - recent.spanMs());

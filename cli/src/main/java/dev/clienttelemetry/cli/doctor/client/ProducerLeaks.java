@@ -49,10 +49,10 @@ final class ProducerLeaks implements Check {
         FindingBuilder finding = examination
                 .reportApplication(Rule.PRODUCER_LEAK, grows ? Severity.WARNING : Severity.ADVICE, idle.get(0))
                 .since(firstMs)
-                .evidence(idle.size() + " producers on one host send nothing"
-                        + (grows ? ", and their number grows." : "."))
+                .evidence(idle.size() + " producers on one host are idle"
+                        + (grows ? ", and their number is growing." : "."))
                 .consequence("Each producer holds a thread, buffers and connections.")
-                .remedy(REUSE + " Close every other producer after use.");
+                .remedy(REUSE + " Close any additional producer after use.");
         idle.forEach(finding::affects);
     }
 }

@@ -10,18 +10,19 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Words;
 import dev.clienttelemetry.cli.fleet.Broker;
 
-/** Gives advice about the pushes that a broker refuses or drops. */
+/** Gives advice about the pushes that a broker rejects or drops. */
 final class RefusedPushes implements Check {
     @Override
     public void examine(Examination examination) {
         for (Broker broker : examination.snapshot().brokers().values()) {
             String subject = "broker " + broker.nodeId();
-            double refused = broker.series(Broker.Counter.PUSHES_REFUSED).increase();
+            double rejected = broker.series(Broker.Counter.PUSHES_REFUSED).increase();
             double dropped = broker.series(Broker.Counter.PUSHES_DROPPED).increase();
-            if (refused > 0) {
+            if (rejected > 0) {
                 examination
                         .report(Rule.TELEMETRY_REFUSED, Severity.ADVICE, subject)
-                        .evidence("Pushes that Kafka refused as too large or malformed: " + Words.number(refused) + ".")
+                        .evidence("Pushes that Kafka rejected as too large or"
+                                + " malformed: " + Words.number(rejected) + ".")
                         .remedy("Raise telemetry.max.bytes or subscribe to fewer metrics. Then restart the client,"
                                 + " because it has stopped pushing.");
             } else if (dropped > 0) {

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Names and explains the harm of a producer. A cause never changes the severity. */
+/** Explains why the records of a producer fail or are delayed. A cause never changes the severity. */
 final class SendCauses {
-    /** The first explanation counts. Some causes also apply without harm, and then give advice. */
+    /** The causes in order of precedence. Some causes also apply when there is no impact, and then result in advice. */
     static final List<Function<Delivery, Optional<Explanation>>> ALL = List.of(
             SendCauses::fenced,
             SendCauses::quota,
@@ -42,7 +42,8 @@ final class SendCauses {
                 delivery.isDisplaced() || delivery.failsInTurn(),
                 Rule.PRODUCER_FENCED,
                 delivery.isDisplaced()
-                        ? "It sends nothing, and another producer runs with its transactional.id " + id + "."
+                        ? "The producer has stopped sending, and another producer is running with the same"
+                                + " transactional.id " + id + "."
                         : delivery.rivals().failed().size() + " producers with the transactional.id " + id
                                 + " failed one after the other.",
                 "Give each running instance its own transactional.id. Then restart the fenced producer, because it"
@@ -56,7 +57,8 @@ final class SendCauses {
                 Rule.THROTTLED_BY_QUOTA,
                 ProduceQuotas.describe(delayMs)
                         + (delivery.isSilencedByQuota()
-                                ? " Then its pushes stopped: either its backlog blocks them, or the process has ended."
+                                ? " The producer has since stopped pushing: either its backlog blocks them,"
+                                        + " or the process has ended."
                                 : ""),
                 ProduceQuotas.REMEDY);
     }
@@ -65,8 +67,9 @@ final class SendCauses {
         return explainIf(
                 delivery.missesMetadata() && delivery.topic().isEmpty() && (delivery.fails() || delivery.waits()),
                 Rule.SEND_ERRORS,
-                "The producer requests metadata all the time, and its records are not sent.",
-                "Either the topic or partition does not exist, or the principal may not describe it. The producer's"
+                "The producer keeps requesting metadata, and its records are not being sent.",
+                "Either the topic or partition does not exist, or the principal is not authorized to"
+                        + " describe it. The producer's"
                         + " log names the topic, with UNKNOWN_TOPIC_OR_PARTITION or TOPIC_AUTHORIZATION_FAILED.");
     }
 
@@ -91,7 +94,7 @@ final class SendCauses {
         return explainIf(
                 delivery.fails() ? expire : delivery.retriesAll(),
                 Rule.SEND_ERRORS,
-                "Records are retried or wait until they expire.",
+                "Records are being retried, or are waiting in the buffer until they expire.",
                 "Look for partitions without a leader or below min.insync.replicas, and for brokers that this host"
                         + " cannot reach. A higher delivery.timeout.ms tolerates longer outages.");
     }
@@ -102,7 +105,8 @@ final class SendCauses {
                 share > Limits.BLOCKED_SHARE && !delivery.fails(),
                 Rule.PRODUCER_BUFFER_SHORT,
                 "send() waits for buffer memory " + Words.percent(Math.min(1, share)) + " of the time.",
-                "The application writes faster than the brokers accept. Use compression and a larger batch.size."
+                "The application is producing records faster than the brokers accept them. Use compression"
+                        + " and a larger batch.size."
                         + " More buffer.memory helps only with bursts.");
     }
 
@@ -112,15 +116,16 @@ final class SendCauses {
                 delivery.fails() && delivery.isNearlyAll(Signal.RECORD_ERRORS, sent.orElse(Series.EMPTY)),
                 Rule.SEND_ERRORS,
                 "All records for this topic fail, without retries.",
-                "Either the principal lacks WRITE on the topic, or the topic rejects these records, for example"
-                        + " without a key if it is compacted. The exception from send() says which.");
+                "Either the principal lacks WRITE on the topic, or the topic rejects these records, for"
+                        + " example because it is compacted and they have no key. The exception from send()"
+                        + " says which.");
     }
 
     private static Optional<Explanation> lostTopic(Delivery delivery) {
         return explainIf(
                 delivery.fails() && delivery.missesMetadata(),
                 Rule.SEND_ERRORS,
-                "The producer requests metadata all the time.",
+                "The producer keeps requesting metadata.",
                 "Either the topic was deleted, or a partition has no leader. kafka-topics.sh --describe shows which.");
     }
 

@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Reports the harm of each producer, under the name of its first cause that is switched on. */
+/** Reports the failed or delayed records of each producer, under the rule of the first cause that is enabled. */
 final class SendErrors implements Check {
     @Override
     public void examine(Examination examination) {
-        // Anyone can push any transactional id, so producers are compared only within one principal.
+        // Any client can push any transactional id, so producers are compared only within one principal.
         Map<List<String>, List<Instance>> byId = examination.instances(ClientKind.PRODUCER).stream()
                 .collect(Collectors.groupingBy(each -> each.transactionalId().isEmpty()
                         ? List.of(each.id())
@@ -45,12 +45,12 @@ final class SendErrors implements Check {
                 .filter(cause -> examination.settings().isOn(cause.rule(), scope)
                         || (cause.rule() == Rule.SEND_ERRORS && severity != Severity.ADVICE))
                 .findFirst()
-                .ifPresent(cause -> describeHarm(delivery, examination.report(cause.rule(), severity, producer))
+                .ifPresent(cause -> describeImpact(delivery, examination.report(cause.rule(), severity, producer))
                         .evidence(cause.evidence())
                         .remedy(cause.remedy()));
     }
 
-    private static FindingBuilder describeHarm(Delivery delivery, FindingBuilder finding) {
+    private static FindingBuilder describeImpact(Delivery delivery, FindingBuilder finding) {
         Series errors = delivery.errors();
         if (errors.increase() > 0) {
             delivery.topic().ifPresent(finding::topic);

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Compares the brokers as the producers of one principal see them. Consumers cannot tell: a fetch waits for records. */
+/**
+ * Compares the latency of the brokers as seen by the producers of one principal. The latency of consumers is not
+ * usable, because a fetch waits for new records.
+ */
 final class SlowBrokers implements Check {
     private record Comparison(Instance producer, int node, Series latency, double othersMs) {
         boolean isSlow(Examination examination) {
@@ -65,14 +68,15 @@ final class SlowBrokers implements Check {
                     .pushedBy(each.producer().application())
                     .affects(each.producer())
                     .since(each.latency().timeMs(0))
-                    .evidence("It is slow for " + slow.size() + " of " + Words.count(views.size(), "producer")
+                    .evidence("The broker is slow for " + slow.size() + " of " + Words.count(views.size(), "producer")
                             + " that also use other brokers.")
                     .evidence(each.producer().clientId() + " waits "
-                            + Words.number(each.latency().latest()) + " ms for it, and " + Words.number(each.othersMs())
+                            + Words.number(each.latency().latest()) + " ms for this broker,"
+                            + " and " + Words.number(each.othersMs())
                             + " ms for the others.")
                     .remedy("Either the broker or the network to it is slow. If its TotalTimeMs for Produce is high,"
-                            + " look at its disk, CPU, garbage collection and followers; otherwise at the network."
-                            + " Meanwhile, move leaders away from it.");
+                            + " look at its disk, CPU, garbage collection and followers; otherwise look at"
+                            + " the network. In the meantime, move partition leadership away from this broker.");
         }
     }
 }

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Finds the problems that no reader's offsets show: those of producers, brokers and a client's configuration. Uses
+ * Finds the problems that consumer offsets do not show: problems of producers, brokers and client configuration. Uses
  * {@code evidence}.
  */
 package dev.clienttelemetry.cli.doctor.client;

@@ -50,7 +50,7 @@ class ChecksTest {
     }
 
     @Test
-    void anInternalErrorCostsOneSubject() {
+    void anInternalErrorAffectsOnlyOneSubject() {
         scene.sample(
                 0, List.of(new TopicSample("odd", "id", List.of(), Map.of("max.message.bytes", "many"))), List.of());
         scene.client("a").pushes(2, "RECORD_ERRORS=+1; TOPIC_ERRORS@odd=+1");

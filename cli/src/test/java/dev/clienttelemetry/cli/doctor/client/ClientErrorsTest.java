@@ -32,7 +32,7 @@ class ClientErrorsTest {
                 "FAILED_THREADS=0 1; ALIVE_THREADS=2 | advice streams-thread-failed | 1 stream thread failed | uncaught",
                 "FAILED_THREADS=2; ALIVE_THREADS=0 | warning streams-thread-failed | 2 stream threads failed | uncaught"
             })
-    void errorsAreAWarningWhileTheyGoOn(String signals, String verdict, String evidence, String remedy) {
+    void errorsAreAWarningWhileTheyContinue(String signals, String verdict, String evidence, String remedy) {
         scene.client("billing").pushes(4, signals);
 
         assertThat(scene.verdicts(180)).isEqualTo(verdict);
@@ -48,7 +48,7 @@ class ClientErrorsTest {
                 "FAILED_THREADS=3; ALIVE_THREADS=1",
                 "FAILED_THREADS=0; ALIVE_THREADS=0"
             })
-    void errorsBeforeTheWindowAreNoFinding(String signals) {
+    void errorsBeforeTheWindowAreNotReported(String signals) {
         scene.client("billing").pushes(4, signals);
 
         assertThat(scene.verdicts(180)).isEmpty();
@@ -80,7 +80,7 @@ class ClientErrorsTest {
 
         assertThat(finding)
                 .extracting(Finding::severity, Finding::groupId, Finding::evidence)
-                .containsExactly(Severity.WARNING, "hidden", "At its last push, it had not called poll() for 3 min.");
+                .containsExactly(Severity.WARNING, "hidden", "At its last push, the consumer had not called poll() for 3 min.");
         assertThat(finding.remedy()).contains("thread dump");
     }
 
@@ -93,7 +93,7 @@ class ClientErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"alice, billing, billing", "mallory, billing, ", "mallory, unlisted, unlisted"})
-    void aPushedGroupIdCountsOnlyIfItsPrincipalSpeaksForTheGroup(String user, String group, String expected) {
+    void aPushedGroupIdCountsOnlyIfItsPrincipalIsTrustedForTheGroup(String user, String group, String expected) {
         scene.client("owner").as("alice").member("billing", "m").pushes(4, "LAST_POLL=0");
         scene.client("other").as(user).member(group, "x").pushes(4, "CONSUMER_FAILED_AUTH=+1");
         scene.sample(180, List.of(Scene.topic("orders", 0)), List.of(Scene.group("billing", "orders", 0, "m")));

@@ -52,7 +52,7 @@ class DeadLettersTest {
         "stock-copy, 120, 120, 120, ''",
         "stocks-dlq, 120, 120, 120, advice dead-letters"
     })
-    void deadLettersAreAWarningFromATenthOfTheirSource(
+    void deadLettersAreAWarningFromTenPercentOfTheSourceVolume(
             String name, long letters, long written, long read, String expected) {
         run(name, letters, written, read, "billing");
 
@@ -60,7 +60,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void namesTheSourceAndItsOnlyReader() {
+    void namesTheSourceAndItsOnlyGroup() {
         scene.rules("overrides: [{group: billing, rules: {dead-letters: {topics: ['*-failed*']}}}]");
         run("stock-failed-eu", 110, 120, 120, "billing");
 
@@ -73,12 +73,12 @@ class DeadLettersTest {
                         "stock-failed-eu",
                         "billing",
                         "billing",
-                        "It received 110 records. Its source stock had 120.");
+                        "The topic received 110 records. Its source topic stock had 120.");
         assertThat(finding.remedy()).contains("exception");
     }
 
     @Test
-    void otherTopicsOfTheGroupAreNoInput() {
+    void otherTopicsOfTheGroupDoNotCountAsInput() {
         for (long step = 0; step <= 1; step++) {
             Map<TopicPartition, Long> committed =
                     Map.of(new TopicPartition("stock", 0), 50 * step, new TopicPartition("busy", 0), 9000 * step);
@@ -95,7 +95,7 @@ class DeadLettersTest {
     }
 
     @Test
-    void blamesNoneOfSeveralReaders() {
+    void namesNoGroupIfSeveralConsumeTheSource() {
         run("stock-dlt", 120, 120, 120, "a", "b");
 
         assertThat(scene.only(10).groupIds()).isEmpty();

@@ -40,9 +40,9 @@ class OfflinePartitionsTest {
         assertThat(scene.findings(0))
                 .extracting(each -> each.severity() + " " + each.subject() + ": " + each.evidence())
                 .containsExactly(
-                        "warning broker 3: Nobody can write or read orders-0, stock-0.",
-                        "warning broker 4: Nobody can write or read stock-1.",
-                        "warning cluster: Nobody can write or read stock-3.");
+                        "warning broker 3: Clients cannot produce to or consume from orders-0, stock-0.",
+                        "warning broker 4: Clients cannot produce to or consume from stock-1.",
+                        "warning cluster: Clients cannot produce to or consume from stock-3.");
     }
 
     @ParameterizedTest
@@ -73,7 +73,7 @@ class OfflinePartitionsTest {
     }
 
     @Test
-    void aDeadGroupIsNotBlocked() {
+    void anInactiveGroupIsNotBlocked() {
         List<GroupSample> groups = List.of(Scene.group("billing", "orders", 0));
         scene.sample(0, List.of(Scene.topic("orders", 9)), groups);
         scene.sample(4000, List.of(ORDERS), groups);
@@ -83,7 +83,7 @@ class OfflinePartitionsTest {
 
     @ParameterizedTest
     @CsvSource({"group: a, b c", "topic: orders, c"})
-    void aSilenceDoesNotHideOtherVictims(String silence, String groups) {
+    void aSilenceDoesNotHideOtherAffectedGroups(String silence, String groups) {
         scene.rules("silence: [{" + silence + "}]");
         scene.sample(
                 0,

@@ -49,7 +49,7 @@ class OldTransactionsTest {
     }
 
     @Test
-    void restsOnNoPush() {
+    void doesNotDependOnPushes() {
         scene.client("stranger").transactional("tx").from(300).pushes(1, "RECORDS_SENT=0");
         openUntil(300);
 
@@ -62,7 +62,7 @@ class OldTransactionsTest {
                         "orders",
                         Scene.instant(0),
                         null,
-                        "It has been open for 5 min; its timeout is 15 min.");
+                        "The transaction has been open for 5 min; its timeout is 15 min.");
         assertThat(finding.remedy()).contains("commit or abort");
     }
 }

@@ -45,7 +45,7 @@ class ProduceQuotasTest {
         "alice, client_id, billing, warning",
         "mallory, user, alice, advice"
     })
-    void aShortDelayIsAWarningIfItsProducersFallSilent(String user, String key, String value, String severity) {
+    void aShortDelayIsAWarningIfItsProducersStopPushing(String user, String key, String value, String severity) {
         scene.client("billing").as(user).pushes(1, "PRODUCE_THROTTLE=0");
         delay("Produce", "20 20 20", key, value);
 
@@ -69,7 +69,7 @@ class ProduceQuotasTest {
         "alice, 20, 0, advice user alice",
         "mallory, 3000, 3000, warning client billing; warning user alice"
     })
-    void pushesOfTheSameUserThatShowAsMuchReplaceIt(String user, int delayMs, int pushedMs, String expected) {
+    void isNotReportedIfPushesOfTheSameUserShowTheDelay(String user, int delayMs, int pushedMs, String expected) {
         scene.client("billing").as(user).pushes(2, "PRODUCE_THROTTLE=" + pushedMs);
         delay("Produce", delayMs + " " + delayMs, "user", "alice");
 
@@ -88,7 +88,7 @@ class ProduceQuotasTest {
         assertThat(finding)
                 .extracting(Finding::subject, Finding::application, Finding::clientIds, Finding::since)
                 .containsExactly(subject, "billing", List.of("billing"), Scene.instant(0));
-        assertThat(finding.evidence()).contains("by 3,000 ms", "No push shows this");
+        assertThat(finding.evidence()).contains("by 3,000 ms", "do not show this delay");
         assertThat(finding.remedy()).contains("producer_byte_rate");
     }
 }

@@ -62,7 +62,7 @@ class ProducerChurnTest {
 
     @ParameterizedTest
     @CsvSource({"179, ''", "180, cluster"})
-    void producersThatStayAreADeployment(int age, String expected) {
+    void producersThatKeepRunningAreADeployment(int age, String expected) {
         ids(1, "0 5 10");
         ids(2, "0 5 10");
         scene.client("billing").from(120).pushes(1, "RECORDS_SENT=1; START_TIME=" + Scene.ms(120 - age));
@@ -72,7 +72,7 @@ class ProducerChurnTest {
 
     @ParameterizedTest
     @CsvSource({"3, 9, application billing", "3, 10, cluster", "2, 9, cluster"})
-    void briefProducersNameTheApplication(int minutes, int lifeSeconds, String expected) {
+    void shortLivedProducersIdentifyTheApplication(int minutes, int lifeSeconds, String expected) {
         ids(1, "0 60 120");
         IntStream.range(0, minutes).forEach(minute -> brief(scene.client("billing"), 60 * minute, lifeSeconds));
 
@@ -90,13 +90,13 @@ class ProducerChurnTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, orders, 30 ids wrote one record each", "29, , describe-producers"})
+    @CsvSource({"30, orders, 30 producer ids wrote only one record each", "29, , describe-producers"})
     void idsWithOneRecordNameTheTopic(int count, String topic, String evidence) {
         ids(1, "0 60 120");
         singleUseIds(count);
 
         assertThat(scene.only(120).topic()).isEqualTo(topic);
-        assertThat(scene.only(120).evidence()).contains("The brokers issue 60 producer ids a minute.", evidence);
+        assertThat(scene.only(120).evidence()).contains("The brokers are issuing 60 producer ids per minute.", evidence);
         assertThat(scene.only(120).remedy()).contains("share it");
     }
 
@@ -129,13 +129,13 @@ class ProducerChurnTest {
     }
 
     @Test
-    void listsTheBriefProducers() {
+    void listsTheShortLivedProducers() {
         ids(1, "0 10 20");
         IntStream.of(0, 60, 120).forEach(second -> brief(scene.client("billing"), second, 1));
 
         Finding finding = scene.findings(120).get(0);
 
-        assertThat(finding.evidence()).isEqualTo("3 producers of this application pushed once and ended.");
+        assertThat(finding.evidence()).isEqualTo("3 producers of this application pushed only once before they ended.");
         assertThat(finding.instanceIds()).hasSize(3);
         assertThat(finding.remedy()).contains("share it");
     }

@@ -60,8 +60,8 @@ class ProducerLeaksTest {
                 .containsExactly(
                         "application billing",
                         Scene.instant(400),
-                        "3 producers on one host send nothing, and their number grows.");
+                        "3 producers on one host are idle, and their number is growing.");
         assertThat(finding.instanceIds()).hasSize(3);
-        assertThat(finding.remedy()).contains("share it", "Close every other");
+        assertThat(finding.remedy()).contains("share it", "Close any additional");
     }
 }

@@ -38,7 +38,7 @@ class SendErrorsTest {
         "50, 4, RECORDS_SENT=9 10 10 12; RECORD_ERRORS=0 1 1 2, warning send-errors",
         "60, 4, RECORDS_SENT=9 10; RECORD_ERRORS=0 1, warning send-errors"
     })
-    void failedRecordsAreCriticalOnlyWhileTheyGoOn(int interval, int pushes, String signals, String expected) {
+    void failedRecordsAreCriticalOnlyWhileFailuresContinue(int interval, int pushes, String signals, String expected) {
         scene.client("billing").every(interval).pushes(pushes, signals);
 
         assertThat(scene.verdicts(interval * (pushes - 1L))).isEqualTo(expected);
@@ -80,22 +80,22 @@ class SendErrorsTest {
             delimiter = '|',
             value = {
                 "PRODUCE_THROTTLE=3000 | each produce request by 3,000 ms on average. | producer_byte_rate",
-                "RECORD_ERRORS=+1; TOPIC_ERRORS@orders=0; METADATA_AGE=1 | records are not sent | does not exist",
-                "RECORDS_SENT=0; METADATA_AGE=1 | records are not sent | does not exist",
-                "RECORD_ERRORS=+1; TOPIC_ERRORS@orders=0 1; METADATA_AGE=1 | metadata all the time. | topic was deleted",
+                "RECORD_ERRORS=+1; TOPIC_ERRORS@orders=0; METADATA_AGE=1 | records are not being sent | does not exist",
+                "RECORDS_SENT=0; METADATA_AGE=1 | records are not being sent | does not exist",
+                "RECORD_ERRORS=+1; TOPIC_ERRORS@orders=0 1; METADATA_AGE=1 | keeps requesting metadata. | topic was deleted",
                 "RECORD_ERRORS=+1; RECORD_SIZE_MAX=1048589 | has 1,048,589 bytes. | Send smaller",
                 "RECORD_ERRORS=+1; RECORD_SIZE_MAX=1048588 | log has the cause | Log the exception",
                 "RECORD_ERRORS=+1; TOPIC_ERRORS@small=+1; RECORD_SIZE_MAX=201 | 201 bytes; max.message.bytes is 200. | Send smaller",
                 "QUEUE_TIME=20000; RECORD_SIZE_MAX=2e6 | log has the cause | linger.ms",
-                "RECORD_ERRORS=+5; RECORD_RETRIES=+5 | retried or wait | min.insync.replicas",
-                "RECORD_ERRORS=+5; BUFFER_EXHAUSTED=+1 | retried or wait | min.insync.replicas",
+                "RECORD_ERRORS=+5; RECORD_RETRIES=+5 | being retried | min.insync.replicas",
+                "RECORD_ERRORS=+5; BUFFER_EXHAUSTED=+1 | being retried | min.insync.replicas",
                 "RECORD_ERRORS=+5; RECORD_RETRIES=+4; BUFFER_EXHAUSTED=0 | log has the cause | Log the exception",
-                "RECORDS_SENT=+9; RECORD_RETRIES=+9 | retried or wait | min.insync.replicas",
+                "RECORDS_SENT=+9; RECORD_RETRIES=+9 | being retried | min.insync.replicas",
                 "BUFFER_WAIT_NS=+30e9 | 50 % of the time | batch.size",
                 "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9; TOPIC_RECORDS_SENT@orders=+10 | without retries | lacks WRITE",
                 "RECORD_ERRORS=+8; TOPIC_ERRORS@orders=+8; TOPIC_RECORDS_SENT@orders=+10 | log has the cause | Log the exception"
             })
-    void theFirstCauseExplainsTheHarm(String signals, String evidence, String remedy) {
+    void theFirstCauseExplainsTheImpact(String signals, String evidence, String remedy) {
         scene.sample(
                 180, List.of(new TopicSample("small", "id", List.of(), Map.of("max.message.bytes", "200"))), List.of());
         scene.client("billing").pushes(4, signals);
@@ -105,7 +105,7 @@ class SendErrorsTest {
     }
 
     @Test
-    void describesTheHarm() {
+    void describesTheImpact() {
         scene.client("billing")
                 .as("alice")
                 .pushes(
@@ -142,17 +142,17 @@ class SendErrorsTest {
         scene.client("billing").closing().pushes(4, signals);
 
         assertThat(scene.verdicts(180)).isEqualTo(expected);
-        assertThat(scene.only(180).evidence()).doesNotContain("pushes stopped");
+        assertThat(scene.only(180).evidence()).doesNotContain("stopped pushing");
     }
 
     @Test
-    void aThrottledProducerThatFallsSilentIsAWarning() {
+    void aThrottledProducerThatStopsPushingIsAWarning() {
         scene.client("billing").pushes(1, "PRODUCE_THROTTLE=200; RECORD_ERRORS=0");
         scene.client("killed").pushes(1, "PRODUCE_THROTTLE=0");
         assertThat(scene.verdicts(0)).isEqualTo("advice throttled-by-quota");
 
         assertThat(scene.verdicts(120)).isEqualTo("warning throttled-by-quota");
-        assertThat(scene.only(120).evidence()).contains("pushes stopped");
+        assertThat(scene.only(120).evidence()).contains("stopped pushing");
         assertThat(scene.only(120).consequences()).isEmpty();
     }
 
@@ -180,7 +180,7 @@ class SendErrorsTest {
         "alice, 130, 180, PRODUCER_LATENCY=5, ''",
         "mallory, 130, 180, RECORDS_SENT=38; RECORD_ERRORS=1, ''"
     })
-    void aProducerIsFencedIfItFailedAndIdlesBesideARivalOfItsPrincipal(
+    void aFailedIdleProducerIsFencedIfItsPrincipalRunsAnotherWithTheSameId(
             String user, int rivalStart, int now, String signals, String expected) {
         scene.client("old").as("alice").transactional("tx").pushes(4, signals);
         scene.client("new")
@@ -194,12 +194,13 @@ class SendErrorsTest {
     }
 
     @Test
-    void switchingACauseOffKeepsTheHarmAndItsId() {
+    void disablingACauseKeepsTheImpactAndItsId() {
         scene.client("old").transactional("tx").pushes(4, "RECORDS_SENT=38; RECORD_ERRORS=1");
         scene.client("new").transactional("tx").pushes(4, "RECORDS_SENT=+50");
         Finding fenced = scene.only(180);
         assertThat(fenced.evidence())
-                .isEqualTo("It sends nothing, and another producer runs with its transactional.id tx.");
+                .isEqualTo("The producer has stopped sending, and another producer is running with the same"
+                        + " transactional.id tx.");
         assertThat(fenced.remedy()).contains("its own transactional.id");
 
         scene.rules("overrides: [{application: old, rules: {producer-fenced: off, send-errors: off}}]");
@@ -217,7 +218,7 @@ class SendErrorsTest {
                 "overrides: [{topic: a, rules: {throttled-by-quota: off}}] | PRODUCE_THROTTLE=3000; RECORD_ERRORS=+1; TOPIC_ERRORS@a=+1 | critical send-errors",
                 "silence: [{application: billing}] | RECORD_ERRORS=+1 | ''"
             })
-    void theRulesFileHidesAdviceButOnlySilencesHarm(String rules, String signals, String expected) {
+    void disablingARuleHidesAdviceButOnlyASilenceHidesImpact(String rules, String signals, String expected) {
         scene.rules(rules);
         scene.client("billing").pushes(8, signals);
 

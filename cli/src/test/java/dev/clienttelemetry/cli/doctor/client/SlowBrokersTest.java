@@ -31,7 +31,7 @@ class SlowBrokersTest {
         "50, 100, NODE_LATENCY@1=10; NODE_LATENCY@2=900; PRODUCE_THROTTLE=1, advice throttled-by-quota",
         "50, 500, NODE_LATENCY@1=10; NODE_LATENCY@2=900, ''"
     })
-    void aBrokerIsSlowIfItLastinglyTakesMuchLonger(int interval, int now, String signals, String expected) {
+    void aBrokerIsSlowIfItsLatencyStaysMuchHigher(int interval, int now, String signals, String expected) {
         scene.client("billing").every(interval).pushes(3, signals);
 
         assertThat(scene.verdicts(now)).isEqualTo(expected);
@@ -60,7 +60,7 @@ class SlowBrokersTest {
         assertThat(finding)
                 .extracting(Finding::subject, Finding::principal, Finding::clientIds, Finding::since)
                 .containsExactly("broker 3", "User:alice", List.of("a", "c"), Scene.instant(0));
-        assertThat(finding.evidence()).contains("2 of 3 producers", "a waits 600 ms for it, and 20 ms for the others");
+        assertThat(finding.evidence()).contains("2 of 3 producers", "a waits 600 ms for this broker, and 20 ms for the others");
         assertThat(finding.remedy()).contains("TotalTimeMs");
     }
 
