@@ -43,12 +43,12 @@ class KafkaInternalsTest {
     @Test
     void usesOnlyTheAcceptedInternalClasses() throws IOException {
         List<URI> classFiles = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("dev.clienttelemetry")
-                .stream()
-                .filter(type -> !type.getPackageName().startsWith("dev.clienttelemetry.testing"))
-                .map(type -> type.getSource().orElseThrow().getUri())
-                .toList();
+                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                        .importPackages("dev.clienttelemetry")
+                        .stream()
+                        .filter(type -> !type.getPackageName().startsWith("dev.clienttelemetry.testing"))
+                        .map(type -> type.getSource().orElseThrow().getUri())
+                        .toList();
 
         assertThat(KafkaReferences.in(classFiles))
                 .filteredOn(name -> !isPublicApi(name))

@@ -170,7 +170,8 @@ final class SyntheticFleet {
                             ? copy.getSumBuilder().getDataPointsBuilder(0)
                             : copy.getGaugeBuilder().getDataPointsBuilder(0);
                     point.getAttributesBuilderList().stream()
-                            .filter(attribute -> attribute.getValue().getStringValue().equals("node-1"))
+                            .filter(attribute ->
+                                    attribute.getValue().getStringValue().equals("node-1"))
                             .forEach(attribute -> attribute.getValueBuilder().setStringValue("node-" + broker));
                     return copy.build();
                 })

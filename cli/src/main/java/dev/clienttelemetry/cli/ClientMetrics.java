@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli;
 
 import dev.clienttelemetry.cli.command.RootCommand;
+import dev.clienttelemetry.cli.command.option.ExitCode;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -20,8 +21,8 @@ public final class ClientMetrics {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", level);
         // Picocli handles exceptions, but not errors. The JVM would exit with 1, which means a finding.
         Thread.currentThread()
-                .setUncaughtExceptionHandler((thread, failure) -> System.exit(RootCommand.internalError(
-                        failure, new PrintWriter(System.err, true, Charset.defaultCharset()))));
+                .setUncaughtExceptionHandler((thread, failure) -> System.exit(
+                        ExitCode.internalError(failure, new PrintWriter(System.err, true, Charset.defaultCharset()))));
         System.exit(RootCommand.commandLine().execute(arguments));
     }
 }

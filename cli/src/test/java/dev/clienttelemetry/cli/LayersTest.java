@@ -13,7 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.clienttelemetry.cli.doctor.harm.Harms;
+import dev.clienttelemetry.cli.doctor.impact.Impacts;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +21,12 @@ class LayersTest {
     private static final String ROOT = "dev.clienttelemetry.cli";
     /** A package may use only packages of a lower layer. */
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
-            Map.entry("", 10),
-            Map.entry(".command", 9),
+            Map.entry("", 12),
+            Map.entry(".command", 11),
+            Map.entry(".command.inspection", 10),
+            Map.entry(".command.subscription", 10),
+            Map.entry(".command.option", 9),
+            Map.entry(".history", 8),
             Map.entry(".terminal", 8),
             Map.entry(".web", 8),
             Map.entry(".view", 7),
@@ -30,7 +34,7 @@ class LayersTest {
             Map.entry(".doctor", 6),
             Map.entry(".doctor.client", 4),
             Map.entry(".doctor.cause", 5),
-            Map.entry(".doctor.harm", 4),
+            Map.entry(".doctor.impact", 4),
             Map.entry(".doctor.lifecycle", 4),
             Map.entry(".doctor.state", 3),
             Map.entry(".doctor.evidence", 3),
@@ -65,11 +69,22 @@ class LayersTest {
     }
 
     @Test
+    void theDoctorAndTheViewsSeeOnlyTheModelAndNotTheHistoriesThatBuildIt() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT + ".history", ROOT + ".command.inspection")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(ROOT + ".history")
+                .check(CLASSES);
+    }
+
+    @Test
     void theClassesThatJudgeConsumersHaveNoCircularDependencies() {
         SliceAssignment byTopLevelClass = new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                return type.getPackageName().equals(Harms.class.getPackageName())
+                return type.getPackageName().equals(Impacts.class.getPackageName())
                         ? SliceIdentifier.of(type.getName().split("\\$")[0])
                         : SliceIdentifier.ignore();
             }
@@ -87,7 +102,7 @@ class LayersTest {
     void picocliAndJlineStayInTheirPackages() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(ROOT, ROOT + ".command")
+                .resideOutsideOfPackages(ROOT, ROOT + ".command..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("picocli..")

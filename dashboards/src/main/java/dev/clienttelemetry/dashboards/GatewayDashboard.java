@@ -60,7 +60,10 @@ final class GatewayDashboard {
                                         .query(
                                                 "{{reason}}",
                                                 "sum by (reason) (rate(client_telemetry_gateway_refused_pushes_total{gateway=~\"$gateway\"}[$window]))"),
-                                graph("Throttled pushes", "ops", "Pushes per second that arrived before the push interval had elapsed.")
+                                graph(
+                                                "Throttled pushes",
+                                                "ops",
+                                                "Pushes per second that arrived before the push interval had elapsed.")
                                         .query(
                                                 "{{gateway}}",
                                                 "sum by (gateway) (rate(client_telemetry_throttled_requests_total{gateway=~\"$gateway\"}[$window]))"),

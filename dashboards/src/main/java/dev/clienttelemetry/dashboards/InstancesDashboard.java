@@ -95,7 +95,10 @@ final class InstancesDashboard {
                                         + " (rate(@producer.topic.record.error.total{APPLICATION}[$window])))"),
                 graph("Free buffer", "bytes", "The unused part of buffer.memory. When it reaches 0, send() blocks.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("producer.buffer.available.bytes")),
-                graph("Records per request", "none", "If this is near 1 for a busy producer, increase linger.ms and batch.size.")
+                graph(
+                                "Records per request",
+                                "none",
+                                "If this is near 1 for a busy producer, increase linger.ms and batch.size.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("producer.records.per.request.avg")));
     }
 
@@ -104,7 +107,10 @@ final class InstancesDashboard {
                 "Latency",
                 graph("Produce latency by instance", "ms", "If only one instance is slow, check its host and network.")
                         .query("{{client_id}} {{client_instance_id}}", highest("producer.request.latency.avg")),
-                graph("Produce latency by broker", "ms", "Java clients label broker 1 as node-1, and librdkafka labels it as 1.")
+                graph(
+                                "Produce latency by broker",
+                                "ms",
+                                "Java clients label broker 1 as node-1, and librdkafka labels it as 1.")
                         .query("__auto", "max by (node_id, node.id) (@producer.node.request.latency.avg{APPLICATION})"),
                 graph("Throttling", "ms", "The average delay that quotas impose.")
                         .query("{{client_id}} {{client_instance_id}}", highest("producer.produce.throttle.time.avg"))
@@ -116,7 +122,10 @@ final class InstancesDashboard {
     private static Dashboard.Row streams() {
         return row(
                 "Kafka Streams 4.0 and later",
-                graph("Thread state", "none", "State 4 means running. States 2 and 3 mean that the thread is rebalancing or restoring.")
+                graph(
+                                "Thread state",
+                                "none",
+                                "State 4 means running. States 2 and 3 mean that the thread is rebalancing or restoring.")
                         .query("{{client_id}} {{client_instance_id}}", lowest("stream.thread.thread.state")),
                 graph("Processing time", "percentunit", "The fraction of time that a thread spends processing records.")
                         .query("{{client_id}} {{client_instance_id}}", highest("stream.thread.process.ratio")),

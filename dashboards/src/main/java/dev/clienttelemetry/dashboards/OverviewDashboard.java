@@ -64,7 +64,10 @@ final class OverviewDashboard {
     private static Dashboard.Row console() {
         return row(
                 "Findings, committed offset lag and traffic, from client-metrics console",
-                table("Open findings", "none", "Warnings and critical findings. The console shows the evidence and the remedy for each.")
+                table(
+                                "Open findings",
+                                "none",
+                                "Warnings and critical findings. The console shows the evidence and the remedy for each.")
                         .query(
                                 "findings",
                                 "max by (severity, rule, subject, client_application)"
@@ -149,7 +152,10 @@ final class OverviewDashboard {
                                 "ms",
                                 "The average time that a batch waits in the producer, including linger.ms.")
                         .query("{{client_application}}", highest("producer.record.queue.time.avg")),
-                graph("Lowest free buffer", "bytes", "The unused part of buffer.memory. When it reaches 0, send() blocks.")
+                graph(
+                                "Lowest free buffer",
+                                "bytes",
+                                "The unused part of buffer.memory. When it reaches 0, send() blocks.")
                         .query("{{client_application}}", lowest("producer.buffer.available.bytes")));
     }
 
@@ -190,7 +196,10 @@ final class OverviewDashboard {
                                 "ops",
                                 "Late records, records without a key, and records that cannot be deserialized.")
                         .query("{{client_application}}", rate("stream.task.dropped.records.total")),
-                graph("Processing time of the busiest thread", "percentunit", "If this is near 100%, add threads or instances.")
+                graph(
+                                "Processing time of the busiest thread",
+                                "percentunit",
+                                "If this is near 100%, add threads or instances.")
                         .query("{{client_application}}", highest("stream.thread.process.ratio")),
                 graph("Failed threads", "none", "Stream threads that failed within the window.")
                         .query(

@@ -37,7 +37,10 @@ final class PluginDashboard {
                                 "none",
                                 "Client instances that requested a subscription. This panel needs Kafka 3.8 or later.")
                         .query("instances", "sum(@client_telemetry.instances{PLUGIN})"),
-                stat("Active instances", "none", "Client instances that have pushed within the last three push intervals.")
+                stat(
+                                "Active instances",
+                                "none",
+                                "Client instances that have pushed within the last three push intervals.")
                         .query("instances", "sum(@client_telemetry.active_instances{PLUGIN})"),
                 stat(
                                 "Backends reachable",
@@ -85,7 +88,10 @@ final class PluginDashboard {
                         .query(
                                 "{{client_telemetry.exporter}} {{error.type}}",
                                 rate("push.dropped", "client_telemetry.exporter, error.type")),
-                graph("Dropped data points", "ops", "Dropped data points per second, by reason. The reasons nan_gauge and topic_twin are normal.")
+                graph(
+                                "Dropped data points",
+                                "ops",
+                                "Dropped data points per second, by reason. The reasons nan_gauge and topic_twin are normal.")
                         .query("{{client_telemetry.reason}}", rate("data_point.dropped", "client_telemetry.reason")),
                 graph(
                                 "Oldest pending push",

@@ -219,7 +219,8 @@ class DistributionIT {
 
         assertThat(Files.readString(Path.of("src/readme/plugin.md")))
                 .contains(readme.substring(readme.indexOf("> **Check"), readme.indexOf("1. On each broker")))
-                .contains(readme.substring(readme.indexOf("2. Add three"), readme.indexOf("The plugin logs a warning")));
+                .contains(
+                        readme.substring(readme.indexOf("2. Add three"), readme.indexOf("The plugin logs a warning")));
     }
 
     @Test

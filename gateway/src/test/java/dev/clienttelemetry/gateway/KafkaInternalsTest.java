@@ -50,11 +50,11 @@ class KafkaInternalsTest {
     @Test
     void usesOnlyTheAcceptedInternalClasses() throws IOException {
         List<URI> classFiles = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("dev.clienttelemetry.gateway")
-                .stream()
-                .map(type -> type.getSource().orElseThrow().getUri())
-                .toList();
+                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                        .importPackages("dev.clienttelemetry.gateway")
+                        .stream()
+                        .map(type -> type.getSource().orElseThrow().getUri())
+                        .toList();
 
         assertThat(KafkaReferences.in(classFiles))
                 .filteredOn(name -> !PUBLIC_PACKAGES.contains(name.substring(0, name.lastIndexOf('.'))))

@@ -7,7 +7,7 @@ package dev.clienttelemetry.connection;
 import dev.clienttelemetry.core.connection.BootstrapAddress;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class ClientSettings {
         try {
             addresses = kind.parse(settings).getList(BOOTSTRAP_SERVERS);
         } catch (ConfigException e) {
-            throw new ConfigException("In " + kind.prefix() + "*: " + Causes.text(e));
+            throw new ConfigException("In " + kind.prefix() + "*: " + ExceptionText.text(e));
         }
         for (String address : addresses) {
             if (BootstrapAddress.port(address) == null) {

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.connection;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import java.security.KeyStore;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ public final class RenewingSslEngineFactory implements SslEngineFactory {
             log.warn(
                     "tls",
                     "Cannot load the changed TLS key store or trust store, so the previous ones stay in use: "
-                            + Causes.text(e));
+                            + ExceptionText.text(e));
         }
         return current.createClientSslEngine(peerHost, peerPort, endpointIdentification);
     }

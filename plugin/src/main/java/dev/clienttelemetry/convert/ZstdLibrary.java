@@ -5,7 +5,7 @@
 package dev.clienttelemetry.convert;
 
 import com.github.luben.zstd.util.Native;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ public final class ZstdLibrary {
             Native.load();
             return null;
         } catch (RuntimeException | LinkageError e) {
-            return "zstd cannot be loaded: " + Causes.text(e) + ". It is unpacked into java.io.tmpdir, which is "
+            return "zstd cannot be loaded: " + ExceptionText.text(e) + ". It is unpacked into java.io.tmpdir, which is "
                     + System.getProperty("java.io.tmpdir")
                     + ". Set -Djava.io.tmpdir to a writable directory that is not mounted with noexec";
         }

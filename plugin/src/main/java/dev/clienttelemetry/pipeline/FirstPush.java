@@ -71,13 +71,12 @@ final class FirstPush {
                     && metrics.rejections().total() == 0;
             if (none && !warnedOfNone && now - startNanos >= WARN_AFTER_NANOS) {
                 warnedOfNone = true;
-                log.warn(
-                        "No client has pushed metrics to this broker within ten minutes. Likely causes: (1) No"
-                                + " subscription matches; list them with kafka-client-metrics.sh --bootstrap-server"
-                                + " ... --describe. (2) The clients cannot push: Java before 3.7, librdkafka before"
-                                + " 2.5, or enable.metrics.push=false. (3) Java clients that connected before the"
-                                + " plugin was installed do not push until they are restarted. (4) The clients are"
-                                + " connected to other brokers, or through a proxy that hides the telemetry requests");
+                log.warn("No client has pushed metrics to this broker within ten minutes. Likely causes: (1) No"
+                        + " subscription matches; list them with kafka-client-metrics.sh --bootstrap-server"
+                        + " ... --describe. (2) The clients cannot push: Java before 3.7, librdkafka before"
+                        + " 2.5, or enable.metrics.push=false. (3) Java clients that connected before the"
+                        + " plugin was installed do not push until they are restarted. (4) The clients are"
+                        + " connected to other brokers, or through a proxy that hides the telemetry requests");
             }
         } else if (!warnedOfEmpty && now - notEmptyNanos >= WARN_AFTER_NANOS) {
             warnedOfEmpty = true;

@@ -7,7 +7,7 @@ package dev.clienttelemetry.reporter;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.convert.ZstdLibrary;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.metrics.BrokerClientMetrics;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import dev.clienttelemetry.pipeline.Pipeline;
@@ -206,7 +206,7 @@ abstract class BrokerReporter implements MetricsReporter {
             LOG.error(
                     "Client telemetry is disabled, because the plugin cannot start: {}. The broker runs without it."
                             + " Correct the cause, and restart the broker",
-                    Causes.text(e),
+                    ExceptionText.text(e),
                     e);
             close();
         }

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.subscription;
 
 import dev.clienttelemetry.connection.ConfigText;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ public final class NamedConfigProvider {
         } catch (ConfigException e) {
             throw e;
         } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
-            throw new ConfigException(classKey, className, "The provider cannot be created: " + Causes.text(e));
+            throw new ConfigException(classKey, className, "The provider cannot be created: " + ExceptionText.text(e));
         }
     }
 

@@ -120,7 +120,10 @@ public final class SubscriptionSource implements AutoCloseable {
         try {
             provider.close();
         } catch (Throwable failure) {
-            LOG.warn("Failed to close the subscription provider {}", provider.getClass().getName(), failure);
+            LOG.warn(
+                    "Failed to close the subscription provider {}",
+                    provider.getClass().getName(),
+                    failure);
         }
     }
 }

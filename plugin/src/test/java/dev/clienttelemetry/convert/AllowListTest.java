@@ -22,7 +22,6 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.receiver.StrictBackend;
-import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Exemplar;
 import io.opentelemetry.proto.metrics.v1.Metric;

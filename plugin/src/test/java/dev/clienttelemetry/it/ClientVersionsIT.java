@@ -109,7 +109,8 @@ class ClientVersionsIT {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void theRecommendedFileBreaksNoApplicationAndSafeVersionsPush(String version, Condition condition) throws Exception {
+    void theRecommendedFileBreaksNoApplicationAndSafeVersionsPush(String version, Condition condition)
+            throws Exception {
         String name = "recommended-" + version + "-" + condition;
         if (version.equals(WITHOUT_PRODUCER)) {
             assertThat(run(name + "-start", version, condition, true).err()).contains("ProducerConfig.<clinit>");

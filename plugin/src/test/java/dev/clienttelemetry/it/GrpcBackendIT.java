@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
@@ -62,7 +61,9 @@ class GrpcBackendIT {
 
     @Test
     void retriesARateLimitWithRetryInfoAndLosesNothing() {
-        ReceivedPoint sent = broker.sendDuringTemporaryErrors("patient", new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("slow down"), Duration.ofMillis(300)));
+        ReceivedPoint sent = broker.sendDuringTemporaryErrors(
+                "patient",
+                new Answer.Grpc(Status.RESOURCE_EXHAUSTED.withDescription("slow down"), Duration.ofMillis(300)));
 
         assertThat(sent.resource()).containsEntry("client_id", "patient");
         assertThat(broker.node().log()).contains("slow down");

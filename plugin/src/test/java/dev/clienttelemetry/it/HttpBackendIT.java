@@ -15,7 +15,6 @@ import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
@@ -54,7 +53,8 @@ class HttpBackendIT {
 
     @Test
     void retriesATemporaryErrorAndLosesNothing() {
-        ReceivedPoint sent = broker.sendDuringTemporaryErrors("later", new Answer.Http(503, Map.of("Retry-After", "1"), "starting up"));
+        ReceivedPoint sent = broker.sendDuringTemporaryErrors(
+                "later", new Answer.Http(503, Map.of("Retry-After", "1"), "starting up"));
 
         assertThat(sent.resource()).containsEntry("client_id", "later");
     }

@@ -79,7 +79,8 @@ class OwnMetricsIT {
     static void start(@TempDir Path directory) throws Exception {
         Path subscriptions = Files.writeString(
                 directory.resolve(
-                        "subscriptions.properties"), // The interval is long enough that a second push is throttled even if it is delayed.
+                        "subscriptions.properties"), // The interval is long enough that a second push is throttled even
+                // if it is delayed.
                 "names=all\nall.metrics=*\nall.interval.ms=20000\n");
         payload = Files.readAllBytes(PAYLOADS.resolve("java-4.4.0-consumer-1.otlp"));
         broker = BrokerWithPlugin.builder()

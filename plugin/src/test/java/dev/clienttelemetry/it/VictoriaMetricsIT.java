@@ -43,8 +43,7 @@ class VictoriaMetricsIT {
 
     @Test
     @Tag("extended")
-    void increasesMatchThePushesAcrossAKilledClientAndABrokerRestart(@TempDir Path directory)
-            throws Exception {
+    void increasesMatchThePushesAcrossAKilledClientAndABrokerRestart(@TempDir Path directory) throws Exception {
         Path binary = VictoriaMetrics.binary();
         assumeTrue(binary != null, "skipped: no victoria-metrics on the path and VICTORIA_METRICS names none");
         RecordedPushes recorded = new RecordedPushes(directory);

@@ -220,7 +220,8 @@ class TelemetryMetricsTest {
         assertThat(recording.value(Instrument.REQUEST_ERRORS, "timeout")).isEqualTo(1);
         assertThat(recording.of(Instrument.DELIVERY_TIME)).hasSize(1);
         assertThat(recording.of(Instrument.REQUEST_TIME))
-                .extracting(InstrumentSeries::tag, series -> series.distribution().totalNanos())
+                .extracting(
+                        InstrumentSeries::tag, series -> series.distribution().totalNanos())
                 .containsExactly(tuple(null, 1_000_000L), tuple("503", 5_000_000L), tuple("timeout", 4_000_000L));
     }
 
@@ -232,7 +233,8 @@ class TelemetryMetricsTest {
 
         assertThat(recording.value(Instrument.POINTS_FAILED, "503")).isZero();
         assertThat(recording.of(Instrument.DELIVERY_TIME))
-                .extracting(InstrumentSeries::tag, series -> series.distribution().count())
+                .extracting(
+                        InstrumentSeries::tag, series -> series.distribution().count())
                 .containsExactly(tuple(null, 0L), tuple("503", 0L));
         exporter.pointsFailed().of("503").add(7);
         exporter.deliveryErrors().of("503").record(2_000_000);

@@ -4,14 +4,13 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import dev.clienttelemetry.export.delivery.TestExporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.convert.Temporality;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.ExportResult;
-import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.delivery.TestExporter;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.testing.junit.Generator;
@@ -231,7 +230,9 @@ class IncidentSimulationTest {
             private int incidentEnd;
 
             Broker(String nodeId) {
-                super(new Descriptor("otlp", "backend", null, true, 0), new Reachability("backend", NOPLogger.NOP_LOGGER, () -> TimeUnit.SECONDS.toNanos(now)));
+                super(
+                        new Descriptor("otlp", "backend", null, true, 0),
+                        new Reachability("backend", NOPLogger.NOP_LOGGER, () -> TimeUnit.SECONDS.toNanos(now)));
                 this.nodeId = nodeId;
                 tick();
             }

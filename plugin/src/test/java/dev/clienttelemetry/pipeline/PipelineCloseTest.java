@@ -4,15 +4,14 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import dev.clienttelemetry.export.delivery.TestExporter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
-import dev.clienttelemetry.export.Exporter;
-import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.ManualClock;
+import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.delivery.TestExporter;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.metrics.PushDropReason;
@@ -78,7 +77,9 @@ class PipelineCloseTest {
         private final List<ExportItem.Kind> sent = new CopyOnWriteArrayList<>();
 
         Backend(String name) {
-            super(new Descriptor(name, name, null, true, 0), new Reachability("backend", LoggerFactory.getLogger("test"), clock));
+            super(
+                    new Descriptor(name, name, null, true, 0),
+                    new Reachability("backend", LoggerFactory.getLogger("test"), clock));
         }
 
         void answered(Outcome outcome, String errorType) {

@@ -4,14 +4,13 @@
  */
 package dev.clienttelemetry.pipeline;
 
-import dev.clienttelemetry.export.delivery.TestExporter;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.export.ExportResult;
-import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.delivery.TestExporter;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.export.queue.OutgoingPush;
@@ -95,7 +94,9 @@ final class StallingPipeline implements AutoCloseable {
         private final Consumer<OutgoingPush> delivered;
 
         Backend(Consumer<OutgoingPush> delivered) {
-            super(new Descriptor(EXPORTER, "a test", null, false, 0), new Reachability("test", LoggerFactory.getLogger("test"), System::nanoTime));
+            super(
+                    new Descriptor(EXPORTER, "a test", null, false, 0),
+                    new Reachability("test", LoggerFactory.getLogger("test"), System::nanoTime));
             this.delivered = delivered;
         }
 

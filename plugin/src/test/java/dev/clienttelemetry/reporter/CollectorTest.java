@@ -61,7 +61,8 @@ class CollectorTest {
             assertThat(otlp.pushesDropped().total()).as("dropped pushes").isZero();
             assertThat(otlp.counter(Instrument.POINTS_REJECTED).total()).isZero();
             long sent = otlp.counter(Instrument.POINTS_SENT).total();
-            await().until(() -> arrived.sum() >= sent || backend.firstRejection().isPresent());
+            await().until(() ->
+                    arrived.sum() >= sent || backend.firstRejection().isPresent());
             assertThat(backend.firstRejection()).isEmpty();
             assertThat(arrived.sum()).isEqualTo(sent).isGreaterThan(10_000);
             assertThat(collector.log()).doesNotContain("\terror\t", "deprecated");

@@ -4,7 +4,24 @@
  */
 package dev.clienttelemetry.cli.command;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.cli.command.inspection.ClientsCommand;
+import dev.clienttelemetry.cli.command.inspection.ConsoleCommand;
+import dev.clienttelemetry.cli.command.inspection.DoctorCommand;
+import dev.clienttelemetry.cli.command.inspection.ShowCommand;
+import dev.clienttelemetry.cli.command.inspection.TopCommand;
+import dev.clienttelemetry.cli.command.inspection.TopicsCommand;
+import dev.clienttelemetry.cli.command.inspection.TrafficCommand;
+import dev.clienttelemetry.cli.command.option.ExitCode;
+import dev.clienttelemetry.cli.command.option.PathArgument;
+import dev.clienttelemetry.cli.command.option.PeriodArgument;
+import dev.clienttelemetry.cli.command.option.SettingsException;
+import dev.clienttelemetry.cli.command.subscription.ApplyCommand;
+import dev.clienttelemetry.cli.command.subscription.DiffCommand;
+import dev.clienttelemetry.cli.command.subscription.ExportCommand;
+import dev.clienttelemetry.cli.command.subscription.ListMetricsCommand;
+import dev.clienttelemetry.cli.command.subscription.MatchCommand;
+import dev.clienttelemetry.cli.command.subscription.ValidateCommand;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
@@ -154,21 +171,10 @@ public final class RootCommand implements Runnable {
             return ExitCode.UNREACHABLE;
         }
         if (e instanceof KafkaException) {
-            err.println(Causes.text(e));
+            err.println(ExceptionText.text(e));
             return ExitCode.UNREACHABLE;
         }
-        return internalError(e, err);
-    }
-
-    /** Prints an unexpected failure with its stack trace, and returns the exit code. */
-    public static int internalError(Throwable failure, PrintWriter err) {
-        err.println(
-                failure instanceof OutOfMemoryError
-                        ? "Out of memory. Raise the heap, for example with CLIENT_METRICS_OPTS=-Xmx2g."
-                        : "Internal error. Please report it:");
-        failure.printStackTrace(err);
-        err.flush();
-        return ExitCode.INTERNAL_ERROR;
+        return ExitCode.internalError(e, err);
     }
 
     @Override

@@ -1,4 +1,9 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
 /**
- * The commands of {@code client-metrics}: options, output and exit codes. Only this package uses picocli.
+ * Defines the command {@code client-metrics} with picocli, and registers its subcommands. The subcommands are in
+ * {@code subscription} and {@code inspection}, and the options that both share are in {@code option}.
  */
 package dev.clienttelemetry.cli.command;

@@ -8,8 +8,8 @@ import dev.clienttelemetry.cli.doctor.cause.Causes;
 import dev.clienttelemetry.cli.doctor.cause.LostOffsets;
 import dev.clienttelemetry.cli.doctor.client.Checks;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
-import dev.clienttelemetry.cli.doctor.harm.Harms;
-import dev.clienttelemetry.cli.doctor.harm.Reader;
+import dev.clienttelemetry.cli.doctor.impact.Impacts;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.doctor.lifecycle.Lifecycle;
 import dev.clienttelemetry.cli.doctor.lifecycle.Visibility;
@@ -50,7 +50,7 @@ public final class Doctor {
     private final Consumer<String> log;
     private final ClockSteps clock = new ClockSteps();
     private RuleSettings settings;
-    private Harms harms = new Harms(Map.of());
+    private Impacts harms = new Impacts(Map.of());
     private Lifecycle lifecycle = new Lifecycle(List.of(), List.of());
     private LostOffsets lostOffsets = new LostOffsets();
     private String clusterId = "";
@@ -107,7 +107,7 @@ public final class Doctor {
 
     private void continueFrom(SavedState state) {
         lifecycle = new Lifecycle(state.open(), state.resolved());
-        harms = new Harms(state.consumers());
+        harms = new Impacts(state.consumers());
         lostOffsets = new LostOffsets();
         clusterId = state.clusterId();
     }
@@ -132,7 +132,7 @@ public final class Doctor {
         followClock(Math.max(snapshot.timeMs(), snapshot.coverage().admin().lastSuccessMs()));
         lostOffsets.update(snapshot);
         Examination examination = new Examination(snapshot, settings);
-        for (Reader reader : harms.assess(examination, lifecycle::open)) {
+        for (ObservedConsumer reader : harms.assess(examination, lifecycle::open)) {
             examination.guard(reader.subject(), () -> Causes.explain(examination, reader, lifecycle.open(reader.id())));
             examination.guard(reader.subject(), () -> lostOffsets.report(examination, reader));
         }
@@ -189,7 +189,7 @@ public final class Doctor {
 
     private Visibility visibility(Examination examination, Finding finding) {
         Rule rule = Rule.named(finding.rule());
-        boolean ofReader = Harms.isOfReader(finding);
+        boolean ofReader = Impacts.isOfReader(finding);
         boolean off = !settings.isOn(rule, finding.scope()) && !(ofReader && finding.severity() == Severity.CRITICAL);
         if (off || settings.silences(rule, finding.scope()) || (ofReader && !harms.remembers(finding))) {
             return Visibility.GONE;

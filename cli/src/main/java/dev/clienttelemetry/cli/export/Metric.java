@@ -68,8 +68,12 @@ record Metric(
                     "1",
                     "Lag in a topic.",
                     reading -> reading.sumsByTopic(GroupPartition::lag)),
-            exporter("consumer_group.offset", "consumergroup_current_offset", "1", "Last committed"
-                    + " offset.", Reading::commits),
+            exporter(
+                    "consumer_group.offset",
+                    "consumergroup_current_offset",
+                    "1",
+                    "Last committed" + " offset.",
+                    Reading::commits),
             exporter(
                     "consumer_group.offset_sum",
                     "consumergroup_current_offset_sum",

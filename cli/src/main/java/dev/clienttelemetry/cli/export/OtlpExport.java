@@ -53,7 +53,8 @@ public final class OtlpExport implements AutoCloseable {
             // A random id would replace all series at each restart, and double their sums for some minutes.
             "otel.java.disabled.resource.providers", ServiceInstanceIdResourceProvider.class.getName());
 
-    // Attribute keys are shared, because they would otherwise take half of the memory of an export. Label names come only
+    // Attribute keys are shared, because they would otherwise take half of the memory of an export. Label names come
+    // only
     // from our code, so these maps are bounded.
     private final Map<String, AttributeKey<String>> stringKeys = new ConcurrentHashMap<>();
     private final Map<String, AttributeKey<Long>> longKeys = new ConcurrentHashMap<>();

@@ -173,9 +173,8 @@ public record Reading(
     }
 
     Stream<Point> partitionCounts() {
-        return topics().map(topic -> cluster()
-                        .with("topic", topic.name())
-                        .withValue((double) described(topic).count()))
+        return topics().map(topic -> cluster().with("topic", topic.name()).withValue((double)
+                        described(topic).count()))
                 .filter(point -> point.value() > 0);
     }
 

@@ -35,11 +35,11 @@ public enum ClientKind {
     }
 
     /** Returns the bit of the kind of clients that push a metric. */
-    static int bitOf(String metric) {
+    public static int bitOf(String metric) {
         return firstBit(kind -> metric.startsWith(kind.prefix));
     }
 
-    static int bitOf(Utf8 metric) {
+    public static int bitOf(Utf8 metric) {
         return firstBit(kind -> metric.startsWith(kind.prefixUtf8));
     }
 

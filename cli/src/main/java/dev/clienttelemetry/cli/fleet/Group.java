@@ -21,9 +21,9 @@ import org.apache.kafka.common.TopicPartition;
  * @param formerMembers the members that earlier samples of the window had, without assignment
  * @param partitions the partitions with a commit, and all partitions of assigned topics, if their offsets were ever read
  * @param unknownPartitions the others, such as a partition that had no leader in any sample. Nothing follows from their missing commits
- * @param current whether members and commits were read when they were last due. A dead group's last commits count as current
- * @param dead whether the group has had no member, commit or push for an hour. Timestamps of records estimate the time before the
- *     first sample. A watched group is never dead
+ * @param current whether members and commits were read when they were last due. An inactive group's last commits count as current
+ * @param inactive whether the group has had no member, commit or push for an hour. Timestamps of records estimate the time before the
+ *     first sample. A watched group is never inactive
  * @param commitsDue whether the group's lag in a topic has risen from 0 since its commits were last read. A job that commits without
  *     joining the group may have consumed the new records
  * @param instanceIds the instances whose pushes may speak for the group: those of the principals with verified pushes, or else
@@ -41,7 +41,7 @@ public record Group(
         List<GroupPartition> partitions,
         Set<TopicPartition> unknownPartitions,
         boolean current,
-        boolean dead,
+        boolean inactive,
         boolean commitsDue,
         List<String> instanceIds) {
     /** Returns the topics of {@link #unknownPartitions}. */

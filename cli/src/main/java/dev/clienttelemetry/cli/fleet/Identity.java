@@ -16,7 +16,7 @@ import java.util.Map;
  * @param nodeId the broker that received the push, -1 if unknown
  * @param pushIntervalMs 0 if the broker does not report it
  */
-record Identity(
+public record Identity(
         Map<Label, String> labels,
         ApplicationId application,
         String groupId,
@@ -25,7 +25,7 @@ record Identity(
         int kinds,
         int nodeId,
         int pushIntervalMs) {
-    String label(Label label) {
+    public String label(Label label) {
         return labels.getOrDefault(label, "");
     }
 

@@ -19,7 +19,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public final class Instance {
     private final String id;
-    private final PushHistory history;
+    private final RetainedPushes history;
     private final State state;
     private final boolean pushing;
     private final boolean verified;
@@ -36,9 +36,9 @@ public final class Instance {
         TERMINATED
     }
 
-    Instance(
+    public Instance(
             String id,
-            PushHistory history,
+            RetainedPushes history,
             State state,
             boolean pushing,
             boolean verified,
@@ -244,7 +244,7 @@ public final class Instance {
     }
 
     /** Returns the load between the two pushes around a time. */
-    Load pushedLoadAt(long timeMs) {
+    public Load pushedLoadAt(long timeMs) {
         List<PushSample> pushes = pushes();
         for (int i = 0; i < pushes.size(); i++) {
             if (pushes.get(i).timeMs() > timeMs) {
@@ -254,7 +254,7 @@ public final class Instance {
         return isActive() ? history.load() : Load.unknown(timeMs);
     }
 
-    /** Returns all metrics of the last push, if {@link FleetSettings#keepsMetrics} selects the instance. */
+    /** Returns all metrics of the last push, if the command has asked to keep them for this instance. */
     public List<MetricValue> metrics() {
         return history.payloads().metrics();
     }

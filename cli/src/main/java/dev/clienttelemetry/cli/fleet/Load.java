@@ -36,11 +36,11 @@ public record Load(
         double lagSeconds) {
     private static final double UNKNOWN = Double.NaN;
 
-    static Load unknown(long timeMs) {
+    public static Load unknown(long timeMs) {
         return ofOffsets(timeMs, UNKNOWN, UNKNOWN, UNKNOWN);
     }
 
-    static Load ofOffsets(long timeMs, double consumed, double lag, double lagSeconds) {
+    public static Load ofOffsets(long timeMs, double consumed, double lag, double lagSeconds) {
         return new Load(timeMs, 0, UNKNOWN, consumed, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, lag, lagSeconds);
     }
 
@@ -53,7 +53,7 @@ public record Load(
         return partitions.stream().allMatch(GroupPartition::current) ? load : load.withoutLag();
     }
 
-    Load withoutLag() {
+    public Load withoutLag() {
         return new Load(
                 timeMs, instances, produced, consumed, bytes, errors, retries, latencyMs, throttleMs, UNKNOWN, UNKNOWN);
     }
@@ -63,7 +63,7 @@ public record Load(
                 timeMs, instances, produced, rate, bytes, errors, retries, latencyMs, throttleMs, lag, lagSeconds);
     }
 
-    Load plus(Load other) {
+    public Load plus(Load other) {
         return new Load(
                 timeMs,
                 instances + other.instances,

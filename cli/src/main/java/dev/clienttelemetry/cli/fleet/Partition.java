@@ -4,11 +4,8 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
-import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.Producers;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -35,52 +32,26 @@ public record Partition(
         Series end,
         Series earlierEnds,
         @Nullable Producers producers) {
-    private static final long COARSE_STEP_MS = 300_000;
-    /** The longest distance between two coarse end offsets, relative to their age. It bounds the error of an age. */
-    private static final double AGE_PRECISION = 0.2;
-
-    static Partition empty(TopicPartition id) {
+    public static Partition empty(TopicPartition id) {
         return new Partition(
-                id, -1, List.of(), List.of(), false, false, Series.EMPTY, Series.EMPTY, Series.EMPTY, Series.EMPTY, null);
+                id,
+                -1,
+                List.of(),
+                List.of(),
+                false,
+                false,
+                Series.EMPTY,
+                Series.EMPTY,
+                Series.EMPTY,
+                Series.EMPTY,
+                null);
     }
 
-    Partition stale() {
+    public Partition stale() {
         return described
                 ? new Partition(
                         id, leader, replicas, inSyncReplicas, false, false, start, lastStable, end, earlierEnds, null)
                 : this;
-    }
-
-    Partition plus(long timeMs, PartitionSample sample, Retention retention, SharedTimes times) {
-        if (!sample.hasOffsets()) {
-            return new Partition(
-                    id,
-                    sample.leader(),
-                    sample.replicas(),
-                    sample.inSyncReplicas(),
-                    true,
-                    false,
-                    start,
-                    lastStable,
-                    end,
-                    earlierEnds,
-                    null);
-        }
-        Series ends = retention.append(end, timeMs, (double) sample.end()).compact(times);
-        Series stable = retention.append(lastStable, timeMs, (double) sample.lastStable());
-        return new Partition(
-                id,
-                sample.leader(),
-                sample.replicas(),
-                sample.inSyncReplicas(),
-                true,
-                true,
-                retention.append(start, timeMs, (double) sample.start()).compact(times),
-                // They differ only if a sample has seen an open transaction.
-                stable.hasSameValues(ends) ? ends : stable.compact(times),
-                ends,
-                coarseEnds(timeMs, sample).compact(times),
-                sample.producers());
     }
 
     /** Returns whether the leader is the first of the assigned replicas. */
@@ -91,37 +62,6 @@ public record Partition(
     /** Returns whether fewer replicas are in sync than are assigned. */
     public boolean isUnderReplicated() {
         return inSyncReplicas.size() < replicas.size();
-    }
-
-    private Series coarseEnds(long timeMs, PartitionSample sample) {
-        Series ends = earlierEnds;
-        if (ends.isEmpty() || timeMs - ends.timeMs(ends.size() - 1) >= COARSE_STEP_MS) {
-            ends = thinned(ends.plus(timeMs, (double) sample.end()), timeMs, sample.start());
-        }
-        if (sample.earlierEnds().isEmpty()) {
-            return ends;
-        }
-        Series estimates = Series.EMPTY;
-        for (Map.Entry<Long, Long> estimate : new TreeMap<>(sample.earlierEnds()).entrySet()) {
-            estimates = estimates.plus(estimate.getKey(), estimate.getValue().doubleValue());
-        }
-        return ends.precededBy(estimates);
-    }
-
-    /** Drops the end offsets that date only deleted records, that lie within an idle time, or that are more precise than needed. */
-    private static Series thinned(Series ends, long nowMs, long startOffset) {
-        boolean[] kept = new boolean[ends.size()];
-        int newer = ends.size() - 1;
-        kept[newer] = true;
-        for (int i = newer - 1; i >= 0 && ends.value(newer) >= startOffset; i--) {
-            kept[i] = i == 0
-                    || (ends.value(i - 1) != ends.value(newer)
-                            && ends.timeMs(newer) - ends.timeMs(i - 1) > AGE_PRECISION * (nowMs - ends.timeMs(newer)));
-            if (kept[i]) {
-                newer = i;
-            }
-        }
-        return ends.filter(index -> kept[index]);
     }
 
     /**
@@ -153,13 +93,5 @@ public record Partition(
             later = ends.value(index);
         }
         return Double.NaN;
-    }
-
-    long bytes(SharedTimes times) {
-        return 200
-                + start.bytes(times)
-                + (lastStable == end ? 0 : lastStable.bytes(times))
-                + end.bytes(times)
-                + earlierEnds.bytes(times);
     }
 }

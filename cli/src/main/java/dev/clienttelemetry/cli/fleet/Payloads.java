@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the last two pushes of an instance compressed, and decodes all their metrics on demand. Immutable. */
-final class Payloads {
-    static final Payloads NONE = new Payloads(new byte[0], new byte[0]);
+public final class Payloads {
+    public static final Payloads NONE = new Payloads(new byte[0], new byte[0]);
 
     private static final int FASTEST_LEVEL = 1;
 
@@ -32,7 +32,7 @@ final class Payloads {
         this.last = last;
     }
 
-    Payloads plus(byte[] push) {
+    public Payloads plus(byte[] push) {
         return new Payloads(last, Zstd.compress(push, FASTEST_LEVEL));
     }
 
@@ -80,7 +80,7 @@ final class Payloads {
         }
     }
 
-    static SortedMap<String, String> attributes(PushedPoint point) {
+    public static SortedMap<String, String> attributes(PushedPoint point) {
         SortedMap<String, String> attributes = new TreeMap<>();
         AttributeReader reader = point.attributes();
         while (reader.next()) {

@@ -16,7 +16,7 @@ public final class PushSample {
 
     private final double[] values;
 
-    PushSample(long timeMs, String memberId, boolean restarted, SeriesKey[] keys, double[] values) {
+    public PushSample(long timeMs, String memberId, boolean restarted, SeriesKey[] keys, double[] values) {
         this.timeMs = timeMs;
         this.memberId = memberId;
         this.restarted = restarted;
@@ -48,15 +48,15 @@ public final class PushSample {
         return index < 0 ? Double.NaN : values[index];
     }
 
-    double valueAt(int index) {
+    public double valueAt(int index) {
         return values[index];
     }
 
-    int indexOf(SeriesKey key) {
+    public int indexOf(SeriesKey key) {
         return Arrays.binarySearch(keys, key);
     }
 
-    SeriesKey[] keys() {
+    public SeriesKey[] keys() {
         return keys;
     }
 }

@@ -6,6 +6,8 @@ package dev.clienttelemetry.cli.fleet;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 
 /** A sequence of values over time, oldest first. Methods return NaN if there are too few values. Immutable. */
@@ -127,7 +129,7 @@ public final class Series {
     }
 
     /** Returns this series, preceded by the earlier values of another. This series must not be empty. */
-    Series precededBy(Series other) {
+    public Series precededBy(Series other) {
         Series before = other.range(0, other.countBefore(timesMs[0]));
         if (before.isEmpty()) {
             return this;
@@ -139,7 +141,7 @@ public final class Series {
         return joined;
     }
 
-    Series filter(IntPredicate keepsIndex) {
+    public Series filter(IntPredicate keepsIndex) {
         long[] keptTimes = new long[size()];
         double[] keptValues = new double[size()];
         int kept = 0;
@@ -152,11 +154,11 @@ public final class Series {
         return kept == size() ? this : new Series(Arrays.copyOf(keptTimes, kept), Arrays.copyOf(keptValues, kept));
     }
 
-    Series from(int index) {
+    public Series from(int index) {
         return range(index, size());
     }
 
-    Series without(int index) {
+    public Series without(int index) {
         double[] all = allValues();
         Series shorter = new Series(Arrays.copyOf(timesMs, size() - 1), Arrays.copyOf(all, size() - 1));
         System.arraycopy(timesMs, index + 1, shorter.timesMs, index, shorter.size() - index);
@@ -176,23 +178,23 @@ public final class Series {
     }
 
     /** Returns an equal series that shares its times, and holds a constant value only once. */
-    Series compact(SharedTimes times) {
-        long[] shared = times.share(timesMs);
+    public Series compact(UnaryOperator<long[]> shareTimes) {
+        long[] shared = shareTimes.apply(timesMs);
         double[] kept = values.length > 1 && unchangedSinceMs() == timesMs[0] ? new double[] {values[0]} : values;
         return shared == timesMs && kept == values ? this : new Series(shared, kept);
     }
 
-    boolean hasSameValues(Series other) {
+    public boolean hasSameValues(Series other) {
         return Arrays.equals(allValues(), other.allValues());
     }
 
-    long bytes() {
+    public long bytes() {
         return 56 + 8L * (timesMs.length + values.length);
     }
 
     /** Returns the size without the times, if another series has already counted them. */
-    long bytes(SharedTimes times) {
-        return 40 + 8L * values.length + times.count(timesMs);
+    public long bytes(ToLongFunction<long[]> bytesOfTimes) {
+        return 40 + 8L * values.length + bytesOfTimes.applyAsLong(timesMs);
     }
 
     @Override

@@ -13,12 +13,12 @@ import java.util.List;
  * @param topic the topic as pushed; empty unless the signal is by topic or partition
  * @param number the partition or node id; -1 if the signal has neither
  */
-record SeriesKey(Signal signal, String topic, int number) implements Comparable<SeriesKey> {
+public record SeriesKey(Signal signal, String topic, int number) implements Comparable<SeriesKey> {
     private static final List<SeriesKey> PLAIN = Arrays.stream(Signal.values())
             .map(signal -> new SeriesKey(signal, "", -1))
             .toList();
 
-    static SeriesKey of(Signal signal) {
+    public static SeriesKey of(Signal signal) {
         return PLAIN.get(signal.ordinal());
     }
 

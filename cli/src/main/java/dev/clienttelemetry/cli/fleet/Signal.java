@@ -83,7 +83,7 @@ public enum Signal {
     }
 
     /** The points of a metric that a signal reads. */
-    enum Form {
+    public enum Form {
         /** A gauge of the whole instance. */
         PLAIN,
         /** A counter of the whole instance. */
@@ -124,7 +124,7 @@ public enum Signal {
                 || form == Form.COUNTER_SUM;
     }
 
-    Form form() {
+    public Form form() {
         return form;
     }
 }

@@ -5,17 +5,17 @@
 package dev.clienttelemetry.cli.fleet;
 
 /** Bounds and measures the texts that clients choose. */
-final class Texts {
+public final class Texts {
     private static final int MAX_LENGTH = 1024;
 
     private Texts() {}
 
-    static String truncate(String text) {
+    public static String truncate(String text) {
         return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH);
     }
 
     /** Returns an upper estimate of the heap that texts retain. */
-    static long bytes(String... texts) {
+    public static long bytes(String... texts) {
         long bytes = 0;
         for (String text : texts) {
             bytes += text.isEmpty() ? 0 : 48 + 2L * text.length();

@@ -10,11 +10,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Restores the dots in topic names. Java consumers before 4.1 push {@code orders_v1} for {@code orders.v1}. Immutable. */
-final class TopicNames {
+public final class TopicNames {
     private final Map<String, String> byPushedName = new HashMap<>();
     private final Selection.Patterns selected;
 
-    TopicNames(Collection<String> clusterTopics, Selection.Patterns selected) {
+    public TopicNames(Collection<String> clusterTopics, Selection.Patterns selected) {
         this.selected = selected;
         for (String topic : clusterTopics) {
             String pushed = topic.replace('.', '_');
@@ -27,7 +27,7 @@ final class TopicNames {
     }
 
     /** Returns the cluster's topic if exactly one fits, otherwise the name as pushed. */
-    String resolve(String pushed) {
+    public String resolve(String pushed) {
         return byPushedName.getOrDefault(pushed, pushed);
     }
 }

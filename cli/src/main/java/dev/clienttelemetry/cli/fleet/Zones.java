@@ -24,7 +24,7 @@ public final class Zones {
     private final Map<Integer, String> byBroker;
     private final SortedSet<String> racks;
 
-    Zones(ZonesFile file, Map<Integer, String> byBroker) {
+    public Zones(ZonesFile file, Map<Integer, String> byBroker) {
         this.file = file;
         this.byBroker = Map.copyOf(byBroker);
         SortedSet<String> names = new TreeSet<>(byBroker.values());
@@ -33,7 +33,7 @@ public final class Zones {
     }
 
     /** Returns these zones with the racks of a sample. A broker that is missing keeps its rack, because it may be restarting. */
-    Zones with(List<BrokerSample> brokers) {
+    public Zones with(List<BrokerSample> brokers) {
         Map<Integer, String> all = new HashMap<>(byBroker);
         brokers.forEach(broker -> all.put(broker.id(), broker.rack().isEmpty() ? UNKNOWN : broker.rack()));
         return new Zones(file, all);

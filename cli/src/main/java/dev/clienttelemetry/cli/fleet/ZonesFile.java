@@ -71,7 +71,8 @@ public final class ZonesFile {
             }
         }
         if (zones.isEmpty()) {
-            throw new IllegalArgumentException("the file has no address range. Add lines such as '10.0.0.0/20 use1-az1'");
+            throw new IllegalArgumentException(
+                    "the file has no address range. Add lines such as '10.0.0.0/20 use1-az1'");
         }
         return new ZonesFile(zones);
     }

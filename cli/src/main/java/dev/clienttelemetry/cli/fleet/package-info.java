@@ -3,8 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Joins pushes and samples of the Admin API into one model of applications, instances, groups and topics. One thread
- * writes a {@link dev.clienttelemetry.cli.fleet.Fleet} and publishes immutable snapshots. Uses only {@code source}.
+ * Contains the immutable model of a cluster and its clients: applications, instances, groups and topics, which a
+ * {@link dev.clienttelemetry.cli.fleet.Snapshot} holds together. The package {@code history} builds the model, and the doctor and
+ * the views read it. This package may use only {@code source}.
  *
  * <p>Times are in milliseconds since the epoch. An unknown number is NaN, and an unknown text is empty.
  */

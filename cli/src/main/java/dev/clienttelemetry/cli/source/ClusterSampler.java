@@ -123,8 +123,8 @@ final class ClusterSampler implements AutoCloseable {
         int timeoutMs = connection.requestTimeoutMs();
         PartialResults results = new PartialResults((long) REQUEST_TIMEOUTS * timeoutMs);
         clock.note().ifPresent(results::add);
-        Map<String, TopicListing> topicListing = Connection.get(
-                admin.listTopics(results.timed(new ListTopicsOptions().listInternal(true)))
+        Map<String, TopicListing> topicListing =
+                Connection.get(admin.listTopics(results.timed(new ListTopicsOptions().listInternal(true)))
                         .namesToListings());
         Set<String> listedTopics = topicListing.keySet();
         ListTransactionsResult transactionListing =
@@ -160,10 +160,13 @@ final class ClusterSampler implements AutoCloseable {
                 dueGroups.put(id, type);
             }
         });
-        // The order of reads is log start, committed offset, end offset. Otherwise records that are consumed and deleted between
+        // The order of reads is log start, committed offset, end offset. Otherwise records that are consumed and
+        // deleted between
         // two reads would look lost, and lag could be negative.
         boolean onlyUsed = request.focus() != null && !request.describeProducers();
-        topicListing.values().stream().filter(topic -> !topic.isInternal() || request.internalTopics()).forEach(topic -> knownTopics.add(topic.name()));
+        topicListing.values().stream()
+                .filter(topic -> !topic.isInternal() || request.internalTopics())
+                .forEach(topic -> knownTopics.add(topic.name()));
         Set<String> expected = knownTopics.stream()
                 .filter(name -> selection.topics().selects(name) && (!onlyUsed || usedTopics.contains(name)))
                 .collect(Collectors.toSet());

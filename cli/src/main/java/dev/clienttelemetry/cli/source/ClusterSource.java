@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +79,12 @@ public final class ClusterSource implements Source {
     /** Starts to observe a cluster, and reports failures in the words of Kafka's client. */
     public static ClusterSource open(Map<String, ?> settings, String topic, Duration window, Duration samplePeriod) {
         return open(
-                new Connection(settings, Causes::text), topic, window, samplePeriod, Selection.ALL, Clock.systemUTC());
+                new Connection(settings, ExceptionText::text),
+                topic,
+                window,
+                samplePeriod,
+                Selection.ALL,
+                Clock.systemUTC());
     }
 
     private void follow(TopicFollower follower) {

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 
 /**
  * Names something that could not be read.
@@ -44,7 +44,7 @@ public record Gap(Kind kind, String message) {
     static Gap unsupported(Kind kind, String subject, Throwable failure) {
         return new Gap(
                 kind,
-                "The cluster does not support the request that reads " + subject + " (" + Causes.text(failure)
+                "The cluster does not support the request that reads " + subject + " (" + ExceptionText.text(failure)
                         + "). The checks that need this data are skipped.");
     }
 

@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.source;
 
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -124,7 +124,7 @@ final class GroupSampler {
         failures.keySet().removeAll(described.keySet());
         failures.replaceAll((id, failure) -> failure instanceof ApiException
                 ? failure
-                : new KafkaException("a member has a malformed assignment (" + Causes.text(failure) + ")"));
+                : new KafkaException("a member has a malformed assignment (" + ExceptionText.text(failure) + ")"));
         results.failed(SUBJECT, failures, deleted::add);
         return described;
     }

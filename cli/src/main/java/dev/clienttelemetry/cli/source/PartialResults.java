@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.util.Collection;
 import java.util.HashMap;
@@ -134,7 +134,7 @@ final class PartialResults {
                     "Cannot read " + subject
                             + ": the principal needs DESCRIBE on groups, topics and transactional ids."));
         } else {
-            gaps.add(new Gap(Gap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + Causes.text(failure)));
+            gaps.add(new Gap(Gap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + ExceptionText.text(failure)));
         }
     }
 

@@ -14,7 +14,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.github.luben.zstd.ZstdOutputStream;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
@@ -122,7 +122,7 @@ public final class Recording implements AutoCloseable {
             }
         } catch (IOException e) {
             stopped = true;
-            logStop(Causes.text(e));
+            logStop(ExceptionText.text(e));
         }
     }
 
@@ -148,7 +148,7 @@ public final class Recording implements AutoCloseable {
                 out.close();
             }
         } catch (IOException e) {
-            logStop(Causes.text(e));
+            logStop(ExceptionText.text(e));
         }
     }
 

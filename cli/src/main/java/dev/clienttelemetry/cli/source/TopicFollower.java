@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.topic.MalformedRecordException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
@@ -256,7 +256,7 @@ final class TopicFollower implements AutoCloseable {
                     "Cannot read pushes: a compression library cannot be loaded. It is unpacked into java.io.tmpdir, which is "
                             + Quoted.text(System.getProperty("java.io.tmpdir"))
                             + ". Set CLIENT_METRICS_OPTS=-Djava.io.tmpdir=DIRECTORY to a writable directory that is"
-                            + " not mounted with noexec. The cause is: " + Causes.text(failure));
+                            + " not mounted with noexec. The cause is: " + ExceptionText.text(failure));
         }
         return new Gap(
                 Gap.Kind.UNAVAILABLE,

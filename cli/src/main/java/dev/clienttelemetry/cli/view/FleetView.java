@@ -189,7 +189,7 @@ public final class FleetView {
                 load,
                 application.groups().stream().allMatch(Group::isLagKnown),
                 application.instances().isEmpty()
-                        && application.groups().stream().allMatch(Group::dead)
+                        && application.groups().stream().allMatch(Group::inactive)
                         && findings.stream().allMatch(finding -> finding.severity() == Severity.ADVICE),
                 described.stream()
                         .map(instance -> Instant.ofEpochMilli(instance.lastMs()))
@@ -286,7 +286,7 @@ public final class FleetView {
                 lowerCase(group.state()),
                 group.application().name(),
                 group.current(),
-                group.dead(),
+                group.inactive(),
                 group.members().size(),
                 group.lag(),
                 group.lagSeconds(),

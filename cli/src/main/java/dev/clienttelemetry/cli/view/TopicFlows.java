@@ -126,8 +126,12 @@ final class TopicFlows {
                     .map(TopicPartition::topic)
                     .distinct()
                     .filter(this::admits)
-                    .forEach(topic ->
-                            add(consumers, topic, new Participant(member.application(), group.id()), Double.NaN, Double.NaN));
+                    .forEach(topic -> add(
+                            consumers,
+                            topic,
+                            new Participant(member.application(), group.id()),
+                            Double.NaN,
+                            Double.NaN));
         }
         Set<String> unknown = new HashSet<>(group.unknownTopics());
         group.partitions().stream()
@@ -139,7 +143,8 @@ final class TopicFlows {
             boolean isCounted = owner != null && owner.instanceId() != null
                     ? countedInstances.contains(new Counted(owner.instanceId(), topic))
                     : countedGroups.contains(new Counted(group.id(), topic));
-            Participant consumer = new Participant(owner == null ? group.application() : owner.application(), group.id());
+            Participant consumer =
+                    new Participant(owner == null ? group.application() : owner.application(), group.id());
             boolean known = !unknown.contains(topic);
             add(
                     consumers,
@@ -150,15 +155,21 @@ final class TopicFlows {
                             Double.NaN,
                             known ? partition.currentLag() : Double.NaN,
                             known ? partition.lagSeconds() : Double.NaN,
-                            group.dead() || partition.retired()));
+                            group.inactive() || partition.retired()));
         }
     }
 
-    private static void add(Map<String, Map<Participant, Flow>> flows, String topic, Participant participant, double records, double bytes) {
+    private static void add(
+            Map<String, Map<Participant, Flow>> flows,
+            String topic,
+            Participant participant,
+            double records,
+            double bytes) {
         add(flows, topic, participant, participant.flow(records, bytes, Double.NaN, Double.NaN, false));
     }
 
-    private static void add(Map<String, Map<Participant, Flow>> flows, String topic, Participant participant, Flow flow) {
+    private static void add(
+            Map<String, Map<Participant, Flow>> flows, String topic, Participant participant, Flow flow) {
         flows.computeIfAbsent(topic, name -> new HashMap<>()).merge(participant, flow, TopicFlows::sum);
     }
 

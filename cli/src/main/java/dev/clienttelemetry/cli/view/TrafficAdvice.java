@@ -88,7 +88,8 @@ record TrafficAdvice(Instance instance, String zone, Zones zones) {
         return "client.rack is correct, but the consumer fetches from leaders in other zones. "
                 + (withoutReplica.isEmpty()
                         ? "Set replica.selector.class to org.apache.kafka.common.replica.RackAwareReplicaSelector on the"
-                                + " brokers. If it is already set, give each partition an in-sync replica in " + zone + "."
+                                + " brokers. If it is already set, give each partition an in-sync replica in " + zone
+                                + "."
                         : "Add a replica in " + zone + " to " + Words.list(withoutReplica)
                                 + ", and check that the brokers set replica.selector.class.");
     }

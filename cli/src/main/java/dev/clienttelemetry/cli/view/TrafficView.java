@@ -237,9 +237,11 @@ public final class TrafficView {
         addUnknown(notes, Route::clientZone, "clients", "List their addresses in a --zones file, or set client.rack.");
         addUnknown(notes, Route::brokerZone, "brokers", "These brokers are offline or have no broker.rack.");
         if (!unmeasured.isEmpty()) {
-            notes.add("Traffic is missing for applications whose clients push no bytes by broker, such as those based on"
-                    + " librdkafka: "
-                    + Words.list(unmeasured.stream().map(ApplicationId::name).toList()) + ".");
+            notes.add(
+                    "Traffic is missing for applications whose clients push no bytes by broker, such as those based on"
+                            + " librdkafka: "
+                            + Words.list(
+                                    unmeasured.stream().map(ApplicationId::name).toList()) + ".");
         }
         if (!rows.isEmpty()) {
             notes.add("Replication between brokers is not included. These are the clients' own numbers, and not a basis"

@@ -48,19 +48,20 @@ final class ApplicationPage {
         }
         return new Page(
                         name,
-                        named.isEmpty() ? "This application currently has no instances or"
-                                + " groups." : "Select the principal.")
+                        named.isEmpty()
+                                ? "This application currently has no instances or" + " groups."
+                                : "Select the principal.")
                 .add(new FindingList(evaluation, location).renderIfAny(findings))
-                .add(Tables.applications(evaluation, named).render(location));
+                .add(HtmlTables.applications(evaluation, named).render(location));
     }
 
     private static Page of(Evaluation evaluation, Location location, ApplicationRow row) {
         Application application = evaluation.application(row);
         List<Finding> findings = evaluation.view().findings(application);
         List<InstanceRow> instances = evaluation.view().instances(application).stream()
-                .sorted(Tables.stableOrder(each -> each.state() + " " + each.clientId() + " " + each.kind()))
+                .sorted(HtmlTables.stableOrder(each -> each.state() + " " + each.clientId() + " " + each.kind()))
                 .toList();
-        Element versions = Tables.firstLinks(
+        Element versions = HtmlTables.firstLinks(
                 row.software(),
                 software -> link(
                         SoftwarePage.locate(software.name(), software.version()),
@@ -77,13 +78,13 @@ final class ApplicationPage {
                 .add(partitions(evaluation, application, findings).render(location))
                 .add(new FlowPicture(evaluation, location).of(application.id()))
                 .add(TrafficPage.card(evaluation, location, application.id()))
-                .add(Tables.instances(instances).render(location))
+                .add(HtmlTables.instances(instances).render(location))
                 .add(new FindingList(evaluation, location)
                         .renderResolved(finding -> finding.applications().contains(row.application())));
     }
 
     private static Table<Row> partitions(Evaluation evaluation, Application application, List<Finding> findings) {
-        boolean allInactive = application.groups().stream().allMatch(Group::dead);
+        boolean allInactive = application.groups().stream().allMatch(Group::inactive);
         List<Row> rows = application.groups().stream()
                 .filter(group -> allInactive || !group.inactive())
                 .map(evaluation.view()::group)
@@ -94,9 +95,9 @@ final class ApplicationPage {
                 .text(
                         "Topic",
                         row -> row.partition().topic(),
-                        row -> Tables.topicLink(row.partition().topic()))
+                        row -> HtmlTables.topicLink(row.partition().topic()))
                 .number("Partition", row -> row.partition().partition())
-                .column("Findings", null, row -> Tables.badge(row.select(findings)))
+                .column("Findings", null, row -> HtmlTables.badge(row.select(findings)))
                 .number(
                         "Committed offset",
                         row -> row.partition().committedOffset(),
@@ -121,7 +122,7 @@ final class ApplicationPage {
                 .text(
                         "Member",
                         row -> row.partition().clientId(),
-                        row -> Tables.instanceLink(
+                        row -> HtmlTables.instanceLink(
                                 row.partition().clientInstanceId(),
                                 row.partition().retired()
                                         ? "(retired)"

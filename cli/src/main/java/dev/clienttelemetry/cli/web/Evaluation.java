@@ -68,7 +68,7 @@ final class Evaluation {
         }
         applications = view.applications().stream()
                 .filter(row -> !row.inactive())
-                .sorted(Tables.stableOrder(ApplicationRow::application))
+                .sorted(HtmlTables.stableOrder(ApplicationRow::application))
                 .toList();
         topics = view.topics().stream()
                 .sorted(Comparator.comparing(this::severity))

@@ -107,7 +107,7 @@ final class FindingList {
         Element facts = tag(
                 "dl.labels",
                 Html.fact("group", finding.groupId()),
-                Html.fact("topic", finding.topic() == null ? null : Tables.topicLink(finding.topic())),
+                Html.fact("topic", finding.topic() == null ? null : HtmlTables.topicLink(finding.topic())),
                 Html.fact("partition", finding.partition()),
                 Html.fact("offset", finding.offset()),
                 Html.fact("host", finding.host()),

@@ -51,7 +51,7 @@ final class InstancePage {
         return new Page(
                         Html.name(row.clientId()),
                         "Instance of ",
-                        Tables.applicationLink(evaluation, row.application(), row.principal()))
+                        HtmlTables.applicationLink(evaluation, row.application(), row.principal()))
                 .totals(instance.load())
                 .add(card("labels", "Labels", null, tag("div.body", labels)))
                 .add(new FindingList(evaluation, location)

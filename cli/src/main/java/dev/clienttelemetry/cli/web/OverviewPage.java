@@ -42,7 +42,7 @@ final class OverviewPage {
                     .total("Topics", Html.number(view.topics().size()))
                     .total("Inactive groups", Html.number(view.inactiveGroups()))
                     .add(new FindingList(evaluation, location).render(findings))
-                    .add(Tables.applications(evaluation, evaluation.applications())
+                    .add(HtmlTables.applications(evaluation, evaluation.applications())
                             .render(location));
         }
         return page.add(notPushing(evaluation).render(location));

@@ -40,7 +40,8 @@ final class Routes {
             return Api.reply(path.substring(API.length()), evaluation);
         }
         return switch (path) {
-            case "healthz" -> probe(state.updated().plus(HUNG_AFTER).isAfter(clock.instant()), "The evaluation is stuck.");
+            case "healthz" ->
+                probe(state.updated().plus(HUNG_AFTER).isAfter(clock.instant()), "The evaluation is stuck.");
             case "readyz" -> probe(evaluation != null, "The console is still replaying the telemetry topic.");
             case "metrics" -> new Reply(200, Scrape.CONTENT_TYPE, true, out -> Scrape.write(metrics.get(), out));
             default ->

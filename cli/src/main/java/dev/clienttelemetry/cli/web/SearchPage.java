@@ -29,9 +29,9 @@ final class SearchPage {
                         Words.count(applications.size() + topics.size() + instances.size(), "result")
                                 + " for “" + query
                                 + "” in applications, principals, groups, topics, client ids, instance ids and hosts")
-                .add(Tables.applications(evaluation, applications).render(location))
-                .add(Tables.topics(evaluation, topics).render(location))
-                .add(Tables.instances(instances).render(location));
+                .add(HtmlTables.applications(evaluation, applications).render(location))
+                .add(HtmlTables.topics(evaluation, topics).render(location))
+                .add(HtmlTables.instances(instances).render(location));
     }
 
     /** Holds the searchable texts of a fleet, which all viewers share. Immutable. */

@@ -71,9 +71,9 @@ final class SoftwarePage {
                 .column(
                         "Applications",
                         Comparator.comparingInt(row -> row.applications().size()),
-                        row -> Tables.firstLinks(
+                        row -> HtmlTables.firstLinks(
                                 row.applications(),
-                                id -> Tables.applicationLink(evaluation, id.name(), id.principal())))
+                                id -> HtmlTables.applicationLink(evaluation, id.name(), id.principal())))
                 .prose("Notes", row -> notes(row).text(), SoftwarePage::notes);
     }
 
@@ -86,7 +86,7 @@ final class SoftwarePage {
                 .total("Instances", Html.number(software.active()))
                 .total("Connections", Html.whole(software.connections()))
                 .add(card("notes", "Notes", null, tag("div.body", notes(software))))
-                .add(Tables.applications(evaluation, applications).render(location));
+                .add(HtmlTables.applications(evaluation, applications).render(location));
     }
 
     private static Element notes(SoftwareRow row) {

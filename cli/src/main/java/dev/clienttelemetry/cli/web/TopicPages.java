@@ -13,9 +13,12 @@ final class TopicPages {
 
     static Page all(Evaluation evaluation, Location location) {
         List<TopicRow> topics = evaluation.topics();
-        return new Page("Topics", topics.isEmpty() ? "No topics have been seen yet." : "The producers and"
-                + " consumers of each topic")
-                .add(Tables.topics(evaluation, topics).render(location));
+        return new Page(
+                        "Topics",
+                        topics.isEmpty()
+                                ? "No topics have been seen yet."
+                                : "The producers and" + " consumers of each topic")
+                .add(HtmlTables.topics(evaluation, topics).render(location));
     }
 
     static Page one(Evaluation evaluation, Location location) {
@@ -28,13 +31,14 @@ final class TopicPages {
                 .total("Consumers", Html.number(topic.activeConsumers().size()))
                 .total(
                         "Inactive groups",
-                        Html.number(
-                                topic.consumers().size() - topic.activeConsumers().size()))
+                        Html.number(topic.consumers().size()
+                                - topic.activeConsumers().size()))
                 .total("Records/s", Html.number(topic.recordsPerSecond()))
                 .total("Highest lag", Html.whole(topic.lag()))
                 .add(new FlowPicture(evaluation, location).of(topic))
                 .add(new FindingList(evaluation, location).renderIfAny(evaluation.findingsOfTopic(topic.topic())))
-                .add(flows(evaluation, "producers", "Producers", topic.producers()).render(location))
+                .add(flows(evaluation, "producers", "Producers", topic.producers())
+                        .render(location))
                 .add(flows(evaluation, "consumers", "Consumers", topic.activeConsumers())
                         .whole("Lag", TopicRow.Flow::lag)
                         .seconds("Time lag", TopicRow.Flow::lagSeconds)
@@ -48,7 +52,7 @@ final class TopicPages {
                 .text(
                         "Application",
                         TopicRow.Flow::application,
-                        flow -> Tables.applicationLink(evaluation, flow.application(), flow.principal()))
+                        flow -> HtmlTables.applicationLink(evaluation, flow.application(), flow.principal()))
                 .text("Principal", TopicRow.Flow::principal)
                 .number("Records/s", TopicRow.Flow::recordsPerSecond)
                 .whole("Bytes/s", TopicRow.Flow::bytesPerSecond);

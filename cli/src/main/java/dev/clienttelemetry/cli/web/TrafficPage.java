@@ -31,7 +31,8 @@ final class TrafficPage {
         if (traffic.rows().isEmpty()) {
             return new Page(TITLE, String.join(" ", traffic.notes()));
         }
-        List<Element> notes = traffic.notes().stream().map(note -> tag("li", note)).toList();
+        List<Element> notes =
+                traffic.notes().stream().map(note -> tag("li", note)).toList();
         return new Page(TITLE, "The bytes between applications and brokers, at their current rates")
                 .total("Cross-zone", percent(traffic.crossZoneShare()))
                 .total("GB/day", Html.number(traffic.crossZoneGbPerDay()))
@@ -52,7 +53,7 @@ final class TrafficPage {
                 .text(
                         "Application",
                         TrafficRow::application,
-                        row -> Tables.applicationLink(evaluation, row.application(), row.principal()))
+                        row -> HtmlTables.applicationLink(evaluation, row.application(), row.principal()))
                 .whole("Produced B/s", TrafficRow::producedBytesPerSecond)
                 .whole("Consumed B/s", TrafficRow::consumedBytesPerSecond)
                 .whole("No zone B/s", TrafficRow::unknownZoneBytesPerSecond)

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.clienttelemetry.cli.command.option.InstanceIdText;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -101,8 +101,13 @@ class ClockStepTest {
     void theChartsOfApplicationsContinue() {
         story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", until(NEVER));
 
-        List<Load> history =
-                story.to(150).snapshot().applications().values().iterator().next().history();
+        List<Load> history = story.to(150)
+                .snapshot()
+                .applications()
+                .values()
+                .iterator()
+                .next()
+                .history();
 
         assertThat(history.get(history.size() - 1).timeMs()).isEqualTo(Story.ms(150));
     }

@@ -48,9 +48,11 @@ class FindingsPageTest {
 
     @Test
     void theRecipeForAPassiveClusterSilencesOnlyGroupsWithoutMembers() {
-        assertThat(mirrored(new Story(), Story.NEVER).to(6000).changes()).anyMatch(change -> change.contains("critical"));
+        assertThat(mirrored(new Story(), Story.NEVER).to(6000).changes())
+                .anyMatch(change -> change.contains("critical"));
 
-        String recipe = page.split("### A passive cluster")[1].split("```yaml")[1].split("```")[0];
+        String recipe =
+                page.split("### A passive cluster")[1].split("```yaml")[1].split("```")[0];
         Story story = mirrored(new Story().rules(recipe), 6000);
 
         assertThat(story.to(5985).changes()).isEmpty();

@@ -82,10 +82,7 @@ class SavedStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     rule       | "of-a-later-release"
                     severity   | "FATAL"
                     start      | null
@@ -111,7 +108,8 @@ class SavedStateTest {
 
     @Test
     void aFindingStaysOpenIfOnlyItsEarlierRuleIsUnknown() throws IOException {
-        byte[] state = editedState(root -> root.findValues("worst").forEach(worst -> ((ObjectNode) worst).put("rule", "x")));
+        byte[] state =
+                editedState(root -> root.findValues("worst").forEach(worst -> ((ObjectNode) worst).put("rule", "x")));
 
         Story story = SavedFleet.story().restartAt(SAVED + 15, state).to(SAVED + 60);
 
@@ -120,10 +118,7 @@ class SavedStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
                     /topics/orders/usual  | shortMs    | [1]
                     /topics/orders/usual  | activeDays | -7
                     /topics/orders/usual  | lastCycle  | null
@@ -146,7 +141,8 @@ class SavedStateTest {
         Doctor unedited = new Doctor(RuleSettings.defaults());
         unedited.restore(SavedFleet.file("state"));
 
-        doctor.restore(editedState(root -> List.of("version", "open", "worst", "rule", "topics", "usual", "moves", "mark")
+        doctor.restore(editedState(root -> List.of(
+                        "version", "open", "worst", "rule", "topics", "usual", "moves", "mark")
                 .forEach(name -> root.findParents(name).forEach(parent -> ((ObjectNode) parent).putArray("later")))));
 
         assertThat(json(doctor.save())).isEqualTo(json(unedited.save()));

@@ -301,7 +301,8 @@ class ExportIT {
         List<String> joins = documentedJoins();
 
         eventually(() -> {
-            assertThat(PromqlAnswer.of(translating.query(joins.get(0))).values()).containsKey(analytics());
+            assertThat(PromqlAnswer.of(translating.query(joins.get(0))).values())
+                    .containsKey(analytics());
             assertThat(query(joins.get(1))).containsKey(analytics());
         });
     }
@@ -313,7 +314,8 @@ class ExportIT {
         List<String> targets = List.of(address.getAuthority(), "localhost:" + pluginScrapePort);
 
         try (Prometheus prometheus = Prometheus.start(Prometheus.binaries(), directory, targets)) {
-            eventually(() -> assertThat(prometheus.query(documentedJoins().get(0))).containsKey(analytics()));
+            eventually(
+                    () -> assertThat(prometheus.query(documentedJoins().get(0))).containsKey(analytics()));
         }
     }
 
@@ -338,9 +340,8 @@ class ExportIT {
                 .toList();
         String ofConsole = "{__name__=~'kafka.+', service_name='client-metrics-console'}";
 
-        eventually(() -> assertThat(PromqlAnswer.of(translating.query(ofConsole))
-                        .values()
-                        .keySet())
+        eventually(() -> assertThat(
+                        PromqlAnswer.of(translating.query(ofConsole)).values().keySet())
                 .extracting(labels -> labels.get("__name__"))
                 .hasSameElementsAs(documented));
     }

@@ -17,11 +17,11 @@ import com.sun.net.httpserver.HttpsServer;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.fleet.Fleet;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
-import dev.clienttelemetry.cli.fleet.Samples;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.fleet.ZonedFleet;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.history.Samples;
+import dev.clienttelemetry.cli.history.ZonedFleet;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.Gap;
@@ -282,16 +282,18 @@ class ExportTest {
     private Set<String> serveMutualTls(Certificates certificates) throws Exception {
         Set<String> requests = ConcurrentHashMap.newKeySet();
         HttpsServer secure = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        secure.setHttpsConfigurator(new HttpsConfigurator(certificates.mutualTls().context()) {
-            @Override
-            public void configure(HttpsParameters parameters) {
-                SSLParameters tls = getSSLContext().getDefaultSSLParameters();
-                tls.setNeedClientAuth(true);
-                parameters.setSSLParameters(tls);
-            }
-        });
+        secure.setHttpsConfigurator(
+                new HttpsConfigurator(certificates.mutualTls().context()) {
+                    @Override
+                    public void configure(HttpsParameters parameters) {
+                        SSLParameters tls = getSSLContext().getDefaultSSLParameters();
+                        tls.setNeedClientAuth(true);
+                        parameters.setSSLParameters(tls);
+                    }
+                });
         secure.createContext("/", exchange -> {
-            requests.add(((HttpsExchange) exchange).getSSLSession().getPeerPrincipal() + " " + exchange.getRequestURI());
+            requests.add(
+                    ((HttpsExchange) exchange).getSSLSession().getPeerPrincipal() + " " + exchange.getRequestURI());
             receive(exchange);
         });
         secure.start();

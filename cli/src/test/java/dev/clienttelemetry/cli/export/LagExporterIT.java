@@ -91,7 +91,8 @@ class LagExporterIT {
                 .properties(Map.of(
                         "ssl.client.auth", "required",
                         "ssl.keystore.type", "PKCS12",
-                        "ssl.keystore.location", newAuthority.issue("broker").keyStore().toString(),
+                        "ssl.keystore.location",
+                                newAuthority.issue("broker").keyStore().toString(),
                         "ssl.keystore.password", new String(newAuthority.password()),
                         "ssl.truststore.type", "PEM",
                         "ssl.truststore.location", trusted.toString(),
@@ -135,15 +136,15 @@ class LagExporterIT {
 
     private void startConsole() throws IOException {
         Path keyStore = Files.copy(oldAuthority.issue("console").keyStore(), directory.resolve("console.p12"));
-        Path settings = Files.writeString(
-                directory.resolve("client.properties"), """
+        Path settings = Files.writeString(directory.resolve("client.properties"), """
                 security.protocol=SSL
                 ssl.keystore.type=PKCS12
                 ssl.keystore.location=%s
                 ssl.keystore.password=%s
                 ssl.truststore.type=PEM
                 ssl.truststore.location=%s
-                """.formatted(keyStore, new String(oldAuthority.password()), newAuthority.authorityPem()));
+                """.formatted(
+                        keyStore, new String(oldAuthority.password()), newAuthority.authorityPem()));
         console = JavaProcess.start(
                 directory,
                 "console",
@@ -251,7 +252,8 @@ class LagExporterIT {
             String partition = "{consumergroup=billing,partition=" + row.group(2) + ",topic=" + row.group(1) + "}";
             String topic = "_sum{consumergroup=billing,topic=" + row.group(1) + "}";
             for (String labels : List.of(partition, topic)) {
-                expected.merge("kafka_consumergroup_current_offset" + labels, Double.valueOf(row.group(3)), Double::sum);
+                expected.merge(
+                        "kafka_consumergroup_current_offset" + labels, Double.valueOf(row.group(3)), Double::sum);
                 expected.merge("kafka_consumergroup_lag" + labels, Double.valueOf(row.group(4)), Double::sum);
             }
         }
@@ -265,8 +267,10 @@ class LagExporterIT {
     }
 
     private static List<MatchResult> rows(String pattern, KafkaDistribution.ToolRun run) {
-        List<MatchResult> rows =
-                Pattern.compile(pattern, Pattern.MULTILINE).matcher(run.output()).results().toList();
+        List<MatchResult> rows = Pattern.compile(pattern, Pattern.MULTILINE)
+                .matcher(run.output())
+                .results()
+                .toList();
         assertThat(rows).as(run.output()).isNotEmpty();
         return rows;
     }

@@ -11,18 +11,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.command.CommandRun;
-import dev.clienttelemetry.cli.fleet.FleetReader;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.Partition;
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.FleetReader;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.ClusterSource;
 import dev.clienttelemetry.cli.source.Connection;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.view.Json;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
@@ -199,7 +199,8 @@ class BlindIT {
         long pushedMs = System.currentTimeMillis();
         push(Records.of(100 + minutesAhead, "pusher"), pushedMs);
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMillis(shiftMs));
-        Connection connection = new Connection(Map.of("bootstrap.servers", cluster.bootstrapServers()), Causes::text);
+        Connection connection =
+                new Connection(Map.of("bootstrap.servers", cluster.bootstrapServers()), ExceptionText::text);
         Duration window = FleetSettings.DEFAULT_WINDOW;
 
         try (FleetReader reader = new FleetReader(
@@ -276,7 +277,8 @@ class BlindIT {
                 producer.flush();
             }
         });
-        Connection connection = new Connection(Map.of("bootstrap.servers", cluster.bootstrapServers()), Causes::text);
+        Connection connection =
+                new Connection(Map.of("bootstrap.servers", cluster.bootstrapServers()), ExceptionText::text);
         Duration window = FleetSettings.DEFAULT_WINDOW;
         Clock clock = Clock.systemUTC();
 
@@ -370,7 +372,8 @@ class BlindIT {
 
             await().pollInSameThread().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {
                 Snapshot snapshot = reader.nextSample();
-                assertThat(snapshot.coverage().gaps()).anyMatch(gap -> gap.message().startsWith("Broker 3 ("));
+                assertThat(snapshot.coverage().gaps())
+                        .anyMatch(gap -> gap.message().startsWith("Broker 3 ("));
                 assertThat(snapshot.groups().values())
                         .anyMatch(group -> group.id().startsWith("near") && group.current());
             });

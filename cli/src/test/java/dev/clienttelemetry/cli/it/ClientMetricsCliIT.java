@@ -265,7 +265,10 @@ class ClientMetricsCliIT {
         assertThat(start(Map.of("CLIENT_METRICS_OPTS", print), "console", "--help")
                         .out())
                 .contains("InitialHeapSize=16777216", "MaxHeapSize=1073741824", "TieredStopAtLevel=1");
-        assertThat(start(Map.of("CLIENT_METRICS_OPTS", print + " -Xms2g -Xmx2g -XX:TieredStopAtLevel=4"), "console", "-h")
+        assertThat(start(
+                                Map.of("CLIENT_METRICS_OPTS", print + " -Xms2g -Xmx2g -XX:TieredStopAtLevel=4"),
+                                "console",
+                                "-h")
                         .out())
                 .contains("InitialHeapSize=2147483648", "MaxHeapSize=2147483648", "TieredStopAtLevel=4");
     }

@@ -55,7 +55,8 @@ final class CountingProxy implements AutoCloseable {
             client.setTcpNoDelay(true);
             broker.setTcpNoDelay(true);
             byte[] header = client.getInputStream().readNBytes(CLIENT_ID_OFFSET);
-            byte[] id = client.getInputStream().readNBytes(ByteBuffer.wrap(header).getShort(CLIENT_ID_OFFSET - 2));
+            byte[] id =
+                    client.getInputStream().readNBytes(ByteBuffer.wrap(header).getShort(CLIENT_ID_OFFSET - 2));
             String clientId = new String(id, StandardCharsets.UTF_8);
             broker.getOutputStream().write(header);
             broker.getOutputStream().write(id);

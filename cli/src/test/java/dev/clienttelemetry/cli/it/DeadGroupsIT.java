@@ -6,13 +6,13 @@ package dev.clienttelemetry.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.fleet.FleetReader;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.FleetReader;
+import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSource;
 import dev.clienttelemetry.cli.source.Connection;
 import dev.clienttelemetry.cli.source.Selection;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;
@@ -99,7 +99,7 @@ class DeadGroupsIT {
                             cluster.bootstrapServers(),
                             "metric.reporters",
                             List.of(Traffic.class.getName())),
-                    Causes::text);
+                    ExceptionText::text);
             InstantSource time = () -> Instant.now().plusMillis(aheadMs.get());
             Clock clock = time.withZone(ZoneOffset.UTC);
             Duration window = FleetSettings.DEFAULT_WINDOW;
@@ -118,7 +118,7 @@ class DeadGroupsIT {
                 assertThat(perMinute).isBetween(1e5, 2e6);
                 assertThat(snapshot.groups().values())
                         .hasSize(GROUPS)
-                        .allMatch(group -> group.dead() && group.lag() == PARTITIONS);
+                        .allMatch(group -> group.inactive() && group.lag() == PARTITIONS);
 
                 long writtenMs = write(cluster, clock);
                 while (snapshot.coverage().admin().lastSuccessMs() <= writtenMs) {

@@ -78,8 +78,9 @@ import org.junit.jupiter.api.io.TempDir;
 class TrafficIT {
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("patience.seconds", 300));
     private static final String PROXIED = "PROXIED";
-    private static final Pattern COUNTER = Pattern.compile("client_metrics_traffic_bytes_total\\{broker_zone=\"(\\w+)\","
-            + "client_application=\"(\\w+)\",client_zone=\"(\\w+)\",.*direction=\"(\\w+)\"} (\\S+)");
+    private static final Pattern COUNTER =
+            Pattern.compile("client_metrics_traffic_bytes_total\\{broker_zone=\"(\\w+)\","
+                    + "client_application=\"(\\w+)\",client_zone=\"(\\w+)\",.*direction=\"(\\w+)\"} (\\S+)");
 
     /** The route of each application, without the broker's zone. */
     private static final List<String> MEASURED = List.of(
@@ -115,7 +116,8 @@ class TrafficIT {
                 .build();
         for (KafkaNode broker : cluster.brokers()) {
             String address = broker.bootstrapServer(PROXIED);
-            CountingProxy proxy = new CountingProxy(URI.create("kafka://" + address).getPort());
+            CountingProxy proxy =
+                    new CountingProxy(URI.create("kafka://" + address).getPort());
             proxies.put("az" + broker.id(), proxy);
             proxied = "localhost:" + proxy.port();
             broker.properties().put("broker.rack", "az" + broker.id());
@@ -123,7 +125,8 @@ class TrafficIT {
         }
         cluster.start();
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
-            Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
+            Map<Integer, List<Integer>> replicas =
+                    Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(3, 1, 2));
             admin.createTopics(Stream.of("old", "new", "copies", "clicks")
                             .map(name -> new NewTopic(name, replicas))
                             .toList())
@@ -182,8 +185,8 @@ class TrafficIT {
                 assertThat(exported).containsOnlyKeys(counted.keySet());
                 counted.forEach((route, bytes) ->
                         assertThat(exported.get(route)).as(route).isCloseTo(bytes, withinPercentage(5)));
-                counted.forEach((route, bytes) -> System.out.printf(
-                        "%s: proxy %.0f, console %.0f bytes%n", route, bytes, exported.get(route)));
+                counted.forEach((route, bytes) ->
+                        System.out.printf("%s: proxy %.0f, console %.0f bytes%n", route, bytes, exported.get(route)));
             });
             if (Prometheus.binaries() != null) {
                 assertThatThePanelShowsOnlyCrossZoneBytes(console);
@@ -227,7 +230,8 @@ class TrafficIT {
                         .containsOnly("oldconsumer", "newproducer", "shareconsumer", "copier");
                 assertThat(shown.get(Map.of("client_application", "newproducer", "direction", "produced")))
                         .isCloseTo(
-                                counted.get("newproducer produced az3 az1") + counted.get("newproducer produced az3 az2"),
+                                counted.get("newproducer produced az3 az1")
+                                        + counted.get("newproducer produced az3 az2"),
                                 withinPercentage(5));
             });
         }
@@ -295,7 +299,8 @@ class TrafficIT {
     }
 
     private AutoCloseable startOldClients() throws Exception {
-        Path libs = MavenArtifacts.jar("org.apache.kafka", "kafka-clients", "3.7.2").getParent();
+        Path libs =
+                MavenArtifacts.jar("org.apache.kafka", "kafka-clients", "3.7.2").getParent();
         Path classes = Path.of(ZonedClients.class
                 .getProtectionDomain()
                 .getCodeSource()

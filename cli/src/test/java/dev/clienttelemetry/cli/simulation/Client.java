@@ -7,9 +7,9 @@ package dev.clienttelemetry.cli.simulation;
 import static dev.clienttelemetry.cli.simulation.Timeline.MINUTE;
 import static dev.clienttelemetry.cli.simulation.Timeline.SECOND;
 
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.simulation.Reader.Protocol;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.core.label.ApplicationRules;

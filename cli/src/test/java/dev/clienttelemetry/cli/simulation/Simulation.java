@@ -14,8 +14,8 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.fleet.Fleet;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import java.io.IOException;
@@ -187,7 +187,9 @@ final class Simulation {
     }
 
     private long produced() {
-        return cluster.reader.cursors.stream().mapToLong(cursor -> cursor.log.end).sum();
+        return cluster.reader.cursors.stream()
+                .mapToLong(cursor -> cursor.log.end)
+                .sum();
     }
 
     private static Severity worst(Map<String, Severity> findings) {

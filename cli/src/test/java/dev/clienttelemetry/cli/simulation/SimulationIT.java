@@ -159,7 +159,8 @@ class SimulationIT {
         System.out.println("| kind | seed | time lag at the page for each speed, s |");
 
         assertThat(kinds().filter(SLOWING_KINDS::contains)
-                        .flatMap(kind -> SEEDS.stream().flatMap(seed -> slowDown(kind, seed, durationMs, shares).stream()))
+                        .flatMap(kind ->
+                                SEEDS.stream().flatMap(seed -> slowDown(kind, seed, durationMs, shares).stream()))
                         .toList())
                 .isEmpty();
     }

@@ -10,17 +10,17 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.command.CommandRun;
-import dev.clienttelemetry.cli.command.RunningConsole;
-import dev.clienttelemetry.cli.fleet.Fleet;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.command.inspection.RunningConsole;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Partition;
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.Topic;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.view.Json;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;
@@ -103,7 +103,12 @@ class LimitedClusterIT {
         needs(ApiKeys.DESCRIBE_TRANSACTIONS, Feature.TRANSACTIONS);
         needs(ApiKeys.DESCRIBE_CONFIGS, Feature.TOPIC_CONFIGS);
         needs(ApiKeys.DESCRIBE_PRODUCERS, Feature.PRODUCERS);
-        needs(ApiKeys.FIND_COORDINATOR, Feature.CONSUMER_LAG, Feature.STREAMS_LAG, Feature.SHARE_LAG, Feature.TRANSACTIONS);
+        needs(
+                ApiKeys.FIND_COORDINATOR,
+                Feature.CONSUMER_LAG,
+                Feature.STREAMS_LAG,
+                Feature.SHARE_LAG,
+                Feature.TRANSACTIONS);
         needs(
                 ApiKeys.LIST_OFFSETS,
                 Feature.CONSUMER_LAG,
@@ -140,12 +145,15 @@ class LimitedClusterIT {
                 case SHARE_LAG -> hasLag(snapshot, "share");
                 case TRANSACTIONS -> snapshot.transactions().values().stream().anyMatch(Transaction::open);
                 case LAST_STABLE_OFFSETS ->
-                    anyPartition(snapshot, log -> log.lastStable().latest() < log.end().latest());
+                    anyPartition(
+                            snapshot,
+                            log -> log.lastStable().latest() < log.end().latest());
                 case TOPIC_CONFIGS ->
                     snapshot.topics().get(ORDERS.topic()).configs().containsKey("retention.ms");
                 case PRODUCERS -> anyPartition(snapshot, log -> log.producers() != null);
                 case RACKS -> snapshot.nodes().get(1).rack().equals(RACK);
-                case IN_SYNC_REPLICAS -> anyPartition(snapshot, log -> log.inSyncReplicas().equals(List.of(1)));
+                case IN_SYNC_REPLICAS ->
+                    anyPartition(snapshot, log -> log.inSyncReplicas().equals(List.of(1)));
                 case PUSHES -> snapshot.coverage().pushes() > 0;
             };
         }
@@ -191,7 +199,8 @@ class LimitedClusterIT {
         }
         try (KafkaProducer<byte[], byte[]> producer = producer(cluster, Map.of())) {
             producer.send(Records.of(1, "pusher")
-                            .toTopic(TELEMETRY, System.currentTimeMillis(), PushBytes.recorded("java-4.4.0-producer-1")))
+                            .toTopic(
+                                    TELEMETRY, System.currentTimeMillis(), PushBytes.recorded("java-4.4.0-producer-1")))
                     .get();
         }
         transactional = producer(cluster, Map.of("transactional.id", "open", "transaction.timeout.ms", 3_600_000));
@@ -233,8 +242,8 @@ class LimitedClusterIT {
                         .setSubtopologies(List.of(new StreamsGroupHeartbeatRequestData.Subtopology()
                                 .setSubtopologyId("0")
                                 .setSourceTopics(List.of(ORDERS.topic())))));
-        StreamsGroupHeartbeatResponse response =
-                (StreamsGroupHeartbeatResponse) member.send(new StreamsGroupHeartbeatRequest.Builder(join).build((short) 0));
+        StreamsGroupHeartbeatResponse response = (StreamsGroupHeartbeatResponse)
+                member.send(new StreamsGroupHeartbeatRequest.Builder(join).build((short) 0));
         assertThat(response.data().errorCode()).as("%s", response).isZero();
     }
 
@@ -261,7 +270,8 @@ class LimitedClusterIT {
 
     /** Reads the topic and takes two samples, because some calls are not made for every sample. */
     private static Snapshot read(ApiVersionsProxy proxy) {
-        Connection connection = new Connection(Map.of("bootstrap.servers", proxy.bootstrapServers()), Causes::text);
+        Connection connection =
+                new Connection(Map.of("bootstrap.servers", proxy.bootstrapServers()), ExceptionText::text);
         ClusterClock clock = new ClusterClock(Clock.systemUTC());
         Duration window = Duration.ofHours(1);
         Fleet fleet = new Fleet(FleetSettings.of(window));
@@ -370,7 +380,8 @@ class LimitedClusterIT {
 
     @Test
     void theConsoleShowsLagOnKafka362AndDoesNotAdviseThePlugin() throws Exception {
-        try (KafkaCluster old = KafkaCluster.builder(KafkaDistribution.of("3.6.2")).start()) {
+        try (KafkaCluster old =
+                KafkaCluster.builder(KafkaDistribution.of("3.6.2")).start()) {
             writeOrders(old);
 
             CommandRun doctor = run(old.bootstrapServers(), "doctor", "--for", "0");
@@ -447,7 +458,8 @@ class LimitedClusterIT {
     @ParameterizedTest
     @EnumSource(names = {"LIST_CONFIG_RESOURCES", "DESCRIBE_CONFIGS", "INCREMENTAL_ALTER_CONFIGS"})
     void theSubscriptionCommandsNameTheApiThatTheClusterLacks(ApiKeys api) throws Exception {
-        assertThat(run(cluster.bootstrapServers(), "apply", subscriptionFile("present")).exitCode())
+        assertThat(run(cluster.bootstrapServers(), "apply", subscriptionFile("present"))
+                        .exitCode())
                 .isZero();
         await().atMost(BrokerWithPlugin.ARRIVAL)
                 .until(() -> run(cluster.bootstrapServers(), "export").out().contains("present"));

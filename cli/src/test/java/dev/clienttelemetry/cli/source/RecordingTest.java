@@ -6,9 +6,9 @@ package dev.clienttelemetry.cli.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
-import dev.clienttelemetry.cli.fleet.Samples;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.history.Samples;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.source;
 
-import dev.clienttelemetry.cli.fleet.FleetSettings;
+import dev.clienttelemetry.cli.history.FleetSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

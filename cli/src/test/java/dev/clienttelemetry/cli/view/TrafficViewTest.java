@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.clienttelemetry.cli.fleet.Samples;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.fleet.ZonedFleet;
-import dev.clienttelemetry.cli.fleet.ZonedFleet.Client;
+import dev.clienttelemetry.cli.history.Samples;
+import dev.clienttelemetry.cli.history.ZonedFleet;
+import dev.clienttelemetry.cli.history.ZonedFleet.Client;
 import dev.clienttelemetry.core.label.Label;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +58,10 @@ class TrafficViewTest {
         TrafficView view = view();
 
         assertThat(view.rows())
-                .extracting(TrafficRow::crossZoneShare, TrafficRow::crossZoneBytesPerSecond, TrafficRow::unknownZoneBytesPerSecond)
+                .extracting(
+                        TrafficRow::crossZoneShare,
+                        TrafficRow::crossZoneBytesPerSecond,
+                        TrafficRow::unknownZoneBytesPerSecond)
                 .containsExactly(tuple(0.5, 100.0, 200.0), tuple(Double.NaN, Double.NaN, 600.0));
         assertThat(view.crossZoneShare()).isEqualTo(0.5);
         assertThat(String.join(" ", view.notes()))

@@ -7,12 +7,12 @@ package dev.clienttelemetry.cli.web;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
-import dev.clienttelemetry.cli.fleet.Fleet;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
@@ -115,14 +115,14 @@ final class ChainFleet {
             topics.computeIfAbsent(output(application), this::topic);
         }
         fleet.add(new ClusterSample(
-                timeMs,
-                groups.keySet(),
-                List.copyOf(groups.values()),
-                topics.keySet(),
-                List.copyOf(topics.values()),
-                List.of(),
-                List.of(),
-                null)
+                        timeMs,
+                        groups.keySet(),
+                        List.copyOf(groups.values()),
+                        topics.keySet(),
+                        List.copyOf(topics.values()),
+                        List.of(),
+                        List.of(),
+                        null)
                 .withBrokers(Stream.of(1, 2)
                         .map(id -> new BrokerSample(id, "kafka-" + id, 9092, "euw1-az" + id))
                         .toList()));

@@ -10,8 +10,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.clienttelemetry.cli.fleet.PushBytes;
 import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import dev.clienttelemetry.testing.backend.Prometheus;

@@ -10,12 +10,12 @@ import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.export.Reading;
 import dev.clienttelemetry.cli.finding.RuleSettings;
-import dev.clienttelemetry.cli.fleet.Fleet;
-import dev.clienttelemetry.cli.fleet.FleetSettings;
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
@@ -294,7 +294,7 @@ class FuzzTest {
     }
 
     private void renderTerminal(FleetView view) {
-        var tables = new dev.clienttelemetry.cli.terminal.Tables(20 + random.nextInt(200), nowMs);
+        var tables = new dev.clienttelemetry.cli.terminal.TerminalTables(20 + random.nextInt(200), nowMs);
         List<String> lines = new ArrayList<>(tables.applications(view.applications()));
         lines.addAll(tables.instances(view.instances()));
         lines.addAll(tables.topics(view.topics()));

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.Gap;
 import java.io.IOException;
 import java.net.URI;

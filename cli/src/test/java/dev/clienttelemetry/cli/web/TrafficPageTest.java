@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.fleet.ZonedFleet;
+import dev.clienttelemetry.cli.history.ZonedFleet;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import java.io.IOException;

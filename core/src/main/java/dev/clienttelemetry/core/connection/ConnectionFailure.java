@@ -6,7 +6,7 @@ package dev.clienttelemetry.core.connection;
 
 import dev.clienttelemetry.core.connection.ListenerProbe.Found;
 import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.Secrets;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class ConnectionFailure {
     /** Returns why the client could not be created or did not get a response, and what to do about it. */
     public String text(Throwable failure) {
         if (isFailedTokenRequest(failure)) {
-            return "Cannot obtain an OAuth token: " + Causes.text(failure) + ". Check the endpoint in "
+            return "Cannot obtain an OAuth token: " + ExceptionText.text(failure) + ". Check the endpoint in "
                     + settingName.apply("sasl.oauthbearer.token.endpoint.url") + ", and the client's credentials."
                     + new ProxyVariables(System.getenv())
                             .remedy(true)
@@ -87,12 +87,13 @@ public final class ConnectionFailure {
         for (Throwable at = failure; at != null; at = at.getCause()) {
             if (at instanceof InvalidConfigurationException
                     && String.valueOf(at.getMessage()).startsWith("Invalid PEM keystore")) {
-                return Causes.text(at) + ". Check that the key in " + settingName.apply("ssl.keystore.key") + " or "
+                return ExceptionText.text(at) + ". Check that the key in " + settingName.apply("ssl.keystore.key")
+                        + " or "
                         + settingName.apply("ssl.keystore.location")
                         + " is in PKCS#8 format; openssl pkcs8 -topk8 converts it.";
             }
             if (at instanceof AuthorizationException) {
-                return "Access is denied: " + Causes.text(at) + ". The principal needs " + permission + ".";
+                return "Access is denied: " + ExceptionText.text(at) + ". The principal needs " + permission + ".";
             }
             if (at instanceof AuthenticationException
                     || at instanceof java.util.concurrent.TimeoutException
@@ -103,7 +104,7 @@ public final class ConnectionFailure {
         }
         return isUnknownHost(failure)
                 ? cannotReach() + "unknown host. Check the name in " + settingName.apply(BOOTSTRAP) + ", and DNS."
-                : Causes.text(failure);
+                : ExceptionText.text(failure);
     }
 
     /**
@@ -117,7 +118,9 @@ public final class ConnectionFailure {
     private static boolean isFailedTokenRequest(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(at -> at instanceof LoginException
-                        && TOKEN_REQUEST.matcher(String.valueOf(at.getMessage())).find());
+                        && TOKEN_REQUEST
+                                .matcher(String.valueOf(at.getMessage()))
+                                .find());
     }
 
     private boolean isUnknownHost(Throwable failure) {
@@ -156,22 +159,22 @@ public final class ConnectionFailure {
         }
         if (cause instanceof SslAuthenticationException) {
             return cannotReach()
-                    + Causes.text(cause) + ". Check "
+                    + ExceptionText.text(cause) + ". Check "
                     + settingName.apply("ssl.truststore.location")
                     + ". The broker's certificate must name this host. If brokers require a client certificate,"
                     + " check that too.";
         }
         if (cause instanceof AuthenticationException) {
             boolean mechanism = cause instanceof UnsupportedSaslMechanismException;
-            return "Cannot authenticate to " + bootstrapServers + ": " + Causes.text(cause) + ". Check "
+            return "Cannot authenticate to " + bootstrapServers + ": " + ExceptionText.text(cause) + ". Check "
                     + settingName.apply(mechanism ? "sasl.mechanism" : "sasl.jaas.config") + ".";
         }
         if (found.stream().anyMatch(one -> one.problem().isEmpty())) {
-            return cannotReach() + "it accepts connections but did not answer in time (" + Causes.text(cause)
+            return cannotReach() + "it accepts connections but did not answer in time (" + ExceptionText.text(cause)
                     + "). The security protocol is " + securityProtocol + ". Check that "
                     + settingName.apply("security.protocol") + " matches the listener.";
         }
-        return found.isEmpty() ? cannotReach() + Causes.text(cause) : cannotReach() + problems(found);
+        return found.isEmpty() ? cannotReach() + ExceptionText.text(cause) : cannotReach() + problems(found);
     }
 
     private static String problems(List<Found> found) {

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.core.subscription;
 
 import dev.clienttelemetry.core.connection.ConnectionFailure;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -147,7 +147,7 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
                         ? "The cluster does not support subscriptions. They need Kafka 3.7 or later in KRaft mode, and "
                                 + failure.bootstrapServers()
                                 + " must be a broker, not a controller ("
-                                + Causes.text(cause) + ")."
+                                + ExceptionText.text(cause) + ")."
                         : failure.text(cause),
                 cause);
     }

@@ -20,14 +20,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CausesTest {
     @Test
     void joinsMessagesAndOmitsGenericWrappers() {
-        assertThat(Causes.text(new KafkaException(
+        assertThat(ExceptionText.text(new KafkaException(
                         "Failed to create new KafkaAdminClient",
                         new KafkaException("Failed to load it.", new NoSuchFileException("/no/such.jks")))))
                 .isEqualTo("Failed to load it: NoSuchFileException: /no/such.jks");
-        assertThat(Causes.text(new KafkaException("Failed create new KafkaAdminClient")))
+        assertThat(ExceptionText.text(new KafkaException("Failed create new KafkaAdminClient")))
                 .isEqualTo("KafkaException");
-        assertThat(Causes.text(new IllegalStateException())).isEqualTo("IllegalStateException");
-        assertThat(Causes.text(new IllegalStateException(new IOException()))).isEqualTo("IOException");
+        assertThat(ExceptionText.text(new IllegalStateException())).isEqualTo("IllegalStateException");
+        assertThat(ExceptionText.text(new IllegalStateException(new IOException())))
+                .isEqualTo("IOException");
     }
 
     @Test
@@ -39,13 +40,13 @@ class CausesTest {
         SSLHandshakeException handshake = new SSLHandshakeException(twice);
         handshake.initCause(validator);
 
-        assertThat(Causes.text(new SslAuthenticationException("SSL handshake failed", handshake)))
+        assertThat(ExceptionText.text(new SslAuthenticationException("SSL handshake failed", handshake)))
                 .isEqualTo("SSL handshake failed: PKIX path building failed: " + noPath);
-        assertThat(Causes.text(new RuntimeException(new IOException("the disk is full"))))
+        assertThat(ExceptionText.text(new RuntimeException(new IOException("the disk is full"))))
                 .isEqualTo("the disk is full");
-        assertThat(Causes.text(new IOException("no login", new IOException("no login for a"))))
+        assertThat(ExceptionText.text(new IOException("no login", new IOException("no login for a"))))
                 .isEqualTo("no login for a");
-        assertThat(Causes.text(new IOException(
+        assertThat(ExceptionText.text(new IOException(
                         "keystore password was incorrect",
                         new UnrecoverableKeyException("failed to decrypt safe contents entry:"
                                 + " javax.crypto.BadPaddingException: Given final block not properly padded"))))
@@ -66,7 +67,7 @@ class CausesTest {
                 "Value not specified for key 'it's3cret' in JAAS config",
             })
     void containsNoSecret(String message) {
-        assertThat(Causes.text(new KafkaException("It failed", new IllegalArgumentException(message))))
+        assertThat(ExceptionText.text(new KafkaException("It failed", new IllegalArgumentException(message))))
                 .startsWith("It failed: ")
                 .doesNotContain("s3cret");
     }

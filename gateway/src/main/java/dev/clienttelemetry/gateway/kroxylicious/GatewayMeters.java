@@ -55,12 +55,12 @@ final class GatewayMeters implements AutoCloseable {
                     .register(registry));
             this.violations =
                     counter("header.violations", "Connections closed because a request broke KIP-1313's header rule");
-            this.notServed =
-                    counter("not_served.connections", "Connections closed because the upstream broker did not confirm"
-                            + " that they are authenticated");
-            this.instancesRejected =
-                    counter("refused.instances", "Telemetry requests throttled because their connection had too many"
-                            + " client instances");
+            this.notServed = counter(
+                    "not_served.connections",
+                    "Connections closed because the upstream broker did not confirm" + " that they are authenticated");
+            this.instancesRejected = counter(
+                    "refused.instances",
+                    "Telemetry requests throttled because their connection had too many" + " client instances");
             registerWorkers(gateway.workers());
             TelemetryRequestMetrics metrics = gateway.metrics();
             registerRejectedPushes("unsupported_compression", metrics.unsupportedCompressions());
@@ -87,11 +87,17 @@ final class GatewayMeters implements AutoCloseable {
     }
 
     private void registerWorkers(Workers workers) {
-        gauge("waiting", "bytes", workers::waitingBytes, "Memory used by telemetry requests that are queued or in"
-                + " progress");
+        gauge(
+                "waiting",
+                "bytes",
+                workers::waitingBytes,
+                "Memory used by telemetry requests that are queued or in" + " progress");
         gauge("waiting.requests", null, workers::waitingRequests, "Telemetry requests that are queued or in progress");
-        total("late.answers", workers, Workers::late, "Telemetry requests throttled because they took too long to"
-                + " process");
+        total(
+                "late.answers",
+                workers,
+                Workers::late,
+                "Telemetry requests throttled because they took too long to" + " process");
         total("refused.requests", workers, Workers::rejected, "Telemetry requests throttled due to a full queue");
     }
 

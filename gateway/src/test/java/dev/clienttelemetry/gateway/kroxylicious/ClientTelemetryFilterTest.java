@@ -462,8 +462,8 @@ class ClientTelemetryFilterTest {
 
             GetTelemetrySubscriptionsResponseData rejected =
                     (GetTelemetrySubscriptionsResponseData) answer(host.request(
-                    FilterHost.header(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0),
-                    new GetTelemetrySubscriptionsRequestData()));
+                            FilterHost.header(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS, 0),
+                            new GetTelemetrySubscriptionsRequestData()));
             PushTelemetryResponseData unknown = (PushTelemetryResponseData) answer(host.request(
                     FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0),
                     new PushTelemetryRequestData().setClientInstanceId(Uuid.randomUuid())));

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Reachability;
 import java.io.IOException;
@@ -140,7 +140,7 @@ final class OtlpConnections {
             limitedLog.warn(
                     "tls",
                     "Cannot load the changed TLS files " + tls.paths() + ", so the previous ones stay in use: "
-                            + Causes.text(e));
+                            + ExceptionText.text(e));
         }
     }
 

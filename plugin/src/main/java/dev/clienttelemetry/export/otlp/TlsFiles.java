@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.core.message.Causes;
+import dev.clienttelemetry.core.message.ExceptionText;
 import io.opentelemetry.exporter.internal.TlsUtil;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,7 +131,7 @@ record TlsFiles(
             return TlsUtil.defaultTrustManager();
         } catch (SSLException e) {
             throw new SSLException(
-                    "the JVM cannot load its default trust store (" + Causes.text(e) + "); correct the system"
+                    "the JVM cannot load its default trust store (" + ExceptionText.text(e) + "); correct the system"
                             + " properties javax.net.ssl.trustStore*, or set otel.exporter.otlp.certificate",
                     e);
         }

@@ -7,9 +7,9 @@ package dev.clienttelemetry.export.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.Exporter;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.queue.OneExporter;
 import dev.clienttelemetry.export.queue.ReceivedPush;
 import dev.clienttelemetry.metrics.ExporterMetrics;

@@ -8,7 +8,6 @@ import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.queue.Batch;
-import dev.clienttelemetry.export.queue.ExportItem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

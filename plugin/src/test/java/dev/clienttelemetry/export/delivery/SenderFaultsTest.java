@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Exporter;
+import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.Reachability;
-import dev.clienttelemetry.export.ManualClock;
 import dev.clienttelemetry.export.queue.OneExporter;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;

@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.export.delivery;
 
-import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.export.Exporter;
 import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.queue.ExportItem;
 
 /** The part of an exporter that all test doubles share. By default, it accepts every kind of item. */
 public abstract class TestExporter implements Exporter {

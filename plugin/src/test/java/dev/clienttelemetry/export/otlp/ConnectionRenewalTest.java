@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
-import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.ManualClock;
+import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;

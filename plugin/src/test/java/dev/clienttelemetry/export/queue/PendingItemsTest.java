@@ -6,8 +6,8 @@ package dev.clienttelemetry.export.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.ManualClock;
+import dev.clienttelemetry.export.Pushes;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

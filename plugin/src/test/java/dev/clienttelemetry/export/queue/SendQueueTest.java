@@ -7,8 +7,8 @@ package dev.clienttelemetry.export.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.export.ManualClock;
+import dev.clienttelemetry.export.Pushes;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;

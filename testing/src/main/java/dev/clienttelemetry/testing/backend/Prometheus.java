@@ -45,8 +45,7 @@ public final class Prometheus implements AutoCloseable {
     /** Starts Prometheus with several targets, each given as {@code host:port}. */
     public static Prometheus start(Path binaries, Path directory, List<String> targets, Path... ruleFiles)
             throws IOException {
-        Path configuration = Files.writeString(
-                directory.resolve("prometheus.yml"), """
+        Path configuration = Files.writeString(directory.resolve("prometheus.yml"), """
                 global:
                   scrape_interval: 1s
                   evaluation_interval: 1s
@@ -55,7 +54,8 @@ public final class Prometheus implements AutoCloseable {
                   - job_name: kafka-client-telemetry
                     static_configs:
                       - targets: ['%s']
-                """.formatted(Arrays.toString(ruleFiles), String.join("', '", targets)));
+                """.formatted(
+                        Arrays.toString(ruleFiles), String.join("', '", targets)));
         URI address = URI.create("http://127.0.0.1:" + FreePorts.next());
         BackendProcess process = new BackendProcess(
                 directory.resolve("prometheus.log"),

@@ -4,9 +4,6 @@
  */
 package dev.clienttelemetry.testing.product;
 
-import dev.clienttelemetry.testing.receiver.Answer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -18,6 +15,7 @@ import dev.clienttelemetry.testing.broker.KafkaVersion;
 import dev.clienttelemetry.testing.broker.ProducerCounts;
 import dev.clienttelemetry.testing.client.NewPartitions;
 import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
@@ -32,12 +30,14 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;

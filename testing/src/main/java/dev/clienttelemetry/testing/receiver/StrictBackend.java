@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.testing.receiver;
 
-import io.opentelemetry.proto.metrics.v1.MetricsData;
 import com.google.protobuf.Message;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
 import io.opentelemetry.proto.common.v1.AnyValue;
@@ -12,6 +11,7 @@ import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Gauge;
 import io.opentelemetry.proto.metrics.v1.Metric;
+import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import io.opentelemetry.proto.metrics.v1.ScopeMetrics;
@@ -83,10 +83,12 @@ public final class StrictBackend {
 
     /** Returns why the backend would reject a request that consists of these metrics, including their unknown fields. */
     public Optional<String> rejection(MetricsData metrics, long nowEpochNanos) {
-        return rejection(ExportMetricsServiceRequest.newBuilder()
-                .addAllResourceMetrics(metrics.getResourceMetricsList())
-                .setUnknownFields(metrics.getUnknownFields())
-                .build(), nowEpochNanos);
+        return rejection(
+                ExportMetricsServiceRequest.newBuilder()
+                        .addAllResourceMetrics(metrics.getResourceMetricsList())
+                        .setUnknownFields(metrics.getUnknownFields())
+                        .build(),
+                nowEpochNanos);
     }
 
     private static void checkFields(Message message) {

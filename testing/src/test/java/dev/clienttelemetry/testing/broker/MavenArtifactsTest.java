@@ -39,7 +39,8 @@ class MavenArtifactsTest {
     void aFailedDownloadLeavesNoFiles() {
         System.setProperty(KafkaDistribution.MAVEN_PROPERTY, "false");
 
-        assertThatThrownBy(() -> MavenArtifacts.install("9.9.9", "<project/>", "Kafka 9.9.9", List.of(), artifact -> {}))
+        assertThatThrownBy(
+                        () -> MavenArtifacts.install("9.9.9", "<project/>", "Kafka 9.9.9", List.of(), artifact -> {}))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith("Maven could not fetch Kafka 9.9.9");
         assertThat(kept.toFile().list()).noneMatch(file -> file.contains("9.9.9"));

@@ -5,11 +5,11 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
-import dev.clienttelemetry.cli.doctor.harm.Harm;
-import dev.clienttelemetry.cli.doctor.harm.Reader;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
-import dev.clienttelemetry.cli.doctor.harm.RetentionRisk;
-import dev.clienttelemetry.cli.doctor.harm.Verdict;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
+import dev.clienttelemetry.cli.doctor.impact.RetentionRisk;
+import dev.clienttelemetry.cli.doctor.impact.Verdict;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.FindingBuilder;
 import dev.clienttelemetry.cli.finding.Limits;
@@ -51,7 +51,7 @@ public final class Causes {
      *
      * @param open its open finding, if there is one
      */
-    public static void explain(Examination examination, Reader reader, Optional<Finding> open) {
+    public static void explain(Examination examination, ObservedConsumer reader, Optional<Finding> open) {
         if (!reader.group().map(Group::current).orElse(true)) {
             return;
         }
@@ -59,7 +59,7 @@ public final class Causes {
         if (mergeIntoGroup(symptoms)) {
             return;
         }
-        Stream<Cause> causes = symptoms.is(Harm.LOSING_DATA) ? Stream.empty() : ALL.stream();
+        Stream<Cause> causes = symptoms.is(Impact.LOSING_DATA) ? Stream.empty() : ALL.stream();
         Scope scope = symptoms.harmed().isEmpty()
                 ? reader.scope()
                 : symptoms.harmed().get(0).scope();
@@ -74,7 +74,7 @@ public final class Causes {
                                         ? scope
                                         : each.partition().scope()))
                 .findFirst()
-                .or(() -> PlainHarm.explain(symptoms))
+                .or(() -> UnexplainedImpact.explain(symptoms))
                 .ifPresent(explanation -> report(symptoms, explanation));
         OffsetResets.examine(symptoms);
     }
@@ -89,7 +89,8 @@ public final class Causes {
                 .filter(partition -> symptoms.reader().group().isEmpty())
                 .flatMap(symptoms.reader()::instance)
                 .filter(instance -> symptoms.snapshot().groups().containsKey(instance.groupId()));
-        boolean proven = symptoms.is(Harm.STALLED) && member.filter(Instance::isVerified).isPresent();
+        boolean proven = symptoms.is(Impact.STALLED)
+                && member.filter(Instance::isVerified).isPresent();
         Optional<FindingBuilder> ofGroup = member.flatMap(instance -> symptoms.examination()
                 .harm(instance.groupId(), proven ? Severity.ADVICE : Severity.WARNING, Rule.NO_COMMITS));
         if (proven) {
@@ -101,7 +102,7 @@ public final class Causes {
     /** A stall keeps its cause after the pushes that showed it have ended, as long as the offset stays the same. */
     private static Optional<Explanation> earlierCause(Symptoms symptoms, Finding open) {
         Rule rule = Rule.named(open.rule());
-        if (!symptoms.is(Harm.STALLED)
+        if (!symptoms.is(Impact.STALLED)
                 || open.severity() != Severity.CRITICAL
                 || rule == Rule.PARTITION_STUCK
                 || rule == Rule.GROUP_EMPTY
@@ -123,7 +124,7 @@ public final class Causes {
 
     /** Starts a finding about a reader. */
     static FindingBuilder start(Symptoms symptoms, Rule rule, Severity severity) {
-        Reader reader = symptoms.reader();
+        ObservedConsumer reader = symptoms.reader();
         FindingBuilder finding = symptoms.examination().report(rule, severity, reader.subject());
         return reader.group()
                 .map(group -> finding.application(reader.application().name()).affects(group))
@@ -131,11 +132,11 @@ public final class Causes {
     }
 
     private static void report(Symptoms symptoms, Explanation explanation) {
-        Reader reader = symptoms.reader();
-        List<ReaderPartition> affected = !symptoms.harmed().isEmpty()
+        ObservedConsumer reader = symptoms.reader();
+        List<ConsumedPartition> affected = !symptoms.harmed().isEmpty()
                 ? symptoms.harmed()
                 : !symptoms.paused().isEmpty() ? symptoms.paused() : Symptoms.waiting(reader);
-        Optional<ReaderPartition> place = Optional.ofNullable(explanation.partition())
+        Optional<ConsumedPartition> place = Optional.ofNullable(explanation.partition())
                 .filter(each -> symptoms.harmed().isEmpty() || symptoms.harmed().contains(each))
                 .or(() -> affected.stream().findFirst());
         FindingBuilder finding =
@@ -148,14 +149,14 @@ public final class Causes {
         });
         Optional.ofNullable(explanation.culprit()).ifPresent(finding::cause);
         if (explanation.culprit() == null) {
-            place.flatMap(ReaderPartition::owner).ifPresent(finding::cause);
+            place.flatMap(ConsumedPartition::owner).ifPresent(finding::cause);
             place.flatMap(reader::instance).ifPresent(finding::cause);
         }
         affected.forEach(partition -> partition.owner().ifPresent(finding::affects));
         finding.application(reader.application().name())
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
-        if (symptoms.is(Harm.STALLED) || affected.stream().anyMatch(ReaderPartition::waits)) {
+        if (symptoms.is(Impact.STALLED) || affected.stream().anyMatch(ConsumedPartition::waits)) {
             finding.consequence(describe(affected));
             place.filter(each -> explanation.rule() != Rule.RETENTION_RISK)
                     .flatMap(each -> RetentionRisk.of(symptoms.snapshot(), each))
@@ -164,7 +165,7 @@ public final class Causes {
     }
 
     /** Returns what the offsets show. An undecided trend is no evidence for another rule. */
-    private static String observation(Symptoms symptoms, ReaderPartition partition, Explanation explanation) {
+    private static String observation(Symptoms symptoms, ConsumedPartition partition, Explanation explanation) {
         Verdict verdict = partition.verdict();
         if (verdict.severity() != Severity.ADVICE || verdict.rule() == explanation.rule()) {
             return verdict.evidence();
@@ -174,11 +175,13 @@ public final class Causes {
                 : "";
     }
 
-    private static String describe(List<ReaderPartition> waiting) {
-        long oldestMs = waiting.stream().mapToLong(ReaderPartition::ageMs).max().orElse(0);
-        double lag = waiting.stream().mapToDouble(ReaderPartition::lag).sum();
-        return Words.count(lag, "record") + (lag == 1 ? " waits in " : " wait in ")
-                + Words.list(waiting.stream().map(ReaderPartition::id).toList())
+    private static String describe(List<ConsumedPartition> waiting) {
+        long oldestMs =
+                waiting.stream().mapToLong(ConsumedPartition::ageMs).max().orElse(0);
+        double lag = waiting.stream().mapToDouble(ConsumedPartition::lag).sum();
+        return Words.count(lag, "record")
+                + (lag == 1 ? " waits in " : " wait in ")
+                + Words.list(waiting.stream().map(ConsumedPartition::id).toList())
                 + (oldestMs < Limits.SECOND_MS
                         ? "."
                         : ", the oldest for about " + Words.duration(oldestMs / Limits.SECOND_MS * Limits.SECOND_MS)

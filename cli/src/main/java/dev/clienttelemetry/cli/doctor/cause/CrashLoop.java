@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -39,7 +39,7 @@ final class CrashLoop implements Cause {
         if (!symptoms.hasStopped()) {
             return Optional.empty();
         }
-        ReaderPartition partition = symptoms.paused().get(0);
+        ConsumedPartition partition = symptoms.paused().get(0);
         long sinceMs = partition.sampleMs() - partition.ageMs();
         long members = symptoms.reader().group().stream()
                 .flatMap(group -> group.formerMembers().stream())

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.harm.Harm;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -14,7 +14,7 @@ import java.util.Optional;
 final class EndedPushes implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (symptoms.reader().group().isPresent() || symptoms.is(Harm.STALLED)) {
+        if (symptoms.reader().group().isPresent() || symptoms.is(Impact.STALLED)) {
             return Optional.empty();
         }
         return symptoms.paused().stream()

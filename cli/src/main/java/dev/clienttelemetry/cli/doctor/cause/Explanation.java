@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -22,13 +22,13 @@ record Explanation(
         Severity least,
         String evidence,
         String remedy,
-        @Nullable ReaderPartition partition,
+        @Nullable ConsumedPartition partition,
         @Nullable Instance culprit) {
     Explanation(Rule rule, Severity least, String evidence, String remedy) {
         this(rule, least, evidence, remedy, null, null);
     }
 
-    Explanation at(ReaderPartition place) {
+    Explanation at(ConsumedPartition place) {
         return new Explanation(rule, least, evidence, remedy, place, culprit);
     }
 

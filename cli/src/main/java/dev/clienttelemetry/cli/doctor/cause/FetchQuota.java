@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -23,7 +23,7 @@ import java.util.Optional;
 final class FetchQuota implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        for (ReaderPartition partition : symptoms.harmed().isEmpty() ? symptoms.paused() : symptoms.harmed()) {
+        for (ConsumedPartition partition : symptoms.harmed().isEmpty() ? symptoms.paused() : symptoms.harmed()) {
             double pushedMs = Load.max(
                     symptoms.recent(partition, Signal.FETCH_THROTTLE).max(),
                     symptoms.recent(partition, Signal.SHARE_THROTTLE).max());

@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.harm.Harm;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -17,10 +17,10 @@ import java.util.Optional;
 final class HotPartition implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (!symptoms.is(Harm.BEHIND) || symptoms.harmed().get(0).verdict().rule() != Rule.LAG_GROWS) {
+        if (!symptoms.is(Impact.BEHIND) || symptoms.harmed().get(0).verdict().rule() != Rule.LAG_GROWS) {
             return Optional.empty();
         }
-        ReaderPartition worst = symptoms.harmed().get(0);
+        ConsumedPartition worst = symptoms.harmed().get(0);
         DoubleSummaryStatistics topic = symptoms.reader().partitions().stream()
                 .filter(each -> each.id().topic().equals(worst.id().topic()))
                 .mapToDouble(each -> each.log().end().currentRate())

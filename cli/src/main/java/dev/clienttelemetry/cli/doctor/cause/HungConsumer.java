@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.PollLoop;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -22,7 +22,7 @@ import org.apache.kafka.common.GroupType;
 final class HungConsumer implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        for (ReaderPartition partition : symptoms.paused()) {
+        for (ConsumedPartition partition : symptoms.paused()) {
             // A rebalance waits for every member to poll, and all members of a share group read the same partitions.
             Stream<Instance> suspects = partition.owner().isPresent()
                             && symptoms.reader().group().orElseThrow().type() != GroupType.SHARE
@@ -41,14 +41,14 @@ final class HungConsumer implements Cause {
     }
 
     /** A poll may last long while there are no records, so they must have waited before the push. */
-    private static boolean hangs(Instance instance, ReaderPartition partition) {
+    private static boolean hangs(Instance instance, ConsumedPartition partition) {
         return instance.state() != Instance.State.TERMINATED
                 && PollLoop.isOverdue(instance)
                 && partition.mayBeAsOldAs(
                         partition.sampleMs() - instance.lastMs() + Limits.OVERDUE_SECONDS * Limits.SECOND_MS);
     }
 
-    private static Explanation explain(Symptoms symptoms, ReaderPartition partition, Instance instance) {
+    private static Explanation explain(Symptoms symptoms, ConsumedPartition partition, Instance instance) {
         double seconds = PollLoop.secondsSincePoll(instance);
         Group group = symptoms.snapshot().groups().get(instance.groupId());
         boolean evicted = group != null

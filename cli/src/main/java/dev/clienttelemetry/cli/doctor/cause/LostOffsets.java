@@ -5,8 +5,8 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
-import dev.clienttelemetry.cli.doctor.harm.Reader;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -111,19 +111,20 @@ public final class LostOffsets {
         if (partition.log().end().latest() < before.end() || Math.abs(offset - before.offset()) <= Limits.RESTING_LAG) {
             return false;
         }
-        // A consumer that kept running has kept its position, and one that is short of the old end did not start at "latest".
+        // A consumer that kept running has kept its position, and one that is short of the old end did not start at
+        // "latest".
         boolean keptRunning = !before.ownerId().isEmpty() && before.ownerId().equals(ownerId(partition));
         return offset < before.offset() || (offset >= before.end() && !keptRunning);
     }
 
     /** Reports the jumps of a group. If it has jumped in both directions, the skipped records matter more. */
-    public void report(Examination examination, Reader reader) {
+    public void report(Examination examination, ObservedConsumer reader) {
         if (jumps.isEmpty() || reader.group().isEmpty()) {
             return;
         }
         Map<TopicPartition, Jump> forward = new LinkedHashMap<>();
         Map<TopicPartition, Jump> back = new LinkedHashMap<>();
-        for (ReaderPartition partition : reader.partitions()) {
+        for (ConsumedPartition partition : reader.partitions()) {
             Jump jump = jumps.get(new Key(reader.group().get().id(), partition.id()));
             if (jump != null) {
                 (jump.to() > jump.from() ? forward : back).put(partition.id(), jump);

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.harm.Reader;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -20,7 +20,7 @@ import org.apache.kafka.common.GroupState;
 final class NoAssignment implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        Reader reader = symptoms.reader();
+        ObservedConsumer reader = symptoms.reader();
         Optional<Group> stable = reader.group()
                 .filter(group -> group.state() == GroupState.STABLE
                         && reader.hasMembers()
@@ -54,7 +54,7 @@ final class NoAssignment implements Cause {
                         .at(partition));
     }
 
-    private static long unassignedSinceMs(Reader reader) {
+    private static long unassignedSinceMs(ObservedConsumer reader) {
         LongStream pushed = reader.instances().stream()
                 .filter(instance -> instance.isPushing()
                         && reader.trusts(instance)

@@ -5,9 +5,9 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.Position;
-import dev.clienttelemetry.cli.doctor.harm.Reader;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
+import dev.clienttelemetry.cli.doctor.impact.Position;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -51,8 +51,8 @@ final class NoCommits implements Cause {
 
     /** A consumer whose position stands still is judged by that position, as a reader without offsets. */
     private static Optional<Explanation> noOffsets(Symptoms symptoms) {
-        Reader reader = symptoms.reader();
-        for (ReaderPartition partition : reader.partitions()) {
+        ObservedConsumer reader = symptoms.reader();
+        for (ConsumedPartition partition : reader.partitions()) {
             Optional<Instance> instance = reader.instance(partition).filter(reader::trusts);
             Series lead = partition.pushed().map(Position::lead).orElse(Series.EMPTY);
             Series activity = Trends.rises(lead.isEmpty() ? partition.log().end() : lead);

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -40,7 +40,7 @@ final class OffsetResets {
     private record Period(long sinceMs, long beforeMs, long timeMs) {}
 
     /** A change of the committed offset. */
-    private record Jump(ReaderPartition partition, Period period, double from, double to) {
+    private record Jump(ConsumedPartition partition, Period period, double from, double to) {
         long timeMs() {
             return period.timeMs();
         }
@@ -57,11 +57,11 @@ final class OffsetResets {
     static void examine(Symptoms symptoms) {
         List<Jump> back = new ArrayList<>();
         List<Jump> forward = new ArrayList<>();
-        for (ReaderPartition partition : symptoms.reader().partitions()) {
+        for (ConsumedPartition partition : symptoms.reader().partitions()) {
             Series committed = partition.committed();
             if (partition.isCurrent()
                     && committed.latest() > partition.log().end().latest()
-                    && !symptoms.reader().group().orElseThrow().dead()) {
+                    && !symptoms.reader().group().orElseThrow().inactive()) {
                 reportBeyondEnd(symptoms, partition);
             }
             int since = 0;
@@ -150,7 +150,7 @@ final class OffsetResets {
 
     private static double lagAt(Symptoms symptoms, long timeMs) {
         double lag = 0;
-        for (ReaderPartition each : symptoms.reader().partitions()) {
+        for (ConsumedPartition each : symptoms.reader().partitions()) {
             double waiting = Trends.valueAt(each.log().end(), timeMs) - Trends.valueAt(each.committed(), timeMs);
             lag += waiting > 0 ? waiting : 0;
         }
@@ -206,7 +206,7 @@ final class OffsetResets {
         }
     }
 
-    private static void reportBeyondEnd(Symptoms symptoms, ReaderPartition partition) {
+    private static void reportBeyondEnd(Symptoms symptoms, ConsumedPartition partition) {
         Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
                 .at(partition.id(), partition.offset())
                 .evidence("The committed offset of " + partition.id() + " is " + (long) partition.offset()

@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.harm.Harm;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -31,7 +31,7 @@ final class OpenTransaction implements Cause {
     }
 
     /** Returns whether the reader has got as far as {@code read_committed} allows, and no further. */
-    static boolean isBlocked(ReaderPartition partition) {
+    static boolean isBlocked(ConsumedPartition partition) {
         double stable = partition.log().lastStable().latest();
         double offset = partition.committed().isEmpty() && partition.pushed().isEmpty() ? stable : partition.offset();
         return stable < partition.log().end().latest()
@@ -39,8 +39,8 @@ final class OpenTransaction implements Cause {
                 && (offset >= stable - Limits.MARKER_LAG || partition.position() == stable);
     }
 
-    private static Optional<Explanation> explain(Symptoms symptoms, ReaderPartition partition) {
-        if (!partition.isAttended() && !symptoms.is(Harm.STALLED)) {
+    private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
+        if (!partition.isAttended() && !symptoms.is(Impact.STALLED)) {
             return Optional.empty();
         }
         Optional<Transaction> visible = symptoms.snapshot().transactions().values().stream()

@@ -5,8 +5,8 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.Position;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Position;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -40,8 +40,8 @@ final class Rereading implements Cause {
                         .at(partition));
     }
 
-    private static boolean rereads(Symptoms symptoms, ReaderPartition partition) {
-        List<ReaderPartition> all = symptoms.ofSameConsumer(partition);
+    private static boolean rereads(Symptoms symptoms, ConsumedPartition partition) {
+        List<ConsumedPartition> all = symptoms.ofSameConsumer(partition);
         double consumed = symptoms.recent(partition, Signal.RECORDS_CONSUMED).rate();
         List<Position> positions =
                 all.stream().flatMap(each -> each.pushed().stream()).toList();

@@ -6,9 +6,9 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.PollLoop;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.Harm;
-import dev.clienttelemetry.cli.doctor.harm.Position;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
+import dev.clienttelemetry.cli.doctor.impact.Position;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -27,15 +27,16 @@ final class Standstill implements Cause {
         return symptoms.paused().stream()
                 .flatMap(partition -> explain(symptoms, partition).stream())
                 .min(Comparator.comparing(Explanation::least))
-                .filter(each -> each.least() != Severity.ADVICE || symptoms.harmed().isEmpty());
+                .filter(each ->
+                        each.least() != Severity.ADVICE || symptoms.harmed().isEmpty());
     }
 
-    private static Optional<Explanation> explain(Symptoms symptoms, ReaderPartition partition) {
+    private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
         boolean frozen = isFrozen(symptoms, partition);
         if (!frozen && !(partition.pushed().isEmpty() && movesElsewhere(symptoms, partition))) {
             return Optional.empty();
         }
-        boolean warns = symptoms.is(Harm.STALLED)
+        boolean warns = symptoms.is(Impact.STALLED)
                 || (frozen ? isUnusual(symptoms, partition) : symptoms.justifiesWarning(partition));
         return Optional.of(new Explanation(
                         Rule.PARTITION_STUCK,
@@ -52,7 +53,7 @@ final class Standstill implements Cause {
                 .at(partition));
     }
 
-    private static boolean isFrozen(Symptoms symptoms, ReaderPartition partition) {
+    private static boolean isFrozen(Symptoms symptoms, ConsumedPartition partition) {
         Position position = partition
                 .pushed()
                 .filter(each ->
@@ -61,7 +62,7 @@ final class Standstill implements Cause {
         if (position == null || !(PollLoop.secondsSincePoll(position.instance()) < Limits.OVERDUE_SECONDS)) {
             return false;
         }
-        if (symptoms.is(Harm.STALLED)) {
+        if (symptoms.is(Impact.STALLED)) {
             return true;
         }
         boolean hasRecords = position.lag().latest() > 0
@@ -75,7 +76,7 @@ final class Standstill implements Cause {
     }
 
     /** Returns for how long the position had stood still at the last push, although a record was due. */
-    private static long frozenMs(ReaderPartition partition, Position position) {
+    private static long frozenMs(ConsumedPartition partition, Position position) {
         long pushMs = position.instance().lastMs();
         // A consumer that delays records on purpose waits until the next one is as old as the last one that it read.
         long restMs = partition.sampleMs() - position.lead().unchangedSinceMs();
@@ -85,7 +86,7 @@ final class Standstill implements Cause {
     }
 
     /** The pushes of a consumer with back pressure show earlier standstills, even from before the first sample. */
-    private static boolean isUnusual(Symptoms symptoms, ReaderPartition partition) {
+    private static boolean isUnusual(Symptoms symptoms, ConsumedPartition partition) {
         Position position = partition.pushed().orElseThrow();
         long frozenMs = frozenMs(partition, position);
         return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.PAUSE_FACTOR * longestEndedRestMs(position.lead()))
@@ -106,7 +107,7 @@ final class Standstill implements Cause {
     }
 
     /** A consumer with a backlog drains one partition after the other, so the others can stand still for minutes. */
-    private static boolean drainsBacklog(Symptoms symptoms, ReaderPartition partition) {
+    private static boolean drainsBacklog(Symptoms symptoms, ConsumedPartition partition) {
         return symptoms.ofSameConsumer(partition).stream()
                 .anyMatch(each -> (each.movedWithin(Limits.STANDSTILL_MS) && each.delayMs() >= Limits.STANDSTILL_MS)
                         || each.pushed()
@@ -125,10 +126,10 @@ final class Standstill implements Cause {
                                 .isPresent());
     }
 
-    private static boolean movesElsewhere(Symptoms symptoms, ReaderPartition partition) {
+    private static boolean movesElsewhere(Symptoms symptoms, ConsumedPartition partition) {
         return partition.owner().isPresent()
                 && partition.pauseMs() >= Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.usualPauseMs())
-                && (symptoms.is(Harm.STALLED) || partition.lag() >= Limits.FEW_RECORDS)
+                && (symptoms.is(Impact.STALLED) || partition.lag() >= Limits.FEW_RECORDS)
                 && !drainsBacklog(symptoms, partition)
                 && symptoms.ofSameConsumer(partition).stream()
                         .anyMatch(each -> each.movedWithin(Math.min(partition.pauseMs(), Limits.STANDSTILL_MS))

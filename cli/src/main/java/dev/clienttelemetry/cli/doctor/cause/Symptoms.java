@@ -6,9 +6,9 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.doctor.harm.Harm;
-import dev.clienttelemetry.cli.doctor.harm.Reader;
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
@@ -28,22 +28,26 @@ import java.util.stream.Stream;
  * @param harmed the partitions with the reader's worst verdict, if that is at least a warning; the highest lag first
  * @param paused the stalled partitions. Without any, those whose pause is overdue or cannot be judged yet; the highest lag first
  */
-record Symptoms(Examination examination, Reader reader, List<ReaderPartition> harmed, List<ReaderPartition> paused) {
-    private static final Comparator<ReaderPartition> WORST_FIRST = Comparator.<ReaderPartition, Severity>comparing(
+record Symptoms(
+        Examination examination,
+        ObservedConsumer reader,
+        List<ConsumedPartition> harmed,
+        List<ConsumedPartition> paused) {
+    private static final Comparator<ConsumedPartition> WORST_FIRST = Comparator.<ConsumedPartition, Severity>comparing(
                     each -> each.verdict().severity())
             .thenComparing(each -> each.verdict().harm())
             .thenComparing(each -> each.verdict().rule());
 
-    static Symptoms of(Examination examination, Reader reader) {
-        List<ReaderPartition> waiting = waiting(reader);
-        List<ReaderPartition> harmed = waiting.stream()
+    static Symptoms of(Examination examination, ObservedConsumer reader) {
+        List<ConsumedPartition> waiting = waiting(reader);
+        List<ConsumedPartition> harmed = waiting.stream()
                 .min(WORST_FIRST)
                 .filter(worst -> worst.verdict().severity() != Severity.ADVICE)
                 .map(worst -> waiting.stream()
                         .filter(each -> WORST_FIRST.compare(each, worst) == 0)
                         .toList())
                 .orElse(List.of());
-        boolean stalled = !harmed.isEmpty() && harmed.get(0).verdict().harm() == Harm.STALLED;
+        boolean stalled = !harmed.isEmpty() && harmed.get(0).verdict().harm() == Impact.STALLED;
         return new Symptoms(
                 examination,
                 reader,
@@ -55,18 +59,18 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
                                 .toList());
     }
 
-    static List<ReaderPartition> waiting(Reader reader) {
+    static List<ConsumedPartition> waiting(ObservedConsumer reader) {
         return reader.partitions().stream()
                 .filter(each -> each.isCurrent()
                         && (each.waits()
-                                || each.verdict().harm() == Harm.STALLED
-                                || each.verdict().harm() == Harm.LOSING_DATA))
-                .sorted(Comparator.comparingDouble(ReaderPartition::lag).reversed())
+                                || each.verdict().harm() == Impact.STALLED
+                                || each.verdict().harm() == Impact.LOSING_DATA))
+                .sorted(Comparator.comparingDouble(ConsumedPartition::lag).reversed())
                 .toList();
     }
 
     /** Early alerts apply only until the group has a baseline or a {@code max-lag}. */
-    private static boolean isUndecided(Examination examination, ReaderPartition partition) {
+    private static boolean isUndecided(Examination examination, ConsumedPartition partition) {
         return partition.verdict().overdue()
                 || ((!partition.hasBaseline()
                                 || partition.committed().isEmpty()
@@ -76,7 +80,7 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
                         && examination.settings().maxLag(partition.scope()).isEmpty());
     }
 
-    boolean is(Harm harm) {
+    boolean is(Impact harm) {
         return !harmed.isEmpty() && harmed.get(0).verdict().harm() == harm;
     }
 
@@ -89,13 +93,13 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
                 threshold,
                 Stream.concat(harmed.stream(), paused.stream())
                         .findFirst()
-                        .map(ReaderPartition::scope)
+                        .map(ConsumedPartition::scope)
                         .orElse(reader.scope()));
     }
 
     /** Returns whether the consumer has had lag for a while without any progress. A lag of 1 does not prove that. */
     boolean hasStopped() {
-        if (is(Harm.STALLED)) {
+        if (is(Impact.STALLED)) {
             return harmed.get(0).waits();
         }
         return paused.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.readsOn())
@@ -107,7 +111,7 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
      * in a single run of the doctor, no better evidence will follow. Otherwise it may still end as back pressure, a long job or
      * a delayed retry does, so the warning waits.
      */
-    boolean justifiesWarning(ReaderPartition partition, long sinceMs) {
+    boolean justifiesWarning(ConsumedPartition partition, long sinceMs) {
         long firstSampleMs = partition.log().end().timeMs(0);
         return partition.verdict().overdue()
                 || sinceMs <= firstSampleMs - Limits.OVERDUE_SECONDS * Limits.SECOND_MS
@@ -115,8 +119,9 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
     }
 
     /** Does the same for a standstill that only the committed offset shows. */
-    boolean justifiesWarning(ReaderPartition partition) {
-        boolean startWasSampled = partition.pauseStartMs() > partition.log().end().timeMs(0);
+    boolean justifiesWarning(ConsumedPartition partition) {
+        boolean startWasSampled =
+                partition.pauseStartMs() > partition.log().end().timeMs(0);
         return justifiesWarning(
                 partition, partition.sampleMs() - (startWasSampled ? partition.pauseMs() : partition.ageMs()));
     }
@@ -145,14 +150,14 @@ record Symptoms(Examination examination, Reader reader, List<ReaderPartition> ha
     }
 
     /** Returns the partitions that the consumer of one partition reads. */
-    List<ReaderPartition> ofSameConsumer(ReaderPartition partition) {
+    List<ConsumedPartition> ofSameConsumer(ConsumedPartition partition) {
         return reader.partitions().stream()
                 .filter(each -> each.consumerId().equals(partition.consumerId()))
                 .toList();
     }
 
     /** Returns the recent values that the consumer of a partition has pushed. */
-    Series recent(ReaderPartition partition, Signal signal) {
+    Series recent(ConsumedPartition partition, Signal signal) {
         return reader.instance(partition)
                 .map(instance -> Trends.recent(instance, signal))
                 .orElse(Series.EMPTY);

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.harm.ReaderPartition;
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Threshold;
@@ -39,7 +39,7 @@ final class UncleanClose implements Cause {
                         .by(last));
     }
 
-    private static boolean hasUncommittedRecords(Instance last, ReaderPartition partition) {
+    private static boolean hasUncommittedRecords(Instance last, ConsumedPartition partition) {
         double onePoll = Limits.LAST_POLL_SECONDS
                 * Load.max(
                         partition.log().end().rate(),

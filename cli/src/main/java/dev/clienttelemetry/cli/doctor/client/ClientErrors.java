@@ -20,8 +20,9 @@ import java.util.List;
 
 /** Reports the errors that a client pushes, other than failed records. Errors are a warning while they continue. */
 final class ClientErrors implements Check {
-    private static final String RENEW_CREDENTIALS = "Renew the client's password, token or certificate before its remaining"
-            + " connections close. The broker's log has the reason.";
+    private static final String RENEW_CREDENTIALS =
+            "Renew the client's password, token or certificate before its remaining"
+                    + " connections close. The broker's log has the reason.";
     private static final String PROCESS_IN_TIME = "These records will be redelivered. Each batch must be"
             + " processed within the group's share.record.lock.duration.ms, so raise that setting or lower"
             + " max.poll.records.";
@@ -70,8 +71,8 @@ final class ClientErrors implements Check {
                 && !examination.snapshot().groupIds().contains(instance.groupId())) {
             examination
                     .report(Rule.CONSUMER_HUNG, Severity.WARNING, instance)
-                    .evidence("At its last push, the consumer had not called poll()"
-                            + " for " + Words.seconds(seconds) + ".")
+                    .evidence("At its last push, the consumer had not called poll()" + " for " + Words.seconds(seconds)
+                            + ".")
                     .remedy(PollLoop.HUNG_REMEDY);
         }
     }

@@ -47,7 +47,8 @@ final class Configuration implements Check {
                     .remedy("Upgrade the client library to a version that has the fix.");
             String version =
                     instance.software().name() + " " + instance.software().version();
-            defects.forEach(defect -> finding.evidence(version + " " + defect.text() + " (" + defect.reference() + ")."));
+            defects.forEach(
+                    defect -> finding.evidence(version + " " + defect.text() + " (" + defect.reference() + ")."));
         }
     }
 
@@ -81,10 +82,9 @@ final class Configuration implements Check {
             examination
                     .report(Rule.THROTTLED_BY_QUOTA, Severity.ADVICE, instance)
                     .evidence("Brokers delay each fetch by " + Words.number(delayMs) + " ms on average.")
-                    .remedy(
-                            "Raise consumer_byte_rate or request_percentage for this user or client id;"
-                                    + " kafka-configs.sh shows which is set. Adding consumers does not help"
-                                    + " if they share the quota.");
+                    .remedy("Raise consumer_byte_rate or request_percentage for this user or client id;"
+                            + " kafka-configs.sh shows which is set. Adding consumers does not help"
+                            + " if they share the quota.");
         }
     }
 }

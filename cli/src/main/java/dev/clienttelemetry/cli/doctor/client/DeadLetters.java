@@ -56,7 +56,8 @@ final class DeadLetters implements Check {
         if (!Double.isNaN(input)) {
             finding.evidence("Its source topic " + source.orElseThrow().name() + " had " + Words.number(input) + ".");
         }
-        producingGroup.ifPresent(each -> finding.application(each.application().name()).affects(each));
+        producingGroup.ifPresent(
+                each -> finding.application(each.application().name()).affects(each));
     }
 
     /**

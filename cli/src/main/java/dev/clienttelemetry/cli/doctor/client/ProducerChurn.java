@@ -45,7 +45,8 @@ final class ProducerChurn implements Check {
         int deployed = 0;
         for (Instance each : examination.instances(ClientKind.PRODUCER)) {
             if (isShortLived(each)) {
-                shortLived.computeIfAbsent(each.application(), id -> new ArrayList<>())
+                shortLived
+                        .computeIfAbsent(each.application(), id -> new ArrayList<>())
                         .add(each);
             } else if (snapshot.timeMs() - Trends.startMs(each) < Limits.DEPLOYMENT_MS) {
                 deployed++;
@@ -71,10 +72,10 @@ final class ProducerChurn implements Check {
                     examination.report(Rule.PRODUCER_CHURN, explained ? Severity.ADVICE : Severity.WARNING, "cluster");
             explain(finding, "The brokers are issuing " + Words.number(perMinute) + " producer ids per minute.");
             topic.ifPresentOrElse(
-                    each -> finding.topic(each.name()).evidence(singleUseIds(each) + " producer ids wrote"
-                            + " only one record each."),
-                    () -> finding.evidence("'kafka-transactions.sh describe-producers' shows which topic"
-                            + " they write to."));
+                    each -> finding.topic(each.name())
+                            .evidence(singleUseIds(each) + " producer ids wrote" + " only one record each."),
+                    () -> finding.evidence(
+                            "'kafka-transactions.sh describe-producers' shows which topic" + " they write to."));
         }
     }
 

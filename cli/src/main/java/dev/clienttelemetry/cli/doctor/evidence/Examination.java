@@ -74,7 +74,7 @@ public final class Examination {
                 group.partitions().stream()
                         .filter(each -> !each.retired())
                         .forEach(each -> topics.add(each.id().topic()));
-                for (String name : group.dead() ? Set.<String>of() : topics) {
+                for (String name : group.inactive() ? Set.<String>of() : topics) {
                     liveGroups.computeIfAbsent(name, key -> new ArrayList<>()).add(group);
                 }
             }

@@ -35,7 +35,9 @@ public record SavedConsumer(
     }
 
     /** The application of standalone consumers. */
-    public record Application(@JsonProperty("name") String name, @JsonProperty("principal") String principal) {
+    public record Application(
+            @JsonProperty("name") String name,
+            @JsonProperty("principal") String principal) {
         public Application {
             Objects.requireNonNull(name, "name");
             Objects.requireNonNull(principal, "principal");
@@ -101,7 +103,9 @@ public record SavedConsumer(
     }
 
     /** A time without progress that has ended. */
-    public record Interval(@JsonProperty("lengthMs") long lengthMs, @JsonProperty("endMs") long endMs) {}
+    public record Interval(
+            @JsonProperty("lengthMs") long lengthMs,
+            @JsonProperty("endMs") long endMs) {}
 
     /** The consumer's offset in one partition, and its current time without progress there. */
     public record Progress(

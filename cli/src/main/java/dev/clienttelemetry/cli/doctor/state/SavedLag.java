@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param backlog absent if the time lag was at its usual level at the last commit
  */
-public record SavedLag(@JsonProperty("baseline") Baseline baseline, @JsonProperty("backlog") @Nullable Backlog backlog) {
+public record SavedLag(
+        @JsonProperty("baseline") Baseline baseline,
+        @JsonProperty("backlog") @Nullable Backlog backlog) {
     public SavedLag {
         Objects.requireNonNull(baseline, "baseline");
     }
@@ -34,11 +36,15 @@ public record SavedLag(@JsonProperty("baseline") Baseline baseline, @JsonPropert
     }
 
     /** A peak of the time lag, and the time at which the consumer had recovered from it. */
-    public record Peak(@JsonProperty("timeLagMs") long timeLagMs, @JsonProperty("endMs") long endMs) {}
+    public record Peak(
+            @JsonProperty("timeLagMs") long timeLagMs,
+            @JsonProperty("endMs") long endMs) {}
 
     /** The first and the last commit of the current backlog, and its highest time lag. */
     public record Backlog(
-            @JsonProperty("first") Commit first, @JsonProperty("last") Commit last, @JsonProperty("peakMs") long peakMs) {
+            @JsonProperty("first") Commit first,
+            @JsonProperty("last") Commit last,
+            @JsonProperty("peakMs") long peakMs) {
         public Backlog {
             Objects.requireNonNull(first, "first");
             Objects.requireNonNull(last, "last");

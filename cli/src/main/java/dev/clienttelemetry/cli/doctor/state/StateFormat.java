@@ -96,8 +96,9 @@ public final class StateFormat {
         JsonNode allResolved = root.at("/findings/resolved");
         allConsumers.properties().forEach(entry -> parse(entry.getValue(), SavedConsumer.class)
                 .ifPresent(consumer -> consumers.put(entry.getKey(), consumer)));
-        allOpen.forEach(node ->
-                parse(node, SavedFinding.Open.class).flatMap(StateFormat::understood).ifPresent(open::add));
+        allOpen.forEach(node -> parse(node, SavedFinding.Open.class)
+                .flatMap(StateFormat::understood)
+                .ifPresent(open::add));
         allResolved.forEach(node -> parse(node, SavedFinding.class)
                 .filter(finding -> isUnderstood(finding) && finding.end() != null)
                 .ifPresent(resolved::add));
@@ -133,8 +134,8 @@ public final class StateFormat {
     /** Keeps a finding open if only its worst form, which may have had another rule, cannot be understood. */
     private static Optional<SavedFinding.Open> understood(SavedFinding.Open open) {
         SavedFinding worst = isUnderstood(open.worst()) ? open.worst() : open.finding();
-        return Optional.of(
-                        new SavedFinding.Open(open.finding(), worst, open.event(), open.reportedMs(), open.observedMs()))
+        return Optional.of(new SavedFinding.Open(
+                        open.finding(), worst, open.event(), open.reportedMs(), open.observedMs()))
                 .filter(each -> isUnderstood(each.finding()));
     }
 

@@ -88,7 +88,9 @@ class CausesTest {
                 .filteredOn(each -> each.severity() == Severity.CRITICAL)
                 .extracting(Finding::subject)
                 .containsExactly("group billing");
-        assertThat(story.to(1200).changes()).filteredOn(each -> each.contains("critical")).hasSize(1);
+        assertThat(story.to(1200).changes())
+                .filteredOn(each -> each.contains("critical"))
+                .hasSize(1);
     }
 
     @Test

@@ -73,7 +73,8 @@ class EarlyWarningsTest {
 
     @ParameterizedTest
     @CsvSource({"true, 285 warning consumer-hung", "false, 315 warning partition-stuck"})
-    void aStandstillThatBeganUnderObservationIsAWarningShortlyBeforeTheDefaultPollInterval(boolean hangs, String expected) {
+    void aStandstillThatBeganUnderObservationIsAWarningShortlyBeforeTheDefaultPollInterval(
+            boolean hangs, String expected) {
         story.group("billing", until(15));
         story.member("billing").position(until(15)).with(Signal.LAST_POLL, second -> hangs ? second - 15 : 0);
 

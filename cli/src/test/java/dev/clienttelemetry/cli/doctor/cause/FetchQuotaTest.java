@@ -9,9 +9,9 @@ import static dev.clienttelemetry.cli.doctor.Story.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
-import dev.clienttelemetry.cli.fleet.PushBytes;
-import dev.clienttelemetry.cli.fleet.Records;
 import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.core.label.Redaction;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

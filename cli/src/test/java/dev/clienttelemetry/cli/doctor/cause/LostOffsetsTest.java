@@ -64,7 +64,10 @@ class LostOffsetsTest {
     @Test
     void partitionsThatCommitLaterAreAdded() {
         restarting(until(NEVER))
-                .commits("orders", 1, second -> second <= 915 ? 10 * Math.min(second, 900) : second < 1020 ? -1 : 10_200);
+                .commits(
+                        "orders",
+                        1,
+                        second -> second <= 915 ? 10 * Math.min(second, 900) : second < 1020 ? -1 : 10_200);
 
         assertThat(resets(1020).get(0).evidence()).contains("orders-0", "orders-1", "2,100 records");
     }

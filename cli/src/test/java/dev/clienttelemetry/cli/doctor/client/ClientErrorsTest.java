@@ -80,7 +80,8 @@ class ClientErrorsTest {
 
         assertThat(finding)
                 .extracting(Finding::severity, Finding::groupId, Finding::evidence)
-                .containsExactly(Severity.WARNING, "hidden", "At its last push, the consumer had not called poll() for 3 min.");
+                .containsExactly(
+                        Severity.WARNING, "hidden", "At its last push, the consumer had not called poll() for 3 min.");
         assertThat(finding.remedy()).contains("thread dump");
     }
 

@@ -96,7 +96,8 @@ class ProducerChurnTest {
         singleUseIds(count);
 
         assertThat(scene.only(120).topic()).isEqualTo(topic);
-        assertThat(scene.only(120).evidence()).contains("The brokers are issuing 60 producer ids per minute.", evidence);
+        assertThat(scene.only(120).evidence())
+                .contains("The brokers are issuing 60 producer ids per minute.", evidence);
         assertThat(scene.only(120).remedy()).contains("share it");
     }
 

@@ -60,7 +60,8 @@ class SlowBrokersTest {
         assertThat(finding)
                 .extracting(Finding::subject, Finding::principal, Finding::clientIds, Finding::since)
                 .containsExactly("broker 3", "User:alice", List.of("a", "c"), Scene.instant(0));
-        assertThat(finding.evidence()).contains("2 of 3 producers", "a waits 600 ms for this broker, and 20 ms for the others");
+        assertThat(finding.evidence())
+                .contains("2 of 3 producers", "a waits 600 ms for this broker, and 20 ms for the others");
         assertThat(finding.remedy()).contains("TotalTimeMs");
     }
 

@@ -18,7 +18,7 @@ import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Group;
-import dev.clienttelemetry.cli.fleet.Records;
+import dev.clienttelemetry.cli.history.Records;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,7 +101,8 @@ class ExaminationTest {
                 .affects(group);
         examination.report(rule, severity, "group billing").affects(group).harm();
 
-        assertThat(examination.harm(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent()).isEqualTo(expected);
+        assertThat(examination.harm(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest

@@ -165,7 +165,8 @@ class LifecycleTest {
         visibility = Visibility.GONE;
         at(20);
 
-        assertThat(new Lifecycle(lifecycle.saveOpen(), lifecycle.saveResolved()).resolved()).hasSize(1);
+        assertThat(new Lifecycle(lifecycle.saveOpen(), lifecycle.saveResolved()).resolved())
+                .hasSize(1);
     }
 
     @Test

@@ -1,0 +1,111 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command.inspection;
+
+import dev.clienttelemetry.cli.command.option.SettingsException;
+import dev.clienttelemetry.cli.doctor.Diagnosis;
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.doctor.lifecycle.Change;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.Playback;
+import dev.clienttelemetry.core.message.ExceptionText;
+import dev.clienttelemetry.core.message.Quoted;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Replays a recording through a doctor, and collects every finding that was open at any time. */
+final class Replay {
+    private final Doctor doctor;
+    private final List<Finding> resolved = new ArrayList<>();
+    private final Map<String, RuntimeException> errors = new LinkedHashMap<>();
+    private @Nullable Result last;
+    private long startMs;
+
+    /**
+     * The result of a replay.
+     *
+     * @param diagnosis the last diagnosis, with the findings and errors of the whole recording
+     */
+    record Result(Snapshot snapshot, Diagnosis diagnosis, long lengthMs) {}
+
+    private Replay(Doctor doctor) {
+        this.doctor = doctor;
+    }
+
+    /**
+     * Replays a file.
+     *
+     * @param log receives a line if the file is truncated
+     * @throws SettingsException if the file is not a valid recording
+     */
+    static Result of(Path file, Doctor doctor, Consumer<String> log) {
+        String name = "--replay " + Quoted.text(file.toString());
+        Replay replay = new Replay(doctor);
+        try (InputStream in = Files.newInputStream(file);
+                Playback playback = new Playback(in)) {
+            if (!replay.play(playback)) {
+                log.accept(name + " is truncated, or still being written. It was replayed up to its end.");
+            }
+            return replay.result();
+        } catch (IOException | RuntimeException e) {
+            // The model trusts its sources, so it throws if a forged entry lacks a value.
+            throw new SettingsException("cannot read " + name + ": " + ExceptionText.text(e));
+        }
+    }
+
+    private boolean play(Playback playback) throws IOException {
+        if (playback.start().state().length > 0) {
+            doctor.restore(playback.start().state());
+        }
+        Fleet fleet =
+                new Fleet(FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
+        fleet.watch(doctor.watchedGroups());
+        return playback.play(fleet::add, timeMs -> examine(fleet, timeMs));
+    }
+
+    private void examine(Fleet fleet, long timeMs) {
+        fleet.retire(doctor.droppedTopics());
+        Snapshot snapshot = fleet.snapshot(timeMs);
+        if (!snapshot.coverage().loaded()) {
+            return;
+        }
+        startMs = last == null ? snapshot.timeMs() : startMs;
+        Diagnosis diagnosis = doctor.examine(snapshot);
+        diagnosis.changes().stream()
+                .filter(change -> change.kind() == Change.Kind.RESOLVED)
+                .forEach(change -> resolved.add(change.finding()));
+        fleet.watch(diagnosis.watchedGroups());
+        errors.putAll(diagnosis.errors());
+        last = new Result(snapshot, diagnosis, snapshot.timeMs() - startMs);
+    }
+
+    private Result result() throws IOException {
+        if (last == null) {
+            throw new IOException("it ends before the first examination");
+        }
+        Diagnosis end = last.diagnosis();
+        List<Finding> all = Stream.concat(resolved.stream(), end.findings().stream())
+                .sorted(Finding.WORST_FIRST)
+                .toList();
+        return new Result(
+                last.snapshot(),
+                new Diagnosis(all, List.of(), List.of(), end.notChecked(), Set.of(), Set.of(), errors),
+                last.lengthMs());
+    }
+}

@@ -1,0 +1,208 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command.option;
+
+import dev.clienttelemetry.cli.source.Connection;
+import dev.clienttelemetry.core.connection.ConnectionFailure;
+import dev.clienttelemetry.core.connection.ListenerProbe;
+import dev.clienttelemetry.core.message.NearestName;
+import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
+import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.core.subscription.ClusterSubscriptions;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.SaslConfigs;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.Spec.Target;
+
+/** The options that say how to connect to a cluster. */
+public final class ClusterOptions {
+    /** The Admin client's timeout, unless --command-config sets one. */
+    private static final int API_TIMEOUT_MS = 30_000;
+    /** Leaves enough time to try another broker if the first one does not respond. */
+    private static final int REQUEST_TIMEOUT_MS = 10_000;
+    /** A shorter timeout for addresses where nothing listens, so that a wrong address is reported quickly. */
+    private static final int NO_LISTENER_TIMEOUT_MS = 6_000;
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofMillis(500);
+    /** The process that writes to the pipe may ask the user for a password. */
+    private static final Duration CONFIG_TIMEOUT = Duration.ofMinutes(2);
+
+    private static final String API_TIMEOUT = "default.api.timeout.ms";
+    private static final String REQUEST_TIMEOUT = "request.timeout.ms";
+    private static final String BOOTSTRAP = "bootstrap.servers";
+
+    @Spec(Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(
+            names = "--bootstrap-server",
+            paramLabel = "HOST:PORT",
+            description = "A comma-separated list of brokers. Defaults to CLIENT_METRICS_BOOTSTRAP_SERVER.")
+    private @Nullable String bootstrapServer;
+
+    @Option(
+            names = "--command-config",
+            paramLabel = "FILE",
+            description = "A properties file with Admin client settings, such as security.protocol."
+                    + " Defaults to CLIENT_METRICS_COMMAND_CONFIG.")
+    private @Nullable Path commandConfig;
+
+    /** The main class reads this option before any logger exists. */
+    @Option(names = "--verbose", description = "Print the Kafka client's warnings and errors to standard error.")
+    private boolean verbose;
+
+    public boolean isGiven() {
+        return bootstrapServer != null || commandConfig != null;
+    }
+
+    /** Returns whether the cluster was specified on the command line rather than in the environment. */
+    public boolean isArgument() {
+        return spec.commandLine().getParseResult().hasMatchedOption("--bootstrap-server")
+                || spec.commandLine().getParseResult().hasMatchedOption("--command-config");
+    }
+
+    /** Returns a name for headings: the first address of --bootstrap-server. */
+    public String name() {
+        return bootstrapServer == null ? "the cluster" : bootstrapServer.split(",", 2)[0];
+    }
+
+    public ClusterSubscriptions open() throws ClusterException {
+        Map<String, Object> settings = settings();
+        AdminClientConfig effective = validated(settings);
+        ConnectionFailure failure =
+                failure(effective, "DESCRIBE_CONFIGS on the cluster, and ALTER_CONFIGS to apply subscriptions");
+        try {
+            return new AdminClusterSubscriptions(Admin.create(settings), failure);
+        } catch (KafkaException e) {
+            throw notCreated(e, failure);
+        }
+    }
+
+    /** Checks the settings, and returns a connection for a source. The cluster need not be reachable yet. */
+    public Connection connection() throws ClusterException {
+        Map<String, Object> settings = settings();
+        ConnectionFailure failure = failure(validated(settings), "the permissions that live.md lists");
+        try {
+            Admin.create(settings).close(Duration.ZERO);
+        } catch (KafkaException e) {
+            if (!failure.isRetriable(e)) {
+                throw notCreated(e, failure);
+            }
+        }
+        return new Connection(settings, failure::text);
+    }
+
+    private Map<String, Object> settings() {
+        Map<String, Object> settings = new HashMap<>();
+        settings.put("client.id", "client-metrics");
+        settings.put("metric.reporters", List.of());
+        // By default, Kafka's client waits indefinitely for an OAuth endpoint that does not respond.
+        settings.put(SaslConfigs.SASL_LOGIN_CONNECT_TIMEOUT_MS, Integer.toString(REQUEST_TIMEOUT_MS));
+        settings.put(SaslConfigs.SASL_LOGIN_READ_TIMEOUT_MS, Integer.toString(REQUEST_TIMEOUT_MS));
+        Map<String, String> given = commandConfig();
+        settings.putAll(given);
+        // Otherwise the command would list itself among the cluster's clients.
+        settings.put(AdminClientConfig.ENABLE_METRICS_PUSH_CONFIG, "false");
+        if (bootstrapServer != null) {
+            settings.put(BOOTSTRAP, bootstrapServer);
+        }
+        if (settings.getOrDefault(BOOTSTRAP, "").toString().isBlank()) {
+            throw usage("--bootstrap-server is missing");
+        }
+        if (!given.containsKey(API_TIMEOUT) && !given.containsKey(REQUEST_TIMEOUT)) {
+            boolean listens = new ListenerProbe(PROBE_TIMEOUT).refusal(String.valueOf(settings.get(BOOTSTRAP))) == null;
+            settings.put(API_TIMEOUT, Integer.toString(listens ? API_TIMEOUT_MS : NO_LISTENER_TIMEOUT_MS));
+            // The request timeout must not exceed the API timeout.
+            settings.put(REQUEST_TIMEOUT, Integer.toString(listens ? REQUEST_TIMEOUT_MS : NO_LISTENER_TIMEOUT_MS));
+        }
+        return settings;
+    }
+
+    private AdminClientConfig validated(Map<String, Object> settings) {
+        String bootstrap = String.valueOf(settings.get(BOOTSTRAP));
+        ConnectionFailure failure = failure(bootstrap, "PLAINTEXT", "");
+        String withoutPort = ListenerProbe.addressWithoutPort(bootstrap);
+        if (withoutPort != null) {
+            throw new SettingsException(failure.invalidAddress(withoutPort));
+        }
+        try {
+            return new AdminClientConfig(settings);
+        } catch (KafkaException e) {
+            throw new SettingsException("In --command-config: " + failure.text(e));
+        }
+    }
+
+    private ConnectionFailure failure(AdminClientConfig effective, String permission) throws ClusterException {
+        String bootstrap = String.join(",", effective.getList(BOOTSTRAP));
+        String protocol = effective.getString("security.protocol");
+        ConnectionFailure failure = failure(bootstrap, protocol, permission);
+        boolean plaintext = protocol.toUpperCase(Locale.ROOT).endsWith("PLAINTEXT");
+        if (plaintext && new ListenerProbe(PROBE_TIMEOUT).answersInTls(bootstrap)) {
+            throw new ClusterException(failure.speaksTls(bootstrap.split(",")[0]), null);
+        }
+        return failure;
+    }
+
+    private ConnectionFailure failure(String bootstrap, String protocol, String permission) {
+        return new ConnectionFailure(
+                bootstrap, protocol, this::settingName, permission, new ListenerProbe(PROBE_TIMEOUT));
+    }
+
+    private String settingName(String key) {
+        return key.equals(BOOTSTRAP) && bootstrapServer != null ? "--bootstrap-server" : key + " in --command-config";
+    }
+
+    /** Returns the exception for a failure that may be temporary. Every other failure is thrown as an invalid setting. */
+    private static ClusterException notCreated(KafkaException e, ConnectionFailure failure) {
+        String text = failure.text(e);
+        if (failure.isRetriable(e)) {
+            return new ClusterException(text, e);
+        }
+        throw new SettingsException("Invalid settings of Kafka's client: " + text);
+    }
+
+    private Map<String, String> commandConfig() {
+        if (commandConfig == null) {
+            return Map.of();
+        }
+        Map<String, String> given = new CommandConfig(commandConfig, CONFIG_TIMEOUT).read();
+        given.keySet().stream().sorted().forEach(this::rejectMisspelt);
+        return given;
+    }
+
+    /**
+     * Rejects a misspelt key. Kafka's client ignores unknown keys, so with a misspelt security.protocol it would
+     * connect in plaintext. Producer and consumer keys are accepted because those clients may share the file. So are
+     * keys that resemble no known key, because a configured class may read them.
+     */
+    private void rejectMisspelt(String key) {
+        boolean ofAnotherClient = ProducerConfig.configNames().contains(key)
+                || ConsumerConfig.configNames().contains(key);
+        String meant = ofAnotherClient ? null : NearestName.correctionOf(key, AdminClientConfig.configNames());
+        if (meant != null) {
+            throw new SettingsException("--command-config " + Quoted.text(String.valueOf(commandConfig))
+                    + ": unknown key " + Quoted.text(key) + "; did you mean " + meant + "?");
+        }
+    }
+
+    private ParameterException usage(String message) {
+        return new ParameterException(spec.commandLine(), message);
+    }
+}

@@ -1,0 +1,139 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import dev.clienttelemetry.cli.doctor.state.SavedLag;
+import dev.clienttelemetry.cli.finding.Limits;
+
+/**
+ * Follows a consumer's lag in one partition from the commit at which its time lag exceeds its level until it is back there.
+ * The trend is read from the highs of the lag in records, because bursts and batches make it rise and fall in between.
+ */
+final class Backlog {
+    private final LagAtCommit first;
+    private long peakMs;
+    private LagAtCommit previous;
+    private LagAtCommit last;
+
+    /** The commits with the most records in the current period and in the one before it. */
+    private LagAtCommit currentHigh;
+
+    private LagAtCommit earlierHigh;
+    private long periodStartMs;
+
+    /** Whether both lags were at a high at the previous commit, and at the last one. */
+    private boolean wasAtHigh;
+
+    private boolean atHigh;
+
+    Backlog(LagAtCommit first) {
+        this(first, first, first.timeLagMs());
+    }
+
+    Backlog(SavedLag.Backlog saved) {
+        this(LagAtCommit.of(saved.first()), LagAtCommit.of(saved.last()), saved.peakMs());
+    }
+
+    private Backlog(LagAtCommit first, LagAtCommit last, long peakMs) {
+        this.first = first;
+        this.last = last;
+        this.peakMs = peakMs;
+        previous = last;
+        currentHigh = last;
+        earlierHigh = last;
+        periodStartMs = last.timeMs();
+    }
+
+    SavedLag.Backlog save() {
+        return new SavedLag.Backlog(first.save(), last.save(), peakMs);
+    }
+
+    /**
+     * Adds the next commit.
+     *
+     * @param keepsHigh whether the high must not expire, because a critical finding measures the recovery from it
+     */
+    void add(LagAtCommit commit, boolean keepsHigh) {
+        wasAtHigh = atHigh;
+        atHigh = commit.records() >= high().records() && commit.timeLagMs() >= high().timeLagMs();
+        previous = last;
+        last = commit;
+        peakMs = Math.max(peakMs, commit.timeLagMs());
+        if (!keepsHigh && commit.timeMs() - periodStartMs >= periodMs()) {
+            earlierHigh = currentHigh;
+            currentHigh = commit;
+            periodStartMs = commit.timeMs();
+        } else if (commit.records() > currentHigh.records()) {
+            currentHigh = commit;
+        }
+    }
+
+    /** Returns the commit with the most records in the last one or two periods. */
+    private LagAtCommit high() {
+        return currentHigh.records() > earlierHigh.records() ? currentHigh : earlierHigh;
+    }
+
+    /** Returns the period over which the trend is judged. It grows with the time lag. */
+    private long periodMs() {
+        return Math.max(Limits.TREND_MS, Math.min(Limits.MAX_TREND_MS, (long) (Limits.TREND_SHARE * last.timeLagMs())));
+    }
+
+    /**
+     * Returns whether both lags were at a high at the previous commit, and the last commit confirms that. The first commit of a
+     * periodic job is often a high too. The time lag of a partition also falls during its turn in a slow consumer.
+     */
+    boolean isNotCatchingUp(Pace pace) {
+        return wasAtHigh && (isTimeLagFalling() ? pace.losing() : !pace.isGaining());
+    }
+
+    private boolean isTimeLagFalling() {
+        return last.timeLagMs() < previous.timeLagMs();
+    }
+
+    /** Returns whether the lag in records has fallen from its high, and is still falling. */
+    boolean isCatchingUp(Pace pace) {
+        return !pace.losing()
+                && last.records() < high().records()
+                && (last.records() < previous.records() || pace.isGaining())
+                && (isTimeLagFalling() || hasPeaked());
+    }
+
+    /** Returns whether the consumer has been catching up for long enough, and far enough, to rule out a fluctuation. */
+    boolean isClearlyCatchingUp(Pace pace) {
+        double share = Math.max(
+                Limits.MIN_DRAINED_SHARE,
+                Math.min(Limits.MAX_DRAINED_SHARE, (double) Limits.DRAINED_MS / high().timeLagMs()));
+        return isCatchingUp(pace)
+                && !pace.isSlowerThanInput()
+                && hasPeaked()
+                && last.records() <= (1 - share) * high().records();
+    }
+
+    /** Returns whether the last high is a period ago, or as long ago as it took the lag to grow to it. */
+    private boolean hasPeaked() {
+        return msSinceHigh() >= Math.min(periodMs(), high().timeMs() - first.timeMs());
+    }
+
+    long msSinceHigh() {
+        return last.timeMs() - high().timeMs();
+    }
+
+    /** Returns the records per second by which the lag has fallen since its high. */
+    double drainRate() {
+        return Limits.SECOND_MS * (high().records() - last.records()) / msSinceHigh();
+    }
+
+    LagAtCommit first() {
+        return first;
+    }
+
+    LagAtCommit last() {
+        return last;
+    }
+
+    long peakMs() {
+        return peakMs;
+    }
+}

@@ -1,0 +1,215 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.finding.Rule;
+import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.finding.Threshold;
+import dev.clienttelemetry.cli.finding.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether a consumer that is not stalled is falling behind, is recovering or is losing data, in one snapshot. */
+final class Backlogs {
+    private final Examination examination;
+    private final List<ConsumedPartition> partitions;
+    private final Optional<Finding> open;
+    private @Nullable Pace pace;
+
+    /**
+     * Prepares to judge one consumer.
+     *
+     * @param open the open finding of its group, if there is one
+     */
+    Backlogs(Examination examination, List<ConsumedPartition> partitions, Optional<Finding> open) {
+        this.examination = examination;
+        this.partitions = partitions;
+        this.open = open;
+    }
+
+    /** Measures the lag in the partitions in which the consumer has just committed. */
+    void noteCommits() {
+        for (ConsumedPartition partition : partitions) {
+            if (partition.isCurrent()
+                    && partition.pause().movedMs() == partition.sampleMs()
+                    && LagAtCommit.isMeasurable(partition.offsets())) {
+                partition
+                        .lagMemory()
+                        .add(
+                                LagAtCommit.of(partition.offsets()),
+                                lagMs(partition),
+                                criticalMs(partition),
+                                openSeverity(partition) == Severity.CRITICAL);
+            }
+        }
+    }
+
+    /** Judges the partitions that are not stalled. */
+    void judge() {
+        // A partition can wait long for its turn in a slow consumer.
+        Set<String> consumedTopics = partitions.stream()
+                .filter(each -> each.movedWithin(Limits.LONG_PAUSE_MS))
+                .map(each -> each.id().topic())
+                .collect(Collectors.toSet());
+        for (ConsumedPartition partition : partitions) {
+            boolean running = partition.isAttended()
+                    || partition.isEstablished()
+                    || consumedTopics.contains(partition.id().topic());
+            if (partition.isCurrent()
+                    && (partition.waits() || partition.lostRecords() > 0)
+                    && running
+                    && partition.verdict().harm() != Impact.STALLED) {
+                judge(partition).ifPresent(partition::judge);
+            }
+        }
+    }
+
+    private Optional<Verdict> judge(ConsumedPartition partition) {
+        Optional<RetentionRisk> risk = RetentionRisk.of(examination.snapshot(), partition);
+        if (risk.filter(RetentionRisk::lost).isPresent()) {
+            return risk.map(lost ->
+                    new Verdict(Impact.LOSING_DATA, Severity.CRITICAL, Rule.RETENTION_RISK, false, lost.evidence()));
+        }
+        if (partition.verdict().harm() == Impact.BEHIND) {
+            return Optional.empty();
+        }
+        boolean overdue = partition.verdict().overdue();
+        Optional<Verdict> nearRetention = risk.filter(each ->
+                        !pace().isGaining() && (pace().isKnown() || partition.pauseMs() >= Limits.STANDSTILL_MS))
+                .map(each ->
+                        new Verdict(Impact.BEHIND, Severity.WARNING, Rule.RETENTION_RISK, overdue, each.evidence()));
+        if (examination.settings().maxLag(partition.scope()).isPresent()) {
+            return nearRetention;
+        }
+        Optional<Verdict> byTimeLag = partition
+                .lagMemory()
+                .abnormalBacklog()
+                .map(backlog -> byTimeLag(partition, backlog))
+                .filter(verdict -> verdict.severity() != Severity.ADVICE);
+        return byTimeLag
+                .filter(verdict -> verdict.severity() == Severity.CRITICAL || nearRetention.isEmpty())
+                .or(() -> nearRetention)
+                .or(() -> byPace(partition, risk.isPresent()));
+    }
+
+    /** Judges a partition whose time lag is above normal. */
+    private Verdict byTimeLag(ConsumedPartition partition, Backlog backlog) {
+        Severity severity = severity(partition, backlog);
+        String evidence = describeTimeLag(partition, backlog.last().timeLagMs());
+        Impact harm = Impact.RECOVERING;
+        if (backlog.isCatchingUp(pace())) {
+            double seconds = pace().isGaining()
+                    ? pace().lag() / (pace().read() - pace().written())
+                    : backlog.last().records() / backlog.drainRate();
+            evidence += " The consumer is recovering, and will have caught up in about "
+                    + Words.seconds(Math.ceil(seconds)) + ".";
+        } else if (backlog.last().equals(backlog.first()) && severity == Severity.CRITICAL) {
+            evidence += " The consumer is making progress again, and may be recovering.";
+        } else {
+            harm = Impact.BEHIND;
+            evidence += pace().isKnown() ? " " + pace().describe() : "";
+        }
+        return new Verdict(harm, severity, Rule.LAG_GROWS, partition.verdict().overdue(), evidence);
+    }
+
+    private Severity severity(ConsumedPartition partition, Backlog backlog) {
+        LagBaseline baseline = partition.lagMemory().baseline();
+        LagAtCommit last = backlog.last();
+        boolean overLimit = last.timeLagMs() > Math.max(criticalMs(partition), Limits.LAG_FACTOR * baseline.normalMs());
+        if (overLimit && backlog.isNotCatchingUp(pace()) && (baseline.isKnown() || baseline.hasGrown(last))) {
+            return Severity.CRITICAL;
+        }
+        // An open finding does not fade while the lag gets worse, whichever rule has opened it.
+        if (openSeverity(partition) == Severity.CRITICAL
+                && !backlog.isClearlyCatchingUp(pace())
+                && (overLimit || pace().losing() || backlog.msSinceHigh() < Limits.TREND_MS)) {
+            return Severity.CRITICAL;
+        }
+        // The pace cannot show a consumer that is only slightly too slow.
+        boolean creeping = backlog.isNotCatchingUp(pace())
+                && last.hasGrownSince(backlog.first(), Limits.CLEAR_GROWTH_MS)
+                && (baseline.isKnown() || baseline.hasGrown(last));
+        // A delay that may turn out to be normal does not prolong the warning of another rule.
+        boolean staysOpen = openSeverity(partition) != Severity.ADVICE
+                && (openSeverity(partition) == Severity.CRITICAL
+                        || open.orElseThrow().rule().equals(Rule.LAG_GROWS.toString())
+                        || baseline.isExceededBy(last.timeLagMs()));
+        return creeping || staysOpen ? Severity.WARNING : Severity.ADVICE;
+    }
+
+    /** Gives an early warning from the recent rates, which is all that a single run of the doctor can measure. */
+    private Optional<Verdict> byPace(ConsumedPartition partition, boolean nearRetention) {
+        LagBaseline baseline = partition.lagMemory().baseline();
+        long lagMs = lagMs(partition);
+        long delayMs = partition.delayMs();
+        if (!nearRetention
+                && delayMs
+                        < Math.max(
+                                Math.max(lagMs, partition.usualPauseMs()),
+                                Limits.LAG_TOLERANCE * baseline.normalMs())) {
+            return Optional.empty();
+        }
+        boolean overdue = partition.verdict().overdue();
+        // With more time to watch, the time lag must grow too. A burst in a retry topic only raises the lag in records.
+        boolean confirmed = partition.log().end().spanMs() < Limits.BRIEF_WATCH_MS || baseline.isExceededBy(delayMs);
+        // A partition that waits for its turn is later than its consumer, so the whole backlog must be long too.
+        if (confirmed && pace().losing() && pace().backlogMs() >= lagMs) {
+            return Optional.of(new Verdict(
+                    Impact.BEHIND,
+                    Severity.WARNING,
+                    Rule.LAG_GROWS,
+                    overdue,
+                    describeTimeLag(partition, delayMs) + " " + pace().describe()));
+        }
+        if (pace().isGaining() || partition.readsOn()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Verdict(
+                pace().isKnown() ? Impact.BEHIND : Impact.UNKNOWN,
+                Severity.ADVICE,
+                Rule.LAG_GROWS,
+                overdue,
+                pace().isKnown() ? pace().describe() : "Too few commits were sampled to tell whether it catches up."));
+    }
+
+    private String describeTimeLag(ConsumedPartition partition, long timeLagMs) {
+        long normalMs = partition.lagMemory().baseline().normalMs();
+        return "The time lag in " + partition.id() + " is about " + rounded(timeLagMs) + "."
+                + (normalMs > lagMs(partition) ? " Up to " + rounded(normalMs) + " is normal for this consumer." : "");
+    }
+
+    private static String rounded(long ms) {
+        return Words.seconds((double) Math.round((double) ms / Limits.SECOND_MS));
+    }
+
+    /** Returns the severity of the open finding if it is about the partition's topic, and otherwise advice. */
+    private Severity openSeverity(ConsumedPartition partition) {
+        return open.filter(finding -> partition.id().topic().equals(finding.topic()))
+                .map(Finding::severity)
+                .orElse(Severity.ADVICE);
+    }
+
+    private long lagMs(ConsumedPartition partition) {
+        return examination.limitMs(Threshold.LAG_SECONDS, partition.scope());
+    }
+
+    private long criticalMs(ConsumedPartition partition) {
+        return examination.limitMs(Threshold.CRITICAL_LAG_SECONDS, partition.scope());
+    }
+
+    /** Measures the pace only when it is needed, because most consumers are not behind. */
+    private Pace pace() {
+        if (pace == null) {
+            pace = Pace.of(partitions.stream().map(ConsumedPartition::offsets).toList());
+        }
+        return pace;
+    }
+}

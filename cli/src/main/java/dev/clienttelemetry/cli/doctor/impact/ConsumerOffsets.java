@@ -1,0 +1,102 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import dev.clienttelemetry.cli.doctor.evidence.Trends;
+import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.fleet.GroupPartition;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Partition;
+import dev.clienttelemetry.cli.fleet.Series;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds what one snapshot shows about a consumer in one partition. It knows nothing that was learned from earlier snapshots.
+ *
+ * @param ofGroup absent if only pushes show the consumer
+ * @param current whether the offsets come from the latest sample
+ */
+record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional<Position> pushed, boolean current) {
+    /** The mark of a group that has no commit in the partition. */
+    static final double NO_COMMIT = -1;
+
+    long sampleMs() {
+        return Trends.lastMs(log.end());
+    }
+
+    Optional<Member> owner() {
+        return Optional.ofNullable(ofGroup).map(GroupPartition::owner);
+    }
+
+    String consumerId() {
+        return owner().map(Member::id).orElse("");
+    }
+
+    Series committed() {
+        return ofGroup == null ? Series.EMPTY : ofGroup.committed();
+    }
+
+    double position() {
+        return log.start().latest() + pushed.map(each -> each.lead().latest()).orElse(Double.NaN);
+    }
+
+    /** Returns the pushed positions, or none if they cannot be trusted to show the consumer's progress. */
+    Series positions() {
+        Series lead =
+                (ofGroup == null ? pushed : verified()).map(Position::lead).orElse(Series.EMPTY);
+        Series positions = Series.EMPTY;
+        for (int i = 0; i < lead.size(); i++) {
+            positions = positions.plus(lead.timeMs(i), Trends.valueAt(log.start(), lead.timeMs(i)) + lead.value(i));
+        }
+        return positions;
+    }
+
+    /** Returns a value that changes when the consumer makes progress, or NaN if its pushes have left the window. */
+    double mark() {
+        if (ofGroup == null) {
+            return pushed.map(each -> each.lead().latest()).orElse(Double.NaN);
+        }
+        return committed().isEmpty() ? NO_COMMIT : committed().latest();
+    }
+
+    /** Returns the consumer's offset. A member without a commit is assumed to start at the end. */
+    double sampledOffset() {
+        if (ofGroup == null) {
+            return position();
+        }
+        return !committed().isEmpty()
+                ? committed().latest()
+                : (ofGroup.lag().isEmpty() ? log.end() : log.start()).latest();
+    }
+
+    /** Returns the group's lag or, if the group has none, the lag behind the given offset. */
+    double lag(double offset) {
+        return ofGroup != null && !ofGroup.lag().isEmpty()
+                ? Math.min(
+                        ofGroup.lag().latest(), log.end().latest() - log.start().latest())
+                : log.end().latest() - Math.max(offset, log.start().latest());
+    }
+
+    long ageMs(double offset) {
+        double seconds = log.ageSeconds(offset);
+        return Double.isNaN(seconds)
+                ? sampleMs() - (log.earlierEnds().isEmpty() ? log.end() : log.earlierEnds()).timeMs(0)
+                : (long) (Limits.SECOND_MS * seconds);
+    }
+
+    /** Returns whether a verified push shows the consumer at the end of the partition. */
+    boolean isAtEnd() {
+        return verified()
+                .filter(each ->
+                        each.lag().latest() == 0 && position() == log.end().latest())
+                .isPresent();
+    }
+
+    /** Returns the pushed position if it comes from a verified member of the group. */
+    Optional<Position> verified() {
+        return pushed.filter(each -> ofGroup != null && each.instance().isVerified());
+    }
+}

@@ -1,0 +1,96 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import dev.clienttelemetry.cli.doctor.evidence.PollLoop;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import dev.clienttelemetry.cli.finding.Limits;
+
+/**
+ * Learns whether a lag of 1 in one partition is an unconsumed record. It may instead be a transaction marker, which many
+ * consumers never commit, so it counts only for a group that has repeatedly reached a lag of 0 and has never rested at 1.
+ */
+final class LagOfOne {
+    private int timesAtEnd;
+    private boolean hasRested;
+
+    /** Whether the lag was 1 in the last sample. */
+    private boolean present;
+
+    /** For how long the lag has been 1 since the last commit. */
+    private long durationMs;
+
+    /** The longest time that the group has needed for a single record. */
+    private long normalMs;
+
+    LagOfOne() {}
+
+    LagOfOne(SavedConsumer.LagOfOne saved) {
+        timesAtEnd = saved.timesAtEnd();
+        hasRested = saved.hasRested();
+        present = saved.present();
+        durationMs = saved.durationMs();
+        normalMs = saved.normalMs();
+    }
+
+    SavedConsumer.LagOfOne save() {
+        return new SavedConsumer.LagOfOne(timesAtEnd, hasRested, present, durationMs, normalMs);
+    }
+
+    /**
+     * Learns from a new commit, before {@link #sampled} is called for the same sample.
+     *
+     * @param advance the number of offsets since the previous commit
+     * @param wasStalled whether the commit ends a stall, which explains why the group stayed behind
+     */
+    void committed(ConsumerOffsets partition, double advance, boolean wasStalled) {
+        if (advance == 1) {
+            // Once the group has a history, a very long time for one record is an outage, and must not become normal.
+            normalMs = isKnown() && durationMs > Limits.LONG_PAUSE_MS ? normalMs : Math.max(normalMs, durationMs);
+        } else {
+            hasRested |= durationMs >= Limits.STANDSTILL_MS && !wasStalled;
+        }
+        // Within an open transaction, the marker is still to come.
+        double end = partition.log().end().latest();
+        if (partition.committed().latest() == end
+                && partition.log().lastStable().latest() == end) {
+            timesAtEnd = Math.min(timesAtEnd + 1, Limits.MIN_MOVES);
+        }
+        present = false;
+        durationMs = 0;
+    }
+
+    void sampled(double lag, long stepMs) {
+        durationMs = lag == 0 ? 0 : durationMs + (present && lag == 1 ? stepMs : 0);
+        present = lag == 1;
+    }
+
+    /** Returns whether the lag is 1, and the evidence says that this offset is a record. */
+    boolean isRecord(ConsumerOffsets partition) {
+        return present && isKnown() && !hasRested && !hasPolledPast(partition);
+    }
+
+    private boolean isKnown() {
+        return timesAtEnd >= Limits.MIN_MOVES;
+    }
+
+    /** The position is also at the end while a consumer hangs on the last record, so the consumer must still be polling. */
+    private static boolean hasPolledPast(ConsumerOffsets partition) {
+        return partition.isAtEnd()
+                && partition
+                        .pushed()
+                        .map(Position::instance)
+                        .filter(instance -> instance.isPushing() && !PollLoop.isOverdue(instance))
+                        .isPresent();
+    }
+
+    long durationMs() {
+        return durationMs;
+    }
+
+    long normalMs() {
+        return normalMs;
+    }
+}

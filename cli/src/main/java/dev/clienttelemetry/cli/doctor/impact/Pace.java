@@ -1,0 +1,95 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import dev.clienttelemetry.cli.doctor.evidence.Trends;
+import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.fleet.Series;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Compares how fast a consumer's partitions are written and read, in records per second. Lag is a sawtooth, so rates are
+ * measured from one commit to another.
+ *
+ * @param read NaN if there are too few commits
+ * @param lag the records that waited at the last commit
+ * @param losing whether the lag has grown and still grows
+ */
+public record Pace(double written, double read, double lag, boolean losing) {
+    private static final Pace UNKNOWN = new Pace(Double.NaN, Double.NaN, Double.NaN, false);
+
+    /** Measures the partitions of one consumer together, because it drains one after the other. Positions replace rare commits. */
+    static Pace of(List<ConsumerOffsets> partitions) {
+        Pace byCommits = of(partitions, ConsumerOffsets::committed);
+        return byCommits.isKnown() ? byCommits : of(partitions, ConsumerOffsets::positions);
+    }
+
+    private static Pace of(List<ConsumerOffsets> partitions, Function<ConsumerOffsets, Series> offsetsOf) {
+        List<ConsumerOffsets> known = partitions.stream()
+                .filter(each -> each.current() && !offsetsOf.apply(each).isEmpty())
+                .toList();
+        List<Series> offsets = known.stream().map(offsetsOf).toList();
+        Series end = Trends.sum(known.stream().map(each -> each.log().end()).toList());
+        Series progress =
+                Trends.sum(offsets).since(Math.max(Trends.commonStartMs(offsets), end.isEmpty() ? 0 : end.timeMs(0)));
+        // A consumer that had caught up was idle, so its rate is measured from its next commit on.
+        Series rises = Trends.rises(progress).since(lastCaughtUpMs(progress, end, known.size()) + 1);
+        Series commits = rises.last(
+                Math.max(Limits.PACE_COMMITS, Trends.tail(rises, Limits.PACE_MS).size()));
+        if (commits.size() < Limits.PACE_COMMITS
+                || commits.spanMs() < Limits.MIN_PACE_MS
+                || progress.latest() < progress.max()) {
+            return UNKNOWN;
+        }
+        Series lag = Series.EMPTY;
+        for (int i = 0; i < commits.size(); i++) {
+            lag = lag.plus(commits.timeMs(i), Trends.valueAt(end, commits.timeMs(i)) - commits.value(i));
+        }
+        double read = commits.rate();
+        double written = read + lag.rate();
+        // A burst or an outage raises the lag in one step, so it must have grown in both halves of the period.
+        double middle = lag.value(lag.size() / 2);
+        boolean losing = read < Limits.PACE_TOLERANCE * written
+                && lag.first() < middle
+                && middle < lag.latest()
+                && lag.increase() > Limits.LAG_NOISE * Math.sqrt(lag.increase() + 2 * commits.increase())
+                && Trends.tail(lag, Limits.MIN_PACE_MS).increase() > 0;
+        return new Pace(written, read, lag.latest(), losing);
+    }
+
+    private static long lastCaughtUpMs(Series progress, Series end, int partitions) {
+        for (int i = progress.size() - 1; i >= 0; i--) {
+            if (Trends.valueAt(end, progress.timeMs(i)) - progress.value(i) <= Limits.MARKER_LAG * partitions) {
+                return progress.timeMs(i);
+            }
+        }
+        return 0;
+    }
+
+    public boolean isKnown() {
+        return !Double.isNaN(read);
+    }
+
+    /** Returns how long the consumer needs to read its lag. */
+    double backlogMs() {
+        return Limits.SECOND_MS * lag / read;
+    }
+
+    public boolean isGaining() {
+        return Limits.PACE_TOLERANCE * read > written;
+    }
+
+    /** Returns whether the lag has grown at all, which may be a fluctuation. */
+    boolean isSlowerThanInput() {
+        return read < written;
+    }
+
+    public String describe() {
+        return "The consumer reads " + Words.number(read) + " records/s, and its partitions receive "
+                + Words.number(written) + ".";
+    }
+}

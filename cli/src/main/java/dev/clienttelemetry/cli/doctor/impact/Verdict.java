@@ -1,0 +1,23 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import dev.clienttelemetry.cli.finding.Rule;
+import dev.clienttelemetry.cli.finding.Severity;
+
+/**
+ * States the harm in one partition.
+ *
+ * @param rule the name of the harm if no cause explains it
+ * @param overdue whether the pause exceeds its limit, also if that is no harm or proves none
+ * @param evidence what the offsets show, and what was usual
+ */
+public record Verdict(Impact harm, Severity severity, Rule rule, boolean overdue, String evidence) {
+    static final Verdict OK = harmless(Impact.OK, false);
+
+    static Verdict harmless(Impact harm, boolean overdue) {
+        return new Verdict(harm, Severity.ADVICE, Rule.LAG_GROWS, overdue, "");
+    }
+}

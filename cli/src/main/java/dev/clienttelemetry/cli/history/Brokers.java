@@ -1,0 +1,197 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.history;
+
+import dev.clienttelemetry.cli.fleet.Broker;
+import dev.clienttelemetry.cli.fleet.Broker.Counter;
+import dev.clienttelemetry.cli.fleet.Broker.Quota;
+import dev.clienttelemetry.cli.fleet.Payloads;
+import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.VersionOrder;
+import dev.clienttelemetry.core.client.Software;
+import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.core.label.Redaction;
+import dev.clienttelemetry.core.otlp.MalformedPushException;
+import dev.clienttelemetry.core.otlp.PushReader;
+import dev.clienttelemetry.core.otlp.PushedMetric;
+import dev.clienttelemetry.core.otlp.PushedPoint;
+import dev.clienttelemetry.core.topic.TelemetryRecord;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the plugin's own metrics, and keeps the most recently updated brokers within a budget. For one thread. */
+final class Brokers {
+    private static final String PREFIX = "client_telemetry.";
+    private static final Set<String> REFUSALS = Set.of("INVALID_RECORD", "TELEMETRY_TOO_LARGE");
+    private static final int MAX_SOFTWARE = 256;
+    private static final int MAX_QUOTAS = 256;
+    private static final long QUOTA_MEMORY_MS = 180_000;
+
+    private final Map<Integer, Entry> entries = new LinkedHashMap<>();
+    private final PushReader reader = new PushReader();
+    private final Retention retention;
+    private final long maxBytes;
+    private long bytes;
+
+    private record Entry(Broker broker, Map<Counter, Double> pushed) {
+        long bytes() {
+            return 512
+                    + broker.counters().values().stream()
+                            .mapToLong(Series::bytes)
+                            .sum()
+                    + broker.connections().keySet().stream()
+                            .mapToLong(each -> 80 + Texts.bytes(each.name(), each.version()))
+                            .sum()
+                    + broker.throttles().entrySet().stream()
+                            .mapToLong(each -> 80
+                                    + each.getValue().bytes()
+                                    + Texts.bytes(
+                                            each.getKey().request(),
+                                            each.getKey().user(),
+                                            each.getKey().clientId()))
+                            .sum();
+        }
+    }
+
+    Brokers(Retention retention, long maxBytes) {
+        this.retention = retention;
+        this.maxBytes = maxBytes;
+    }
+
+    void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
+        Entry last = entries.get(record.nodeId());
+        Arrival arrival = last == null
+                ? Arrival.FIRST
+                : Arrival.of(record.receivedMs(), last.broker().lastMs(), nowMs);
+        if (arrival == Arrival.REPEATED) {
+            return;
+        }
+        Entry entry = read(record, arrival == Arrival.FIRST ? null : last);
+        remove(record.nodeId());
+        entries.put(record.nodeId(), entry);
+        bytes += entry.bytes();
+        while (bytes > maxBytes) {
+            remove(entries.keySet().iterator().next());
+        }
+    }
+
+    void clear() {
+        entries.clear();
+        bytes = 0;
+    }
+
+    private Entry read(TelemetryRecord record, @Nullable Entry previous) throws MalformedPushException {
+        Map<Counter, Double> pushed = new EnumMap<>(Counter.class);
+        Set<Counter> deltas = EnumSet.noneOf(Counter.class);
+        Map<Software, Integer> connections = new TreeMap<>(VersionOrder.SOFTWARE);
+        Map<Quota, Series> throttles =
+                new HashMap<>(previous == null ? Map.of() : previous.broker().throttles());
+        throttles.values().removeIf(delays -> delays.since(record.receivedMs() - QUOTA_MEMORY_MS)
+                .isEmpty());
+        for (PushedMetric metric : reader.read(record.value()).metrics()) {
+            String name = metric.name().toString();
+            for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
+                if (!point.hasValue() || !point.isFinite()) {
+                    continue;
+                }
+                Map<String, String> attributes = Payloads.attributes(point);
+                Counter counter = counter(name, attributes);
+                if (counter != null) {
+                    pushed.merge(counter, point.doubleValue(), Double::sum);
+                    if (metric.isDelta()) {
+                        deltas.add(counter);
+                    }
+                } else if (name.equals(PREFIX + "broker.connections")
+                        && point.doubleValue() > 0
+                        && connections.size() < MAX_SOFTWARE) {
+                    connections.put(software(attributes), (int) point.doubleValue());
+                } else if (name.equals(PREFIX + "broker.throttle.time") && throttles.size() < MAX_QUOTAS) {
+                    Quota quota = quota(attributes);
+                    throttles.put(
+                            quota,
+                            retention.append(
+                                    throttles.getOrDefault(quota, Series.EMPTY),
+                                    record.receivedMs(),
+                                    point.doubleValue()));
+                }
+            }
+        }
+        Map<Counter, Series> counters = new EnumMap<>(Counter.class);
+        pushed.forEach((counter, value) -> {
+            Series totals = previous == null ? Series.EMPTY : previous.broker().series(counter);
+            double before = previous == null ? 0 : previous.pushed().getOrDefault(counter, 0.0);
+            // A total falls if the broker has restarted.
+            double increase = deltas.contains(counter) || value < before ? value : value - before;
+            counters.put(
+                    counter,
+                    retention.append(totals, record.receivedMs(), totals.isEmpty() ? 0 : totals.latest() + increase));
+        });
+        return new Entry(
+                new Broker(
+                        record.nodeId(),
+                        record.receivedMs(),
+                        Map.copyOf(counters),
+                        Collections.unmodifiableMap(connections),
+                        Map.copyOf(throttles)),
+                pushed);
+    }
+
+    private static @Nullable Counter counter(String name, Map<String, String> attributes) {
+        return switch (name) {
+            case PREFIX + "push.dropped" -> Counter.PUSHES_DROPPED;
+            case PREFIX + "broker.push.errors" ->
+                REFUSALS.contains(attributes.getOrDefault("error.type", "")) ? Counter.PUSHES_REFUSED : null;
+            case PREFIX + "broker.requests" ->
+                switch (attributes.getOrDefault(PREFIX + "request", "")) {
+                    case "InitProducerId" -> Counter.INIT_PRODUCER_ID;
+                    case "GetTelemetrySubscriptions" -> Counter.GET_SUBSCRIPTIONS;
+                    default -> null;
+                };
+            default -> null;
+        };
+    }
+
+    private static Quota quota(Map<String, String> attributes) {
+        return new Quota(
+                attributes.getOrDefault(PREFIX + "request", ""),
+                valueOrHash(attributes, "user"),
+                valueOrHash(attributes, Label.CLIENT_ID.key()));
+    }
+
+    private static String valueOrHash(Map<String, String> attributes, String key) {
+        return attributes.getOrDefault(key, attributes.getOrDefault(key + Redaction.HASH_SUFFIX, ""));
+    }
+
+    private static Software software(Map<String, String> attributes) {
+        return new Software(
+                attributes.getOrDefault(Label.CLIENT_SOFTWARE_NAME.key(), ""),
+                attributes.getOrDefault(Label.CLIENT_SOFTWARE_VERSION.key(), ""));
+    }
+
+    private void remove(int nodeId) {
+        Entry removed = entries.remove(nodeId);
+        bytes -= removed == null ? 0 : removed.bytes();
+    }
+
+    /** Returns the brokers that reported within the window. */
+    Map<Integer, Broker> current(long nowMs) {
+        Map<Integer, Broker> brokers = new TreeMap<>();
+        entries.forEach((nodeId, entry) -> brokers.put(nodeId, entry.broker()));
+        brokers.values().removeIf(broker -> nowMs - broker.lastMs() > retention.windowMs());
+        return Collections.unmodifiableMap(brokers);
+    }
+
+    long bytes() {
+        return bytes;
+    }
+}

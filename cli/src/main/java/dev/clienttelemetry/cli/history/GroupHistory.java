@@ -1,0 +1,419 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.history;
+
+import dev.clienttelemetry.cli.fleet.Group;
+import dev.clienttelemetry.cli.fleet.GroupPartition;
+import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Member;
+import dev.clienttelemetry.cli.fleet.Partition;
+import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.Topic;
+import dev.clienttelemetry.cli.history.Instances.Entry;
+import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
+import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
+import dev.clienttelemetry.core.label.ApplicationId;
+import dev.clienttelemetry.core.label.ApplicationRules;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Accumulates the samples of one group. For one thread. */
+final class GroupHistory {
+    private static final int MAX_FORMER_MEMBERS = 200;
+    private static final long MIN_OUTAGE_MS = 15_000;
+    private static final long DEAD_AFTER_MS = 3_600_000;
+    private static final long RETIRED_AFTER_MS = 86_400_000;
+    private static final Retention LATEST_ONLY = new Retention(0, 1, 1);
+    /** Thousands of groups may never have been seen active. After this time, they keep only a coarse history. */
+    private static final long COARSE_AFTER_MS = 120_000;
+
+    private static final Comparator<TopicPartition> PARTITION_ORDER =
+            Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
+    private final String id;
+    private final long firstMs;
+    private final Map<String, SeenMember> former = new LinkedHashMap<>();
+    private final Map<TopicPartition, Offsets> offsets = new TreeMap<>(PARTITION_ORDER);
+    private final TrustedPrincipals speakers = new TrustedPrincipals();
+    /** When a topic last had an owner or a new commit; absent if no sample showed that. */
+    private final Map<String, Long> topicActiveMs = new HashMap<>();
+
+    private final Set<String> retiredTopics = new HashSet<>();
+    private Set<TopicPartition> unknownPartitions = Set.of();
+    private Map<String, SeenMember> members = Map.of();
+    private GroupType type = GroupType.UNKNOWN;
+    private GroupState state = GroupState.UNKNOWN;
+    private long lastMs;
+    /** When the group last had a member, a new commit or a push; 0 if that was not seen. */
+    private long activeMs;
+
+    private boolean current;
+    private boolean inactive;
+    private boolean commitsDue;
+    private @Nullable ApplicationId application;
+
+    /** A member with the name that the built-in rules give it. */
+    record SeenMember(MemberSample sample, String name, long firstMs, long lastMs) {
+        SeenMember withoutAssignment() {
+            return new SeenMember(
+                    new MemberSample(
+                            sample.id(), sample.groupInstanceId(), sample.clientId(), sample.host(), List.of()),
+                    name,
+                    firstMs,
+                    lastMs);
+        }
+
+        long bytes() {
+            return 256
+                    + Texts.bytes(sample.id(), sample.groupInstanceId(), sample.clientId(), sample.host(), name)
+                    + sample.assignment().stream()
+                            .mapToLong(partition -> 32 + Texts.bytes(partition.topic()))
+                            .sum();
+        }
+    }
+
+    private record Offsets(String topicId, Partition log, Series committed, long sinceMs, Series lag, boolean current) {
+        Offsets stale(Partition latest) {
+            return new Offsets(topicId, latest, committed, sinceMs, lag, false);
+        }
+
+        /** Estimates the age of the last record that the group has read, which its commit cannot exceed. */
+        double readAgeMs() {
+            // Retention has emptied the partition, or it never had a record.
+            return log.end().latest() == log.start().latest()
+                    ? Double.POSITIVE_INFINITY
+                    : 1000 * log.ageSeconds(committed.latest() - 1);
+        }
+    }
+
+    /**
+     * Starts a history.
+     *
+     * @param isNew whether the previous sample did not list the group
+     */
+    GroupHistory(String id, long firstMs, boolean isNew) {
+        this.id = id;
+        this.firstMs = firstMs;
+        this.activeMs = isNew ? firstMs : 0;
+    }
+
+    void add(
+            long timeMs,
+            GroupSample sample,
+            Map<String, Topic> topics,
+            Set<String> topicNames,
+            Retention retention,
+            SharedTimes times) {
+        type = sample.type();
+        state = sample.state();
+        lastMs = timeMs;
+        current = true;
+        commitsDue = false;
+        updateMembers(sample, retention);
+        if (!members.isEmpty()) {
+            activeMs = timeMs;
+        }
+        Set<TopicPartition> assigned = new HashSet<>();
+        sample.members().forEach(member -> assigned.addAll(member.assignment()));
+        Set<String> assignedTopics = new HashSet<>();
+        assigned.forEach(partition -> assignedTopics.add(partition.topic()));
+        Set<TopicPartition> partitions = new HashSet<>(assigned);
+        // A member keeps the partitions of a deleted topic until the next rebalance.
+        partitions.removeIf(partition -> !topicNames.contains(partition.topic()));
+        for (TopicPartition partition : sample.committed().keySet()) {
+            Topic topic = topics.get(partition.topic());
+            if (topic == null
+                    ? topicNames.contains(partition.topic())
+                    : topic.partitions().containsKey(partition.partition())) {
+                partitions.add(partition);
+            }
+        }
+        for (String name : assignedTopics) {
+            Topic topic = topics.get(name);
+            if (topic != null) {
+                topicActiveMs.put(name, timeMs);
+                topic.partitions().values().forEach(log -> partitions.add(log.id()));
+            }
+        }
+        offsets.keySet().retainAll(partitions);
+        Retention kept = activeMs <= firstMs && timeMs - firstMs > COARSE_AFTER_MS
+                ? new Retention(retention.windowMs(), retention.windowMs() / 2, 2)
+                : retention;
+        for (TopicPartition partition : partitions) {
+            Long committed = sample.committed().get(partition);
+            boolean unread = state == GroupState.STABLE && type != GroupType.SHARE && !assigned.contains(partition);
+            update(partition, topics, committed, sample.shareLags().get(partition), unread, kept, times);
+        }
+        partitions.removeIf(offsets::containsKey);
+        unknownPartitions = Set.copyOf(partitions);
+        updateRetired(!assigned.isEmpty());
+    }
+
+    /** Follows a sample in which the group was not due. The lag of an inactive group goes on, without a history. */
+    void defer(long timeMs, Map<String, Topic> topics, SharedTimes times) {
+        if (inactive && current) {
+            lastMs = timeMs;
+            Set<String> lagging = topicsWithLag();
+            for (Offsets each : List.copyOf(offsets.values())) {
+                if (!each.committed().isEmpty()) {
+                    update(each.log().id(), topics, (long) each.committed().latest(), null, false, LATEST_ONLY, times);
+                }
+            }
+            commitsDue |= !lagging.containsAll(topicsWithLag());
+        }
+    }
+
+    private Set<String> topicsWithLag() {
+        return offsets.values().stream()
+                .filter(each -> each.lag().latest() > 0)
+                .map(each -> each.log().id().topic())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the topics in which the group has offsets. */
+    Stream<String> topics() {
+        return offsets.keySet().stream().map(TopicPartition::topic);
+    }
+
+    /** Follows a sample that could not read the group. */
+    void stale(Map<String, Topic> topics) {
+        current = false;
+        offsets.replaceAll((partition, each) -> {
+            Topic topic = topics.get(partition.topic());
+            Partition log = topic == null ? null : topic.partitions().get(partition.partition());
+            return each.stale(log == null || log.end().isEmpty() ? each.log().stale() : log);
+        });
+    }
+
+    private void update(
+            TopicPartition partition,
+            Map<String, Topic> topics,
+            @Nullable Long committed,
+            @Nullable Long shareLag,
+            boolean unread,
+            Retention retention,
+            SharedTimes times) {
+        Topic topic = topics.get(partition.topic());
+        Partition log = topic == null ? null : topic.partitions().get(partition.partition());
+        if (topic == null || log == null || log.end().isEmpty()) {
+            offsets.remove(partition);
+            return;
+        }
+        Offsets before = offsets.get(partition);
+        double offset = committed == null ? Double.NaN : committed.doubleValue();
+        if (!log.current() || log.end().timeMs(log.end().size() - 1) != lastMs) {
+            if (before == null) {
+                Series known = Series.EMPTY.plus(lastMs, offset);
+                offsets.put(log.id(), new Offsets(topic.id(), log, known, lastMs, Series.EMPTY, false));
+            } else if (!log.current()) {
+                offsets.put(log.id(), before.stale(log));
+            }
+            return;
+        }
+        if (before != null && committed != null && offset != before.committed().latest()) {
+            activeMs = lastMs;
+            topicActiveMs.put(topic.name(), lastMs);
+        }
+        // The commits, if there are any, have the same times as the lag.
+        if (before == null
+                || !before.topicId().equals(topic.id())
+                || (!inactive && followsOutage(before.log().end()))
+                || before.committed().size()
+                        != (committed == null ? 0 : before.lag().size())) {
+            before = new Offsets(topic.id(), log, Series.EMPTY, lastMs, Series.EMPTY, true);
+        }
+        double position = committed == null && unread ? log.start().latest() : offset;
+        double lag = shareLag != null ? shareLag.doubleValue() : log.end().latest() - position;
+        offsets.put(
+                log.id(),
+                new Offsets(
+                        topic.id(),
+                        log,
+                        retention.append(before.committed(), lastMs, offset).compact(times::share),
+                        committed == null || offset == before.committed().latest() ? before.sinceMs() : lastMs,
+                        Double.isNaN(lag)
+                                ? Series.EMPTY
+                                : retention
+                                        .append(before.lag(), lastMs, Math.max(0, lag))
+                                        .compact(times::share),
+                        true));
+    }
+
+    /** A topic stays retired until it is read again, so that a rebalance does not bring its lag back. */
+    private void updateRetired(boolean readsOthers) {
+        Map<String, Boolean> recentlyRead = new HashMap<>();
+        for (Offsets each : offsets.values()) {
+            String topic = each.log().id().topic();
+            Long readMs = topicActiveMs.get(topic);
+            boolean recent = readMs != null
+                    ? lastMs - readMs < RETIRED_AFTER_MS
+                    : each.committed().latest() > each.log().start().latest() && each.readAgeMs() < DEAD_AFTER_MS;
+            recentlyRead.merge(topic, recent, Boolean::logicalOr);
+        }
+        topicActiveMs.keySet().retainAll(recentlyRead.keySet());
+        retiredTopics.retainAll(recentlyRead.keySet());
+        recentlyRead.forEach((topic, recent) -> {
+            if (recent) {
+                retiredTopics.remove(topic);
+            } else if (readsOthers) {
+                retiredTopics.add(topic);
+            }
+        });
+    }
+
+    private boolean isInactiveForLong() {
+        if (activeMs > 0 || lastMs - firstMs >= DEAD_AFTER_MS) {
+            return lastMs - activeMs >= DEAD_AFTER_MS;
+        }
+        // The Admin API does not say when a group last committed.
+        return offsets.values().stream()
+                        .filter(each -> each.log().end().latest() > 0)
+                        .mapToDouble(Offsets::readAgeMs)
+                        .min()
+                        .orElse(0)
+                >= DEAD_AFTER_MS;
+    }
+
+    /** Detects missed samples of a partition. Its consumers could not work either, so no trend or standstill may span that time. */
+    private boolean followsOutage(Series samples) {
+        return samples.size() > 1
+                && lastMs - samples.timeMs(samples.size() - 1)
+                        >= samples.last(2).spanMs() + MIN_OUTAGE_MS;
+    }
+
+    private void updateMembers(GroupSample sample, Retention retention) {
+        Map<String, SeenMember> listed = new TreeMap<>();
+        for (MemberSample member : sample.members()) {
+            SeenMember seen = members.containsKey(member.id()) ? members.get(member.id()) : former.remove(member.id());
+            listed.put(
+                    member.id(),
+                    seen == null
+                            ? new SeenMember(
+                                    member,
+                                    ApplicationRules.BUILT_IN
+                                            .match(member.clientId(), id, null)
+                                            .name(),
+                                    lastMs,
+                                    lastMs)
+                            : new SeenMember(member, seen.name(), seen.firstMs(), lastMs));
+        }
+        members.forEach((memberId, member) -> {
+            if (!listed.containsKey(memberId)) {
+                former.put(memberId, member.withoutAssignment());
+            }
+        });
+        members = listed;
+        former.values().removeIf(member -> lastMs - member.lastMs() > retention.windowMs());
+        while (former.size() > MAX_FORMER_MEMBERS) {
+            former.remove(former.keySet().iterator().next());
+        }
+    }
+
+    /**
+     * Joins the group with the instances that push its id, and remembers its application for when it is empty.
+     *
+     * @param named finds the application of a name, if the group's principal is unknown
+     * @param droppedTopics the topics that a deployment has removed from the group, according to the doctor
+     */
+    Group join(
+            List<Entry> instances,
+            Function<String, ApplicationId> named,
+            boolean watched,
+            Set<String> droppedTopics,
+            long pushClockMs) {
+        List<Entry> speaking =
+                speakers.select(instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
+        if (speaking.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE)) {
+            activeMs = lastMs;
+        }
+        inactive = !watched && isInactiveForLong();
+        MemberJoin join = new MemberJoin(
+                id,
+                speaking,
+                name -> speakers.principal()
+                        .map(principal -> new ApplicationId(name, principal))
+                        .orElseGet(() -> named.apply(name)),
+                pushClockMs);
+        List<Member> joined = join.current(members.values());
+        ApplicationId owner = join.application(joined, application);
+        application = owner;
+        Map<TopicPartition, Member> owners = new HashMap<>();
+        joined.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member)));
+        return new Group(
+                id,
+                type,
+                state,
+                owner,
+                firstMs,
+                lastMs,
+                joined,
+                join.former(former.values()),
+                offsets.values().stream()
+                        .map(each -> partition(each, owners.get(each.log().id()), droppedTopics))
+                        .toList(),
+                unknownPartitions,
+                current,
+                inactive,
+                commitsDue,
+                speaking.stream().map(Entry::id).toList());
+    }
+
+    private GroupPartition partition(Offsets each, @Nullable Member owner, Set<String> droppedTopics) {
+        String topic = each.log().id().topic();
+        boolean dropped = droppedTopics.contains(topic) && topicActiveMs.getOrDefault(topic, 0L) != lastMs;
+        double lag = each.current() ? each.lag().latest() : Double.NaN;
+        double position = each.committed().isEmpty() ? 0 : each.committed().latest();
+        return new GroupPartition(
+                each.log(),
+                owner,
+                each.committed(),
+                each.sinceMs(),
+                each.lag(),
+                Double.isNaN(lag) ? lag : lag <= 1 ? 0 : each.log().ageSeconds(position),
+                each.current(),
+                dropped || retiredTopics.contains(topic));
+    }
+
+    boolean isVerified(String instanceId) {
+        return speakers.isVerified(instanceId);
+    }
+
+    String id() {
+        return id;
+    }
+
+    boolean isEmpty() {
+        return members.isEmpty();
+    }
+
+    long bytes(SharedTimes times) {
+        return 1024
+                + speakers.bytes()
+                + 96L * (unknownPartitions.size() + topicActiveMs.size())
+                + Texts.bytes(id)
+                + Stream.concat(members.values().stream(), former.values().stream())
+                        .mapToLong(SeenMember::bytes)
+                        .sum()
+                + offsets.values().stream()
+                        .mapToLong(each -> 128
+                                + each.committed().bytes(times::count)
+                                + each.lag().bytes(times::count))
+                        .sum();
+    }
+}

@@ -1,0 +1,99 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.history;
+
+import dev.clienttelemetry.cli.fleet.PushSample;
+import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.history.Instances.Entry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Decides whose pushes may speak for one group, because any client can push any group id. An instance is verified if the
+ * Admin API has listed one of its member ids. For one thread.
+ */
+final class TrustedPrincipals {
+    private static final int MAX_PRINCIPALS = 16;
+
+    /** The principals with verified pushes, or else the first one that pushed. */
+    private final Set<String> principals = new LinkedHashSet<>();
+    /** A member id belongs to the first principal that pushed it. Others may have copied it from the Admin API. */
+    private final Map<String, String> principalsByMemberId = new HashMap<>();
+
+    private Set<String> verifiedInstances = Set.of();
+    private boolean hasVerified;
+
+    /**
+     * Returns the instances that may speak for the group.
+     *
+     * @param instances the instances that pushed the group's id
+     * @param isListed tests whether the Admin API has listed a member id within the window
+     */
+    List<Entry> select(List<Entry> instances, Predicate<String> isListed) {
+        principalsByMemberId.keySet().removeIf(isListed.negate());
+        List<Entry> order = new ArrayList<>(instances);
+        order.sort(Comparator.comparing((Entry each) -> !hasVerified || !principals.contains(each.principal()))
+                .thenComparingLong(each -> each.history().firstMs())
+                .thenComparing(Entry::id));
+        Set<String> verified = new HashSet<>();
+        for (Entry instance : order) {
+            if (claimsMember(instance, isListed) || verifiedInstances.contains(instance.id())) {
+                verified.add(instance.id());
+                admit(instance.principal());
+            }
+        }
+        verifiedInstances = verified;
+        if (principals.isEmpty() && !order.isEmpty()) {
+            principals.add(order.get(0).principal());
+        }
+        order.removeIf(instance -> !principals.contains(instance.principal()));
+        return order;
+    }
+
+    private boolean claimsMember(Entry instance, Predicate<String> isListed) {
+        boolean claims = false;
+        for (PushSample push : instance.history().pushes()) {
+            if (isListed.test(push.memberId())) {
+                claims |= principalsByMemberId
+                        .computeIfAbsent(push.memberId(), id -> instance.principal())
+                        .equals(instance.principal());
+            }
+        }
+        return claims;
+    }
+
+    private void admit(String principal) {
+        if (!hasVerified) {
+            principals.clear();
+            hasVerified = true;
+        }
+        if (principals.add(principal) && principals.size() > MAX_PRINCIPALS) {
+            principals.remove(principals.iterator().next());
+        }
+    }
+
+    boolean isVerified(String instanceId) {
+        return verifiedInstances.contains(instanceId);
+    }
+
+    /** Returns the first principal that may speak for the group. */
+    Optional<String> principal() {
+        return principals.stream().findFirst();
+    }
+
+    long bytes() {
+        return 192
+                + 48L * (principalsByMemberId.size() + verifiedInstances.size())
+                + Texts.bytes(principals.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,82 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.command.inspection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.command.CommandRun;
+import dev.clienttelemetry.cli.command.option.ExitCode;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.terminal.TerminalTables;
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.SoftwareRow;
+import dev.clienttelemetry.core.label.ApplicationId;
+import dev.clienttelemetry.core.label.Label;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ClientsCommandTest {
+    @Test
+    void csvCellsCannotBecomeFormulasOrColumns() {
+        SoftwareRow row = new SoftwareRow(
+                "=cmd()",
+                "1,\"2\"\n",
+                2,
+                1,
+                Double.NaN,
+                List.of(new ApplicationId("a;=b", "User:a")),
+                null,
+                null,
+                null,
+                List.of());
+
+        assertThat(ClientsCommand.csv(List.of(row)))
+                .last()
+                .isEqualTo("'=cmd(),\"1,\"\"2\"\"\\n\",2,1,,\"a;=b (User:a)\",,,,");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.9.2, true", "4.0.1, true", "4.0.2, false", "4.1.0, true", "4.1.1, false"})
+    void namesTheDefectThatCanSilenceSomeInstancesOfAVersion(String version, boolean affected) {
+        long nowMs = 1_800_000_000_000L;
+        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        fleet.add(push(1, "spark", version, nowMs - 300_000));
+        fleet.add(push(2, "shop", version, nowMs));
+
+        List<String> lines =
+                ClientsCommand.text(new FleetView(fleet.snapshot(nowMs), List.of()), new TerminalTables(1000, nowMs));
+
+        assertThat(lines)
+                .filteredOn(line -> line.contains("disabling telemetry"))
+                .hasSize(affected ? 1 : 0)
+                .allMatch(line -> line.contains("silent instances in spark."));
+    }
+
+    private static TopicRecord push(int instance, String clientId, String version, long timeMs) {
+        return Records.of(instance, clientId)
+                .with(Label.CLIENT_SOFTWARE_VERSION, version)
+                .at(
+                        timeMs,
+                        PushBytes.cumulative(1, timeMs)
+                                .with(Signal.RECORDS_SENT, 1)
+                                .bytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5", "-1h", "1w"})
+    void rejectsInvalidPeriods(String period) {
+        assertThat(CommandRun.of("clients", "--bootstrap-server", "localhost:1", "--last", period)
+                        .exitCode())
+                .isEqualTo(ExitCode.USAGE);
+    }
+}

@@ -1,0 +1,403 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.fleet.Signal;
+import java.io.IOException;
+import java.util.List;
+import java.util.Random;
+import java.util.function.LongToDoubleFunction;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how consumers that still commit are judged by their time lag. */
+class FallingBehindTest {
+    private static final int MINUTE = 60;
+    private static final int HOUR = 3600;
+    private static final int DAY = 86_400;
+    private static final LongUnaryOperator TEN_A_SECOND = second -> 10 * second;
+
+    private final Story story = new Story();
+
+    /** Returns the end offsets of three days with a varying produce rate. */
+    private static LongUnaryOperator produced(LongToDoubleFunction rate) {
+        return consumed(second -> Long.MAX_VALUE, rate);
+    }
+
+    /** Returns the offsets of a consumer with a varying capacity, which never passes the end offsets. */
+    private static LongUnaryOperator consumed(LongUnaryOperator end, LongToDoubleFunction capacity) {
+        double[] offsets = new double[3 * DAY + 1];
+        for (int second = 1; second < offsets.length; second++) {
+            offsets[second] = Math.min(end.applyAsLong(second), offsets[second - 1] + capacity.applyAsDouble(second));
+        }
+        return second -> (long) offsets[(int) Math.max(0, second)];
+    }
+
+    /** Returns end offsets whose rate changes each minute, between 10 % and 190 % of the mean. */
+    private static LongUnaryOperator noisy(long seed, double mean) {
+        double[] rates =
+                new Random(seed).doubles(3 * DAY / MINUTE + 1, 0.1, 1.9).toArray();
+        return produced(second -> mean * rates[(int) second / MINUTE]);
+    }
+
+    private void consumes(LongUnaryOperator end, LongToDoubleFunction capacity) {
+        story.orders().end(end);
+        story.group("billing", consumed(end, capacity));
+    }
+
+    private List<Long> pages() {
+        return story.changes().stream()
+                .filter(change -> change.contains("critical"))
+                .map(change -> Long.parseLong(change.split(" ")[0]))
+                .toList();
+    }
+
+    /** Asserts that there was one page within a period, and that nothing has changed since. */
+    private void assertPagesOnceBetween(long from, long to) {
+        assertThat(pages()).as(story.changes().toString()).hasSize(1);
+        assertThat(pages().get(0)).isBetween(from, to);
+        assertThat(story.changes()).last().asString().contains("critical");
+    }
+
+    @Test
+    void aConsumerThatReadsHalfOfItsInputPagesAndStaysCriticalForADay() {
+        story.group("billing", second -> 5 * second);
+
+        story.to(2 * HOUR).step(60).to(DAY + 15);
+
+        assertPagesOnceBetween(20 * MINUTE, 21 * MINUTE);
+        assertThat(story.finding().evidence()).startsWith("The time lag in orders-0 is about 12 h");
+    }
+
+    @Test
+    void aConsumerThatCommitsOneRecordAMinutePages() {
+        story.group("billing", second -> second / MINUTE);
+
+        story.to(6 * HOUR);
+
+        assertPagesOnceBetween(10 * MINUTE, 12 * MINUTE);
+    }
+
+    @Test
+    void aConsumerThatIsThreePercentTooSlowWarnsAndThenPages() {
+        story.group("billing", second -> 97 * second / 10);
+
+        story.step(60).to(DAY);
+
+        assertPagesOnceBetween(20_000, 20_200);
+        assertThat(story.changes()).hasSize(2).first().asString().endsWith("warning lag-grows");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 5", "2, 5", "3, 8", "4, 9"})
+    void noisyInputCausesNoSecondPage(int seed, int capacity) {
+        consumes(noisy(seed, 10), second -> second < HOUR ? 30 : capacity);
+
+        story.to(8 * HOUR);
+
+        assertPagesOnceBetween(HOUR + 10 * MINUTE, 4 * HOUR);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10})
+    void inputThatArrivesInBatchesCausesNoSecondPage(int minutes) {
+        consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : 5);
+
+        story.to(6 * HOUR);
+
+        assertPagesOnceBetween(HOUR + 10 * MINUTE, HOUR + 45 * MINUTE);
+    }
+
+    @Test
+    void aSlowConsumerThatCommitsRarelyPages() {
+        LongUnaryOperator position = consumed(TEN_A_SECOND, second -> second < 2 * HOUR ? 20 : 5);
+        story.group("billing", second -> position.applyAsLong(second - second % (8 * MINUTE)));
+
+        story.to(6 * HOUR);
+
+        assertPagesOnceBetween(2 * HOUR + 20 * MINUTE, 2 * HOUR + 35 * MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"m", "a=orders-0 b=orders-1,orders-2,orders-3"})
+    void oneSlowPartitionPagesBesideBusyOnes(String members) {
+        Story.Consumers group = story.group("billing", second -> 5 * second).members(second -> members);
+        for (int partition = 1; partition <= 3; partition++) {
+            LongUnaryOperator end = noisy(partition, 1000);
+            story.log("orders", partition).end(end);
+            group.commits("orders", partition, second -> end.applyAsLong(second - 5));
+        }
+
+        story.to(2 * HOUR);
+
+        assertPagesOnceBetween(20 * MINUTE, 22 * MINUTE);
+        assertThat(story.finding().partition()).isZero();
+    }
+
+    @Test
+    void aSlowMemberPagesWhileAnotherMemberDrainsABacklog() {
+        story.group("billing", second -> 10 * DAY + 5 * (second - DAY))
+                .commits("orders", 1, second -> 100 * (second - DAY))
+                .members(second -> "a=orders-0 b=orders-1");
+
+        story.startAt(DAY).to(DAY + HOUR);
+
+        assertPagesOnceBetween(DAY + 20 * MINUTE, DAY + 21 * MINUTE);
+    }
+
+    @Test
+    void aSlowConsumerThatReadsItsPartitionsInTurnPages() {
+        // It reads 15 records/s from one partition for 90 s, and then turns to the other one.
+        story.group("billing", consumed(TEN_A_SECOND, second -> second / 90 % 2 == 0 ? 15 : 0))
+                .commits("orders", 1, consumed(TEN_A_SECOND, second -> second / 90 % 2 == 1 ? 15 : 0));
+
+        story.to(4 * HOUR);
+
+        assertPagesOnceBetween(20 * MINUTE, HOUR);
+    }
+
+    @Test
+    void aCrashLoopThatCommitsALittlePages() {
+        story.group("billing", second -> second / 30).members(second -> "m" + second / 30);
+
+        story.to(HOUR);
+
+        assertPagesOnceBetween(10 * MINUTE, 12 * MINUTE);
+        assertThat(story.verdicts()).isEqualTo("critical crash-loop");
+    }
+
+    @Test
+    void aStallThatTurnsIntoACrawlStaysCritical() {
+        consumes(TEN_A_SECOND, second -> second < HOUR ? 20 : second < HOUR + 200 ? 0 : 0.1);
+
+        story.to(2 * HOUR);
+
+        assertThat(story.changes()).allMatch(change -> change.contains("critical"));
+        assertThat(story.verdicts()).isEqualTo("critical lag-grows");
+    }
+
+    @Test
+    void aConsumerWithoutCommitsIsJudgedByItsPushedPositions() {
+        story.client("cache").position(second -> 5 * second);
+
+        story.to(HOUR);
+
+        assertPagesOnceBetween(20 * MINUTE, 23 * MINUTE);
+    }
+
+    @Test
+    void withoutABaselineBothLagsMustGrowForTenMinutes() {
+        story.group("billing", second -> 5 * second);
+
+        story.startAt(DAY).to(DAY + HOUR);
+
+        assertPagesOnceBetween(DAY + 10 * MINUTE, DAY + 11 * MINUTE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1", "10, 0", "15, 0"})
+    void aTimeLagThatIsOlderThanTheHistoryIsExtrapolated(int rate, int pages) {
+        story.orders().end(second -> 1_000_000 + 10 * second);
+        story.group("billing", second -> rate * second);
+
+        story.to(3 * HOUR);
+
+        assertThat(pages()).hasSize(pages);
+        assertThat(story.changes()).noneMatch(change -> change.contains("resolved"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 100})
+    void aRestartWithTheStateKeepsThePage(int commitSeconds) throws IOException {
+        story.group("billing", second -> 5 * (second - second % commitSeconds));
+
+        story.to(HOUR).restartAt(HOUR + 15).to(2 * HOUR).restartAt(3 * HOUR).to(4 * HOUR);
+
+        assertPagesOnceBetween(20 * MINUTE, 25 * MINUTE);
+    }
+
+    @Test
+    void theLimitIsTwiceAFixedDelayAlsoAfterARestart() throws IOException {
+        story.group("billing", second -> second < 2 * HOUR ? 10 * (second - 1800) : 54_000 + 5 * (second - 2 * HOUR));
+
+        story.startAt(HOUR).to(2 * HOUR).restartAt(2 * HOUR + 15).to(4 * HOUR);
+
+        assertPagesOnceBetween(3 * HOUR, 3 * HOUR + MINUTE);
+        assertThat(story.finding().evidence()).contains("Up to 30 min is normal for this consumer.");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "rules: {lag-grows: {critical-lag-seconds: 1800}} | 3600",
+                "overrides: [{group: billing, max-lag: 1h}] | 7200"
+            })
+    void theRulesFileChangesTheLimit(String rules, int second) {
+        story.rules(rules).group("billing", now -> 5 * now);
+
+        story.to(3 * HOUR);
+
+        assertPagesOnceBetween(second, second + MINUTE);
+    }
+
+    @Test
+    void aFindingStaysOpenUntilTheTimeLagIsNormalAndSaysWhenThatWillBe() {
+        consumes(TEN_A_SECOND, second -> second <= 2 * HOUR ? 5 : 20);
+
+        assertThat(story.to(2 * HOUR + 20 * MINUTE).verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.finding().evidence()).contains("is recovering", "will have caught up in about 40 min");
+        assertThat(story.to(3 * HOUR - MINUTE).verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.to(3 * HOUR + 2 * MINUTE).verdicts()).isEmpty();
+        assertThat(story.changes()).hasSize(4);
+    }
+
+    @Test
+    void aConsumerThatStopsCatchingUpPagesAgain() {
+        consumes(TEN_A_SECOND, second -> second > 2 * HOUR && second < 2 * HOUR + 30 * MINUTE ? 20 : 5);
+
+        story.to(3 * HOUR);
+
+        assertThat(pages()).hasSize(2);
+    }
+
+    @Test
+    void aConsumerThatOnlyKeepsPaceAfterAnIncidentStaysCritical() {
+        consumes(TEN_A_SECOND, second -> second > HOUR && second < 2 * HOUR ? 5 : 10);
+
+        story.to(6 * HOUR);
+
+        assertPagesOnceBetween(HOUR + 20 * MINUTE, HOUR + 21 * MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 10_000})
+    void aRepairedConsumerIsSaidToRecoverFromItsFirstCommit(int capacity) {
+        LongUnaryOperator offsets = consumed(TEN_A_SECOND, second -> second > 900 && second <= 1500 ? 0 : capacity);
+        story.group("billing", offsets);
+        story.member("billing")
+                .position(offsets)
+                .with(Signal.LAST_POLL, second -> second > 900 && second <= 1500 ? second - 900 : 0);
+        assertThat(story.to(1500).verdicts()).isEqualTo("critical consumer-hung");
+
+        for (int second = 1515; !story.to(second).findings().isEmpty(); second += 15) {
+            assertThat(story.finding().evidence()).contains("recovering").doesNotContain("poll()");
+            assertThat(story.finding().remedy()).doesNotContain("thread dump");
+            assertThat(second).isLessThan(2400);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aBackfillThatDrainsDoesNotPageAndDoesNotBecomeNormal(int seed) {
+        LongUnaryOperator end = noisy(seed, 10);
+        story.orders().end(end);
+        story.group("billing", consumed(end, second -> second < 2 * HOUR ? 0 : second < 9 * HOUR ? 15 : 5));
+
+        story.startAt(2 * HOUR).to(10 * HOUR);
+
+        assertPagesOnceBetween(9 * HOUR + 10 * MINUTE, 9 * HOUR + 35 * MINUTE);
+    }
+
+    @Test
+    void aResetToTheStartDoesNotPage() {
+        story.group(
+                "billing", second -> second < 2 * HOUR ? 10 * second : Math.min(10 * second, 15 * (second - 2 * HOUR)));
+
+        story.to(7 * HOUR);
+
+        assertThat(pages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 300, 540})
+    void aBurstThatDrainsDoesNotPage(int seconds) {
+        LongUnaryOperator usual = noisy(1, 10);
+        consumes(
+                second -> usual.applyAsLong(second) + 100_000 * Math.max(0, Math.min(seconds, second - HOUR)) / seconds,
+                second -> 25);
+
+        story.to(4 * HOUR);
+
+        assertThat(pages()).isEmpty();
+        assertThat(story.findings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10, 900", "2, 10, 3600", "3, 10, 14400", "4, 0.02, 1800", "5, 0.002, 1800"})
+    void aFixedDelayNeverPagesAndRaisesNoWarningOnceItIsKnown(int seed, double rate, int delay) {
+        LongUnaryOperator end = noisy(seed, rate);
+        story.orders().end(end);
+        story.group("billing", second -> end.applyAsLong(second - delay));
+
+        int whileLearning = story.startAt(5 * HOUR).to(6 * HOUR).changes().size();
+        story.to(9 * HOUR);
+
+        assertThat(story.changes()).noneMatch(change -> change.contains("critical lag-grows"));
+        assertThat(story.changes().stream().skip(whileLearning)).noneMatch(change -> change.contains("lag-grows"));
+    }
+
+    @Test
+    void aDailyPeakPagesUntilItHasBeenSeenTwice() throws IOException {
+        consumes(produced(second -> second % DAY / HOUR == 12 ? 30 : 10), second -> 20);
+
+        story.step(60)
+                .to(DAY)
+                .restartAt(DAY + 60)
+                .to(2 * DAY)
+                .restartAt(2 * DAY + 60)
+                .to(3 * DAY);
+
+        assertThat(pages()).extracting(second -> second / DAY).containsExactly(0L, 1L);
+        assertThat(story.changes()).allMatch(change -> Long.parseLong(change.split(" ")[0]) < 2 * DAY);
+    }
+
+    @Test
+    void aPeriodicJobThatNeverReachesTheEndDoesNotPage() {
+        // Each run takes five minutes, and reads what was there when it started.
+        LongUnaryOperator end = noisy(1, 10);
+        story.orders().end(end);
+        story.group("billing", consumed(second -> end.applyAsLong(second - second % HOUR), second -> 120))
+                .members(second -> second % HOUR < 400 ? "m" + second / HOUR : "");
+
+        story.to(12 * HOUR);
+
+        assertThat(story.changes()).noneMatch(change -> change.contains("lag-grows"));
+    }
+
+    @Test
+    void aBurstInARetryTopicIsNoWarning() {
+        LongUnaryOperator end = produced(second -> second > 400 && second < 600 ? 3 : 0.1);
+        story.orders().end(end);
+        story.group("retries", second -> end.applyAsLong(second - 120));
+
+        assertThat(story.to(HOUR).changes()).isEmpty();
+    }
+
+    @Test
+    void aBatchOfLongJobsIsNoWarning() {
+        // Each job takes four minutes, and two are always queued. Then 25 arrive at once.
+        story.orders().end(second -> second < 2000 ? second / 240 : 33);
+        story.group("billing", second -> Math.max(0, Math.min(33, second / 240 - 2)));
+
+        assertThat(story.to(2 * HOUR).changes()).noneMatch(change -> change.contains("lag-grows"));
+    }
+
+    @Test
+    void theIdleTimeOfAWorkerThatScalesFromZeroIsNotPartOfItsRate() {
+        LongUnaryOperator end = produced(second -> second < 100 ? 1 : second < 400 ? 0 : 10);
+        story.orders().end(end);
+        story.group("worker", consumed(end, second -> second < 130 || second > 475 ? 15 : 0))
+                .members(second -> second < 130 ? "a" : second > 470 ? "b" : "");
+
+        assertThat(story.to(900).changes()).isEmpty();
+    }
+}

@@ -1,0 +1,63 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Story;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PaceTest {
+    private final Story story = new Story();
+
+    @ParameterizedTest
+    @CsvSource({"95, false", "94, true"})
+    void aConsumerGainsOnlyIfItReadsClearlyMoreThanArrives(int written, boolean expected) {
+        assertThat(new Pace(written, 100, 0, false).isGaining()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"940, warning lag-grows", "950, advice lag-grows"})
+    void aConsumerKeepsUpWith95PercentOfWhatArrives(int rate, String expected) {
+        story.orders().end(second -> 1000 * second);
+        story.group("billing", second -> 500_000 + rate * (second - 600));
+
+        assertThat(story.startAt(600).to(690).verdicts()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 120, advice", "5, 125, warning", "30, 160, advice", "30, 190, warning"})
+    void aRateNeedsThreeCommitsOver20Seconds(int step, int now, String severity) {
+        story.step(step).group("billing", second -> second);
+
+        assertThat(story.startAt(100).to(now).verdicts()).isEqualTo(severity + " lag-grows");
+    }
+
+    @Test
+    void thePartitionsOfOneConsumerAreMeasuredTogether() {
+        story.group("billing", second -> 5000 + 5 * (second - 600))
+                .commits("orders", 1, second -> 3000 + 20 * (second - 600));
+
+        assertThat(story.startAt(600).to(690).verdicts()).isEmpty();
+    }
+
+    @Test
+    void aResetOfOffsetsIsNoSlowReading() {
+        story.group("billing", second -> second <= 615 ? 10 * second : 10 * second - 3000);
+
+        assertThat(story.startAt(570).to(690).changes()).containsExactly("630 warning offsets-reset");
+    }
+
+    @Test
+    void aPushedPositionCountsFromTheLogStart() {
+        story.orders().start(second -> 2 * second);
+        story.client("cache").position(second -> 3 * second).pushes(0, NEVER, 15);
+
+        assertThat(story.startAt(300).to(360).finding().evidence()).contains("reads 5 records/s");
+    }
+}

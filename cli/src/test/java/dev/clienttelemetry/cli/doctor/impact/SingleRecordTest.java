@@ -1,0 +1,128 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Story;
+import java.io.IOException;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The partition receives one record every five minutes until the second 1800, and then none. */
+class SingleRecordTest {
+    private static final LongUnaryOperator WRITTEN = second -> Math.min(second, 1800) / 300;
+    private static final LongUnaryOperator ALL_BUT_THE_LAST = second -> Math.min(second, 1500) / 300;
+
+    private final Story story = new Story();
+
+    SingleRecordTest() {
+        story.orders().end(WRITTEN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "99999, 'silence: []', 1935 warning partition-stuck",
+        "1600, 'silence: []', 1935 warning group-empty",
+        "99999, 'overrides: [{group: billing, max-lag: 5m}]', 2115 critical partition-stuck",
+        "1600, 'overrides: [{group: billing, max-lag: 5m}]', 2115 critical group-empty"
+    })
+    void oneRecordIsReportedIfTheGroupHasAlwaysReachedTheEnd(int leaves, String rules, String expected)
+            throws IOException {
+        story.rules(rules).group("billing", ALL_BUT_THE_LAST).leavesAt(leaves);
+
+        assertThat(story.to(1695)
+                        .restartAt(1710)
+                        .to(2400)
+                        .restartAt(2415)
+                        .to(3000)
+                        .changes())
+                .containsExactly(expected);
+        assertThat(story.finding().evidence()).contains("has stayed at offset 5", "transaction marker");
+        assertThat(story.finding().consequences().get(0)).startsWith("1 record ");
+    }
+
+    @Test
+    void theWarningResolvesWhenTheRecordIsConsumedAndTheOutageDoesNotBecomeNormal() {
+        story.orders().end(second -> second < 3300 ? WRITTEN.applyAsLong(second) : 7);
+        story.group("billing", second -> second < 3000 ? ALL_BUT_THE_LAST.applyAsLong(second) : 6);
+
+        assertThat(story.to(3600).changes())
+                .containsExactly("1935 warning partition-stuck", "3090 resolved", "3435 warning partition-stuck");
+    }
+
+    @Test
+    void aSecondRecordTurnsTheWarningIntoAPage() {
+        story.orders().end(second -> second / 300);
+        story.group("billing", ALL_BUT_THE_LAST);
+
+        assertThat(story.to(2400).changes())
+                .containsExactly("1935 warning partition-stuck", "2235 critical partition-stuck");
+    }
+
+    @Test
+    void aConsumerThatHangsOnTheRecordIsNamed() {
+        story.group("billing", ALL_BUT_THE_LAST).leavesAt(2100);
+        story.member("billing").hangsAt(1800).position(WRITTEN);
+
+        assertThat(story.to(2400).changes()).containsExactly("1935 warning consumer-hung");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'silence: []'", "'overrides: [{group: billing, max-lag: 5m}]'"})
+    void aGroupThatHasOnceRestedBehindAMarkerGetsNoFinding(String rules) {
+        story.orders().end(second -> WRITTEN.applyAsLong(second) + (second >= 360 ? 1 : 0));
+        story.rules(rules).group("billing", second -> ALL_BUT_THE_LAST.applyAsLong(second) + (second >= 600 ? 1 : 0));
+
+        assertThat(story.to(3000).changes()).isEmpty();
+    }
+
+    @Test
+    void aGroupThatAlwaysStopsBeforeTheMarkerGetsNoFinding() {
+        story.orders().end(second -> 2 * WRITTEN.applyAsLong(second));
+        story.group("billing", second -> Math.max(0, 2 * WRITTEN.applyAsLong(second) - 1));
+
+        assertThat(story.to(3000).changes()).isEmpty();
+    }
+
+    @Test
+    void reachingTheEndWithinAnOpenTransactionProvesNothing() {
+        story.orders().stable(second -> second < 1800 ? 0 : 6);
+        story.group("billing", ALL_BUT_THE_LAST);
+
+        assertThat(story.to(3000).changes()).isEmpty();
+    }
+
+    @Test
+    void aPollingConsumerWhosePositionIsAtTheEndHasPassedAMarker() {
+        story.group("billing", ALL_BUT_THE_LAST);
+        story.member("billing").position(WRITTEN);
+
+        assertThat(story.to(3000).changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1500, 2265 warning partition-stuck", "1800, ''"})
+    void aConsumerThatAlwaysNeedsFourMinutesGetsTwiceThatTime(int last, String expected) {
+        story.group("billing", second -> Math.min(last, Math.max(0, second - 240)) / 300);
+
+        assertThat(String.join(";", story.to(3000).changes())).isEqualTo(expected);
+    }
+
+    @Test
+    void aGroupThatWasReplacedGetsNoWarning() {
+        story.orders().end(second -> Math.min(second, 1500) / 300 + (second >= 1560 ? 1 : 0));
+        story.group("a", ALL_BUT_THE_LAST).leavesAt(1500).clientId("app");
+        story.group("b", second -> second < 1560 ? 5 : 6)
+                .exists(second -> second > 1500)
+                .leavesAt(NEVER)
+                .clientId("app");
+
+        assertThat(story.to(3000).changes()).isEmpty();
+    }
+}
