@@ -189,7 +189,7 @@ public final class Doctor {
 
     private Visibility visibility(Examination examination, Finding finding) {
         Rule rule = Rule.named(finding.rule());
-        boolean ofReader = Impacts.isOfReader(finding);
+        boolean ofReader = Impacts.isAboutConsumer(finding);
         boolean off = !settings.isOn(rule, finding.scope()) && !(ofReader && finding.severity() == Severity.CRITICAL);
         if (off || settings.silences(rule, finding.scope()) || (ofReader && !harms.remembers(finding))) {
             return Visibility.GONE;

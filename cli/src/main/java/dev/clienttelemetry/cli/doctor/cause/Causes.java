@@ -92,7 +92,7 @@ public final class Causes {
         boolean proven = symptoms.is(Impact.STALLED)
                 && member.filter(Instance::isVerified).isPresent();
         Optional<FindingBuilder> ofGroup = member.flatMap(instance -> symptoms.examination()
-                .harm(instance.groupId(), proven ? Severity.ADVICE : Severity.WARNING, Rule.NO_COMMITS));
+                .impactReport(instance.groupId(), proven ? Severity.ADVICE : Severity.WARNING, Rule.NO_COMMITS));
         if (proven) {
             ofGroup.ifPresent(finding -> finding.atLeast(Severity.CRITICAL));
         }
@@ -156,7 +156,7 @@ public final class Causes {
         finding.application(reader.application().name())
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
-        if (symptoms.is(Impact.STALLED) || affected.stream().anyMatch(ConsumedPartition::waits)) {
+        if (symptoms.is(Impact.STALLED) || affected.stream().anyMatch(ConsumedPartition::hasLag)) {
             finding.consequence(describe(affected));
             place.filter(each -> explanation.rule() != Rule.RETENTION_RISK)
                     .flatMap(each -> RetentionRisk.of(symptoms.snapshot(), each))
@@ -170,8 +170,8 @@ public final class Causes {
         if (verdict.severity() != Severity.ADVICE || verdict.rule() == explanation.rule()) {
             return verdict.evidence();
         }
-        return symptoms.paused().contains(partition) && !partition.committed().isEmpty() && partition.pauseMs() > 0
-                ? partition.describePause()
+        return symptoms.paused().contains(partition) && !partition.committed().isEmpty() && partition.gapMs() > 0
+                ? partition.describeGap()
                 : "";
     }
 

@@ -44,7 +44,7 @@ final class CrashLoop implements Cause {
         long members = symptoms.reader().group().stream()
                 .flatMap(group -> group.formerMembers().stream())
                 .mapToLong(Member::firstSeenMs)
-                .filter(ms -> ms > partition.pauseStartMs())
+                .filter(ms -> ms > partition.gapStartMs())
                 .distinct()
                 .count();
         // A framework that assigns partitions itself has no members, but its consumers push when they close.

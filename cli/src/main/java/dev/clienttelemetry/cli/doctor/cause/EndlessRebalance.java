@@ -22,7 +22,7 @@ final class EndlessRebalance implements Cause {
         rebalancing.ifPresent(group -> symptoms.suspect());
         return rebalancing
                 .filter(group -> symptoms.hasStopped()
-                        && symptoms.paused().get(0).pauseMs() >= Limits.STANDSTILL_MS
+                        && symptoms.paused().get(0).gapMs() >= Limits.STANDSTILL_MS
                         && symptoms.paused().get(0).owner().isEmpty())
                 .map(group -> new Explanation(
                         Rule.REBALANCES,

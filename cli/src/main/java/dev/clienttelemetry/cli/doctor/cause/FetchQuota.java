@@ -34,7 +34,7 @@ final class FetchQuota implements Cause {
                             .orElse(0.0)
                     : pushedMs;
             if (delayMs > 0) {
-                boolean blocked = delayMs >= Limits.SECOND_MS && partition.pauseMs() >= Limits.STANDSTILL_MS;
+                boolean blocked = delayMs >= Limits.SECOND_MS && partition.gapMs() >= Limits.STANDSTILL_MS;
                 symptoms.suspect();
                 return Optional.of(new Explanation(
                                 Rule.THROTTLED_BY_QUOTA,

@@ -56,7 +56,7 @@ final class HungConsumer implements Cause {
                 && group.members().stream().noneMatch(member -> instance.id().equals(member.instanceId()));
         // Frameworks poll their internal consumers only when they need them.
         boolean certain =
-                Limits.SECOND_MS * seconds + Math.min(partition.pauseMs(), partition.sampleMs() - instance.lastMs())
+                Limits.SECOND_MS * seconds + Math.min(partition.gapMs(), partition.sampleMs() - instance.lastMs())
                                 >= symptoms.limitMs(Threshold.NO_POLL_SECONDS)
                         && (group != null || !instance.memberIds().isEmpty());
         // A group removes a member only after max.poll.interval.ms, which no healthy job exceeds.

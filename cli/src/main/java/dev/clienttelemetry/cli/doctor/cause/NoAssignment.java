@@ -38,7 +38,7 @@ final class NoAssignment implements Cause {
                             + " kafka-topics.sh --list with the application's credentials, and compare."));
         }
         return symptoms.paused().stream()
-                .filter(each -> each.isAttended() && each.owner().isEmpty())
+                .filter(each -> each.hasActiveConsumer() && each.owner().isEmpty())
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.NO_ASSIGNMENT,
@@ -46,7 +46,7 @@ final class NoAssignment implements Cause {
                                         symptoms,
                                         partition.ageMs() >= Limits.LONG_PAUSE_MS
                                                 ? partition.ageMs()
-                                                : partition.pauseMs()),
+                                                : partition.gapMs()),
                                 "The members read " + partition.id().topic() + ", but none has partition "
                                         + partition.id().partition() + ".",
                                 "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. If it stays"

@@ -35,7 +35,7 @@ final class NoCommits implements Cause {
     private static Optional<Explanation> lateCommits(Symptoms symptoms) {
         long commitMs = symptoms.limitMs(Threshold.COMMIT_SECONDS);
         return symptoms.paused().stream()
-                .filter(partition -> partition.readsOn() && partition.ageMs() >= commitMs)
+                .filter(partition -> partition.isAdvancingWithoutCommits() && partition.ageMs() >= commitMs)
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.NO_COMMITS,
@@ -70,7 +70,7 @@ final class NoCommits implements Cause {
                 }
                 continue;
             }
-            long sinceMs = lead.isEmpty() ? partition.sampleMs() - partition.pauseMs() : activity.timeMs(0);
+            long sinceMs = lead.isEmpty() ? partition.sampleMs() - partition.gapMs() : activity.timeMs(0);
             Severity least = partition.sampleMs() - sinceMs >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
                     ? Severity.WARNING
                     : Severity.ADVICE;

@@ -40,14 +40,14 @@ final class OpenTransaction implements Cause {
     }
 
     private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
-        if (!partition.isAttended() && !symptoms.is(Impact.STALLED)) {
+        if (!partition.hasActiveConsumer() && !symptoms.is(Impact.STALLED)) {
             return Optional.empty();
         }
         Optional<Transaction> visible = symptoms.snapshot().transactions().values().stream()
                 .filter(each -> each.open() && each.partitions().contains(partition.id()))
                 .min(Comparator.comparingLong(Transaction::startMs));
         long openMs = visible.map(each -> partition.sampleMs() - each.startMs())
-                .orElse(partition.pauseMs() < Limits.STANDSTILL_MS ? 0 : partition.ageMs());
+                .orElse(partition.gapMs() < Limits.STANDSTILL_MS ? 0 : partition.ageMs());
         Severity least = openMs >= symptoms.limitMs(Threshold.OPEN_SECONDS) ? Severity.WARNING : Severity.ADVICE;
         if (visible.isEmpty()) {
             symptoms.suspect();

@@ -21,7 +21,7 @@ final class Rereading implements Cause {
     public Optional<Explanation> explain(Symptoms symptoms) {
         return symptoms.paused().stream()
                 .filter(partition -> !partition.committed().isEmpty()
-                        && partition.pauseMs() >= Limits.STANDSTILL_MS
+                        && partition.gapMs() >= Limits.STANDSTILL_MS
                         && symptoms.justifiesWarning(partition)
                         && rereads(symptoms, partition))
                 .findFirst()

@@ -71,7 +71,7 @@ final class Standstill implements Cause {
                                 || partition.log().end().increase() > 0));
         return hasRecords
                 && frozenMs(partition, position) >= Limits.STANDSTILL_MS
-                && (partition.position() == partition.offset() || partition.pauseMs() >= Limits.STANDSTILL_MS)
+                && (partition.position() == partition.offset() || partition.gapMs() >= Limits.STANDSTILL_MS)
                 && !drainsBacklog(symptoms, partition);
     }
 
@@ -128,11 +128,11 @@ final class Standstill implements Cause {
 
     private static boolean movesElsewhere(Symptoms symptoms, ConsumedPartition partition) {
         return partition.owner().isPresent()
-                && partition.pauseMs() >= Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.usualPauseMs())
+                && partition.gapMs() >= Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.baselineGapMs())
                 && (symptoms.is(Impact.STALLED) || partition.lag() >= Limits.FEW_RECORDS)
                 && !drainsBacklog(symptoms, partition)
                 && symptoms.ofSameConsumer(partition).stream()
-                        .anyMatch(each -> each.movedWithin(Math.min(partition.pauseMs(), Limits.STANDSTILL_MS))
-                                && each.ageMs() < partition.pauseMs());
+                        .anyMatch(each -> each.movedWithin(Math.min(partition.gapMs(), Limits.STANDSTILL_MS))
+                                && each.ageMs() < partition.gapMs());
     }
 }

@@ -35,7 +35,7 @@ record Symptoms(
         List<ConsumedPartition> paused) {
     private static final Comparator<ConsumedPartition> WORST_FIRST = Comparator.<ConsumedPartition, Severity>comparing(
                     each -> each.verdict().severity())
-            .thenComparing(each -> each.verdict().harm())
+            .thenComparing(each -> each.verdict().impact())
             .thenComparing(each -> each.verdict().rule());
 
     static Symptoms of(Examination examination, ObservedConsumer reader) {
@@ -47,7 +47,7 @@ record Symptoms(
                         .filter(each -> WORST_FIRST.compare(each, worst) == 0)
                         .toList())
                 .orElse(List.of());
-        boolean stalled = !harmed.isEmpty() && harmed.get(0).verdict().harm() == Impact.STALLED;
+        boolean stalled = !harmed.isEmpty() && harmed.get(0).verdict().impact() == Impact.STALLED;
         return new Symptoms(
                 examination,
                 reader,
@@ -62,9 +62,9 @@ record Symptoms(
     static List<ConsumedPartition> waiting(ObservedConsumer reader) {
         return reader.partitions().stream()
                 .filter(each -> each.isCurrent()
-                        && (each.waits()
-                                || each.verdict().harm() == Impact.STALLED
-                                || each.verdict().harm() == Impact.LOSING_DATA))
+                        && (each.hasLag()
+                                || each.verdict().impact() == Impact.STALLED
+                                || each.verdict().impact() == Impact.LOSING_DATA))
                 .sorted(Comparator.comparingDouble(ConsumedPartition::lag).reversed())
                 .toList();
     }
@@ -75,13 +75,13 @@ record Symptoms(
                 || ((!partition.hasBaseline()
                                 || partition.committed().isEmpty()
                                         && partition.owner().isEmpty()
-                                        && partition.isAttended())
+                                        && partition.hasActiveConsumer())
                         && !partition.movedWithin(Limits.STANDSTILL_MS)
                         && examination.settings().maxLag(partition.scope()).isEmpty());
     }
 
     boolean is(Impact harm) {
-        return !harmed.isEmpty() && harmed.get(0).verdict().harm() == harm;
+        return !harmed.isEmpty() && harmed.get(0).verdict().impact() == harm;
     }
 
     Snapshot snapshot() {
@@ -100,9 +100,9 @@ record Symptoms(
     /** Returns whether the consumer has had lag for a while without any progress. A lag of 1 does not prove that. */
     boolean hasStopped() {
         if (is(Impact.STALLED)) {
-            return harmed.get(0).waits();
+            return harmed.get(0).hasLag();
         }
-        return paused.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.readsOn())
+        return paused.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
                 && reader.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS));
     }
 
@@ -121,9 +121,9 @@ record Symptoms(
     /** Does the same for a standstill that only the committed offset shows. */
     boolean justifiesWarning(ConsumedPartition partition) {
         boolean startWasSampled =
-                partition.pauseStartMs() > partition.log().end().timeMs(0);
+                partition.gapStartMs() > partition.log().end().timeMs(0);
         return justifiesWarning(
-                partition, partition.sampleMs() - (startWasSampled ? partition.pauseMs() : partition.ageMs()));
+                partition, partition.sampleMs() - (startWasSampled ? partition.gapMs() : partition.ageMs()));
     }
 
     /** Returns the severity of a failure that an instance has pushed. Only a trusted push can page. */

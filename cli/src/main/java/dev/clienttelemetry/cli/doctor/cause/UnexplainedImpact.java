@@ -43,8 +43,8 @@ final class UnexplainedImpact {
         }
         for (ConsumedPartition partition : Symptoms.waiting(symptoms.reader())) {
             boolean old = partition.mayBeAsOldAs(symptoms.limitMs(Threshold.LAG_SECONDS));
-            boolean resting = symptoms.paused().contains(partition) && !partition.readsOn();
-            if (resting && !partition.isAttended()) {
+            boolean resting = symptoms.paused().contains(partition) && !partition.isAdvancingWithoutCommits();
+            if (resting && !partition.hasActiveConsumer()) {
                 if (old
                         && partition.ageMs() < Limits.LONG_PAUSE_MS
                         && symptoms.reader().instances().stream().anyMatch(Instance::isPushing)) {
@@ -57,12 +57,12 @@ final class UnexplainedImpact {
             }
             if (resting
                     && !partition.wasActive()
-                    && partition.pauseMs() >= Limits.STANDSTILL_MS
+                    && partition.gapMs() >= Limits.STANDSTILL_MS
                     && symptoms.ofSameConsumer(partition).stream()
                             .noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS))) {
                 return Optional.of(advice(
                                 Rule.PARTITION_STUCK,
-                                "The group has not committed for " + Words.duration(partition.pauseMs())
+                                "The group has not committed for " + Words.duration(partition.gapMs())
                                         + ", which may be usual for it.",
                                 "Watch it for longer, with 'doctor --for 11m' or the console.")
                         .at(partition));
@@ -146,7 +146,7 @@ final class UnexplainedImpact {
                 .filter(each -> !each.consumerId().equals(partition.consumerId()))
                 .toList();
         boolean peersKeepUp = !others.isEmpty()
-                && others.stream().allMatch(each -> each.verdict().harm() == Impact.OK);
+                && others.stream().allMatch(each -> each.verdict().impact() == Impact.OK);
         return advice(
                 Rule.LAG_GROWS,
                 peersKeepUp ? "The other members keep up." : "",

@@ -38,7 +38,7 @@ final class DeadLetters implements Check {
     private static void judge(Examination examination, String topic, double deadLetters) {
         Optional<Topic> source = source(topic, examination.snapshot().topics());
         List<Group> groups =
-                source.map(Topic::name).map(examination::liveGroups).orElse(List.of());
+                source.map(Topic::name).map(examination::activeGroups).orElse(List.of());
         // Offsets do not tell which of several groups writes the dead letters.
         Optional<Group> producingGroup = groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
         Scope scope = producingGroup.map(Scope::of).orElse(Scope.CLUSTER).withTopic(topic);

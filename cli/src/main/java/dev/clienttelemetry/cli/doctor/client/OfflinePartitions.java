@@ -54,7 +54,7 @@ final class OfflinePartitions implements Check {
                         + " --unavailable-partitions' lists the affected partitions. An unclean leader"
                         + " election also restores them, but loses records.");
         topics.stream()
-                .flatMap(topic -> examination.liveGroups(topic).stream())
+                .flatMap(topic -> examination.activeGroups(topic).stream())
                 .filter(group -> examination.shows(Rule.PARTITION_OFFLINE, Scope.of(group)))
                 .forEach(group -> finding.atLeast(Severity.CRITICAL)
                         .affects(group)

@@ -44,7 +44,7 @@ public final class Examination {
     private final List<FindingBuilder> reports = new ArrayList<>();
     private final Set<String> suspects = new TreeSet<>();
     private final Map<String, RuntimeException> errors = new TreeMap<>();
-    private @Nullable Map<String, List<Group>> liveGroups;
+    private @Nullable Map<String, List<Group>> activeGroups;
 
     public Examination(Snapshot snapshot, RuleSettings settings) {
         this.snapshot = snapshot;
@@ -66,20 +66,20 @@ public final class Examination {
     }
 
     /** Returns the groups that read a topic, without dead groups and those that stopped reading it long ago. */
-    public List<Group> liveGroups(String topic) {
-        if (liveGroups == null) {
-            liveGroups = new HashMap<>();
+    public List<Group> activeGroups(String topic) {
+        if (activeGroups == null) {
+            activeGroups = new HashMap<>();
             for (Group group : snapshot.groups().values()) {
                 Set<String> topics = new HashSet<>(group.unknownTopics());
                 group.partitions().stream()
                         .filter(each -> !each.retired())
                         .forEach(each -> topics.add(each.id().topic()));
                 for (String name : group.inactive() ? Set.<String>of() : topics) {
-                    liveGroups.computeIfAbsent(name, key -> new ArrayList<>()).add(group);
+                    activeGroups.computeIfAbsent(name, key -> new ArrayList<>()).add(group);
                 }
             }
         }
-        return liveGroups.getOrDefault(topic, List.of());
+        return activeGroups.getOrDefault(topic, List.of());
     }
 
     public double limit(Threshold threshold, Scope scope) {
@@ -148,7 +148,7 @@ public final class Examination {
     }
 
     /** Returns the harm of a group, if it has been reported with at least this severity, under another rule than this one. */
-    public Optional<FindingBuilder> harm(String groupId, Severity least, Rule except) {
+    public Optional<FindingBuilder> impactReport(String groupId, Severity least, Rule except) {
         return reports.stream()
                 .filter(each -> each.isHarm()
                         && each.severity().isAtLeast(least)

@@ -60,13 +60,13 @@ final class Backlogs {
                 .map(each -> each.id().topic())
                 .collect(Collectors.toSet());
         for (ConsumedPartition partition : partitions) {
-            boolean running = partition.isAttended()
+            boolean running = partition.hasActiveConsumer()
                     || partition.isEstablished()
                     || consumedTopics.contains(partition.id().topic());
             if (partition.isCurrent()
-                    && (partition.waits() || partition.lostRecords() > 0)
+                    && (partition.hasLag() || partition.lostRecords() > 0)
                     && running
-                    && partition.verdict().harm() != Impact.STALLED) {
+                    && partition.verdict().impact() != Impact.STALLED) {
                 judge(partition).ifPresent(partition::judge);
             }
         }
@@ -78,12 +78,12 @@ final class Backlogs {
             return risk.map(lost ->
                     new Verdict(Impact.LOSING_DATA, Severity.CRITICAL, Rule.RETENTION_RISK, false, lost.evidence()));
         }
-        if (partition.verdict().harm() == Impact.BEHIND) {
+        if (partition.verdict().impact() == Impact.BEHIND) {
             return Optional.empty();
         }
         boolean overdue = partition.verdict().overdue();
         Optional<Verdict> nearRetention = risk.filter(each ->
-                        !pace().isGaining() && (pace().isKnown() || partition.pauseMs() >= Limits.STANDSTILL_MS))
+                        !pace().isGaining() && (pace().isKnown() || partition.gapMs() >= Limits.STANDSTILL_MS))
                 .map(each ->
                         new Verdict(Impact.BEHIND, Severity.WARNING, Rule.RETENTION_RISK, overdue, each.evidence()));
         if (examination.settings().maxLag(partition.scope()).isPresent()) {
@@ -153,7 +153,7 @@ final class Backlogs {
         if (!nearRetention
                 && delayMs
                         < Math.max(
-                                Math.max(lagMs, partition.usualPauseMs()),
+                                Math.max(lagMs, partition.baselineGapMs()),
                                 Limits.LAG_TOLERANCE * baseline.normalMs())) {
             return Optional.empty();
         }
@@ -169,7 +169,7 @@ final class Backlogs {
                     overdue,
                     describeTimeLag(partition, delayMs) + " " + pace().describe()));
         }
-        if (pace().isGaining() || partition.readsOn()) {
+        if (pace().isGaining() || partition.isAdvancingWithoutCommits()) {
             return Optional.empty();
         }
         return Optional.of(new Verdict(

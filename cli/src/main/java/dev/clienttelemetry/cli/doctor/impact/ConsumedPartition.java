@@ -98,7 +98,7 @@ public final class ConsumedPartition {
 
     /** Returns the estimated age of the oldest waiting record when the reader was last seen to move, or was first seen. */
     public long delayMs() {
-        if (readsOn()) {
+        if (isAdvancingWithoutCommits()) {
             return ageMs(position())
                     - (sampleMs() - pushed().orElseThrow().instance().lastMs());
         }
@@ -106,33 +106,33 @@ public final class ConsumedPartition {
     }
 
     /** Returns whether records wait. After a consumer has come to rest at the end, none waits until the end moves. */
-    public boolean waits() {
-        return pause.waits(offsets);
+    public boolean hasLag() {
+        return pause.hasLag(offsets);
     }
 
     /** Returns whether verified pushes show progress that the commits do not. */
-    public boolean readsOn() {
+    public boolean isAdvancingWithoutCommits() {
         return offsets.verified().isPresent()
                 && pause.standstillMs() < Math.min(pause.lengthMs(), Limits.STANDSTILL_MS)
                 && pause.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }
 
     /** Returns for how long samples have shown waiting records and no move. */
-    public long pauseMs() {
+    public long gapMs() {
         return pause.lengthMs();
     }
 
-    public String describePause() {
-        return describePause(pauseMs());
+    public String describeGap() {
+        return describeGap(gapMs());
     }
 
-    String describePause(long durationMs) {
+    String describeGap(long durationMs) {
         return id() + " has stayed at offset " + (long) offset() + " for at least "
                 + Words.duration(durationMs / Limits.SECOND_MS * Limits.SECOND_MS) + ".";
     }
 
     /** Returns the first sample of the pause; 0 if there is none. */
-    public long pauseStartMs() {
+    public long gapStartMs() {
         return pause.startMs();
     }
 
@@ -141,8 +141,8 @@ public final class ConsumedPartition {
     }
 
     /** Returns whether a consumer is there for the partition's topic. */
-    public boolean isAttended() {
-        return memory.isAttended();
+    public boolean hasActiveConsumer() {
+        return memory.hasActiveConsumer();
     }
 
     /** Returns whether the consumer is expected to continue in this topic, even after its members have left. */
@@ -161,7 +161,7 @@ public final class ConsumedPartition {
     }
 
     /** Returns the longest usual pause. */
-    public long usualPauseMs() {
+    public long baselineGapMs() {
         return memory.usual().longestMs();
     }
 

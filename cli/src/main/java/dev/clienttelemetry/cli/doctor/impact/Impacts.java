@@ -97,7 +97,7 @@ public final class Impacts {
     }
 
     /** Returns whether a finding reports the harm of a reader. */
-    public static boolean isOfReader(Finding finding) {
+    public static boolean isAboutConsumer(Finding finding) {
         return finding.id().startsWith(ObservedConsumers.GROUP)
                 || finding.id().startsWith(ObservedConsumers.APPLICATION);
     }
@@ -124,8 +124,8 @@ public final class Impacts {
         // A partition that is neither unreadable nor present has been deleted or given up.
         return reader.partitions().stream()
                 .filter(each -> isAbout(finding, each.id()))
-                .allMatch(each -> !each.waits()
-                        || each.readsOn()
+                .allMatch(each -> !each.hasLag()
+                        || each.isAdvancingWithoutCommits()
                         || each.memory().isHandedOver()
                         || hasProgressed(each, finding));
     }
@@ -138,7 +138,7 @@ public final class Impacts {
     private static boolean hasProgressed(ConsumedPartition partition, Finding finding) {
         return !Objects.equals((long) partition.offset(), finding.offset())
                 && (finding.severity() == Severity.CRITICAL
-                        || partition.verdict().harm() != Impact.UNKNOWN);
+                        || partition.verdict().impact() != Impact.UNKNOWN);
     }
 
     /** Returns the topics that a deployment has removed from a group which still has other topics, by group id. */
@@ -147,7 +147,7 @@ public final class Impacts {
         readers.memories().forEach((id, memory) -> {
             Set<String> dropped = new HashSet<>();
             memory.topics().forEach((name, topic) -> {
-                if (topic.isHandedOver() && !topic.isAttended()) {
+                if (topic.isHandedOver() && !topic.hasActiveConsumer()) {
                     dropped.add(name);
                 }
             });

@@ -120,7 +120,7 @@ final class ProgressGap {
             inherited = first;
             inheritedWithMembers = first && members.hasMembers();
         } else {
-            waitedMs += waits(partition) ? stepMs : 0;
+            waitedMs += hasLag(partition) ? stepMs : 0;
             readMs = Math.max(readMs, waitedMs - msSincePushedProgress(partition));
         }
         if (startMs != 0 && rests(partition)) {
@@ -176,7 +176,7 @@ final class ProgressGap {
     }
 
     /** Returns whether there are unconsumed records. After a consumer has come to rest at the end, there are none until the end moves. */
-    boolean waits(ConsumerOffsets partition) {
+    boolean hasLag(ConsumerOffsets partition) {
         return startMs != 0
                 && !rests(partition)
                 && restingEnd != partition.log().end().latest();

@@ -25,7 +25,7 @@ final class Stalls {
     /** Returns the verdict for a partition, without changing anything that has been learned. */
     Verdict judge(ObservedConsumer reader, ConsumedPartition partition) {
         ProgressGap pause = partition.pause();
-        if (!partition.isCurrent() || !partition.waits()) {
+        if (!partition.isCurrent() || !partition.hasLag()) {
             return partition.isCurrent() ? bySingleRecord(partition) : Verdict.harmless(Impact.UNKNOWN, false);
         }
         Optional<Duration> objective = examination.settings().maxLag(partition.scope());
@@ -36,12 +36,12 @@ final class Stalls {
         if (pause.lengthMs() <= limitMs && !pause.isStalled()) {
             return Verdict.OK;
         }
-        if (!pause.isStalled() && !partition.isAttended() && !partition.isEstablished()) {
+        if (!pause.isStalled() && !partition.hasActiveConsumer() && !partition.isEstablished()) {
             return Verdict.harmless(Impact.UNKNOWN, false);
         }
         // Pushes show a standstill late, so one usual pause without their progress is enough.
         if (pause.standstillMs() <= Math.max(leastMs(partition), limitMs / Limits.PAUSE_FACTOR)
-                && (!pause.isStalled() || partition.readsOn())) {
+                && (!pause.isStalled() || partition.isAdvancingWithoutCommits())) {
             return Verdict.harmless(Impact.OK, true);
         }
         if (!pause.isStalled() && !isProven(reader, partition, limitMs)) {
@@ -51,9 +51,9 @@ final class Stalls {
                 partition,
                 partition.memory().usual().isKnown()
                         ? "Its longest usual pause is "
-                                + (partition.usualPauseMs() == 0
+                                + (partition.baselineGapMs() == 0
                                         ? "too short to measure"
-                                        : Words.duration(partition.usualPauseMs()))
+                                        : Words.duration(partition.baselineGapMs()))
                                 + "."
                         : "Its usual pauses are not known yet.");
     }
@@ -61,7 +61,7 @@ final class Stalls {
     /** Stores what the verdict of {@link #judge} means for later snapshots. */
     void remember(ConsumedPartition partition) {
         if (usesBaseline(partition)) {
-            partition.pause().setStalled(partition.verdict().harm() == Impact.STALLED);
+            partition.pause().setStalled(partition.verdict().impact() == Impact.STALLED);
             if (partition.verdict().overdue()) {
                 partition.memory().usual().overdue(partition.sampleMs());
             }
@@ -71,19 +71,19 @@ final class Stalls {
     /** Returns whether a group that is expected to continue has left a partition for longer than its baseline allows. */
     boolean isAbandoned(ConsumedPartition partition) {
         if (!partition.isCurrent()
-                || partition.isAttended()
+                || partition.hasActiveConsumer()
                 || !partition.isEstablished()
                 || examination.settings().maxLag(partition.scope()).isPresent()) {
             return false;
         }
-        return partition.waits()
-                ? partition.pauseMs() > limitMs(partition) || partition.pause().isStalled()
+        return partition.hasLag()
+                ? partition.gapMs() > limitMs(partition) || partition.pause().isStalled()
                 : hasOverdueRecord(partition);
     }
 
     private boolean usesBaseline(ConsumedPartition partition) {
         return partition.isCurrent()
-                && partition.waits()
+                && partition.hasLag()
                 && examination.settings().maxLag(partition.scope()).isEmpty();
     }
 
@@ -110,9 +110,9 @@ final class Stalls {
         }
         return reader.instance(partition)
                 .filter(instance -> instance.state() == Instance.State.TERMINATED
-                        ? partition.pauseMs()
+                        ? partition.gapMs()
                                 > leastMs(partition) + Limits.FIRST_PUSH_INTERVALS * instance.pushIntervalMs()
-                        : instance.lastMs() - partition.pauseStartMs() > limitMs / Limits.PAUSE_FACTOR)
+                        : instance.lastMs() - partition.gapStartMs() > limitMs / Limits.PAUSE_FACTOR)
                 .isPresent();
     }
 
@@ -127,7 +127,7 @@ final class Stalls {
                 objective.isPresent() ? Severity.CRITICAL : Severity.WARNING,
                 rule(partition),
                 true,
-                partition.describePause(partition.pause().lagOfOne().durationMs())
+                partition.describeGap(partition.pause().lagOfOne().durationMs())
                         + " The lag of 1 is unlikely to be a transaction marker, because the group usually reaches a lag of 0"
                         + " in this partition."
                         + objective
@@ -140,12 +140,12 @@ final class Stalls {
         if (!single.isRecord(partition.offsets())) {
             return false;
         }
-        long normalMs = Math.max(partition.usualPauseMs(), single.normalMs());
+        long normalMs = Math.max(partition.baselineGapMs(), single.normalMs());
         return examination
                 .settings()
                 .maxLag(partition.scope())
                 .map(maxLag -> single.durationMs() > maxLag.toMillis())
-                .orElseGet(() -> (partition.isAttended() || partition.isEstablished())
+                .orElseGet(() -> (partition.hasActiveConsumer() || partition.isEstablished())
                         && single.durationMs() > Math.max(leastMs(partition), Limits.PAUSE_FACTOR * normalMs));
     }
 
@@ -154,15 +154,15 @@ final class Stalls {
     }
 
     private static Rule rule(ConsumedPartition partition) {
-        return partition.isAttended() ? Rule.PARTITION_STUCK : Rule.GROUP_EMPTY;
+        return partition.hasActiveConsumer() ? Rule.PARTITION_STUCK : Rule.GROUP_EMPTY;
     }
 
     private static Verdict byObjective(ConsumedPartition partition, long maxLagMs) {
-        if (partition.ageMs() <= maxLagMs || partition.readsOn()) {
+        if (partition.ageMs() <= maxLagMs || partition.isAdvancingWithoutCommits()) {
             return Verdict.OK;
         }
         String objective = describe(maxLagMs);
-        return partition.pauseMs() >= Math.min(maxLagMs, limitOfMoves(partition))
+        return partition.gapMs() >= Math.min(maxLagMs, limitOfMoves(partition))
                 ? stalled(partition, objective)
                 : new Verdict(
                         Impact.BEHIND,
@@ -174,11 +174,11 @@ final class Stalls {
     }
 
     private static long limitOfMoves(ConsumedPartition partition) {
-        return Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.usualPauseMs());
+        return Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.baselineGapMs());
     }
 
     private static Verdict stalled(ConsumedPartition partition, String usual) {
         return new Verdict(
-                Impact.STALLED, Severity.CRITICAL, rule(partition), true, partition.describePause() + " " + usual);
+                Impact.STALLED, Severity.CRITICAL, rule(partition), true, partition.describeGap() + " " + usual);
     }
 }

@@ -33,7 +33,7 @@ final class Takeovers {
     /** On a quiet topic, a deployment can be long before the first unconsumed record. */
     private static long stoppedMs(ConsumedPartition partition) {
         long keptUpMs = partition.memory().usual().keptUpMs();
-        return keptUpMs == 0 ? partition.pauseStartMs() : keptUpMs;
+        return keptUpMs == 0 ? partition.gapStartMs() : keptUpMs;
     }
 
     /** Returns the baseline of the application's new group that committed last, if that was after the old group's last commit. */

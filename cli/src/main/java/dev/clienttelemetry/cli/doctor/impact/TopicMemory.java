@@ -71,7 +71,7 @@ final class TopicMemory {
     }
 
     private boolean hasNoLag(ConsumerOffsets partition) {
-        return partition.current() && !pauseOf(partition).waits(partition);
+        return partition.current() && !pauseOf(partition).hasLag(partition);
     }
 
     private ProgressGap pauseOf(ConsumerOffsets partition) {
@@ -112,7 +112,7 @@ final class TopicMemory {
         return lostRecords;
     }
 
-    boolean isAttended() {
+    boolean hasActiveConsumer() {
         return attended;
     }
 

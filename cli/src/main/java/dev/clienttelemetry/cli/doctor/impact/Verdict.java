@@ -14,10 +14,10 @@ import dev.clienttelemetry.cli.finding.Severity;
  * @param overdue whether the pause exceeds its limit, also if that is no harm or proves none
  * @param evidence what the offsets show, and what was usual
  */
-public record Verdict(Impact harm, Severity severity, Rule rule, boolean overdue, String evidence) {
+public record Verdict(Impact impact, Severity severity, Rule rule, boolean overdue, String evidence) {
     static final Verdict OK = harmless(Impact.OK, false);
 
-    static Verdict harmless(Impact harm, boolean overdue) {
-        return new Verdict(harm, Severity.ADVICE, Rule.LAG_GROWS, overdue, "");
+    static Verdict harmless(Impact impact, boolean overdue) {
+        return new Verdict(impact, Severity.ADVICE, Rule.LAG_GROWS, overdue, "");
     }
 }

@@ -101,7 +101,7 @@ class ExaminationTest {
                 .affects(group);
         examination.report(rule, severity, "group billing").affects(group).harm();
 
-        assertThat(examination.harm(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent())
+        assertThat(examination.impactReport(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent())
                 .isEqualTo(expected);
     }
 
@@ -131,7 +131,7 @@ class ExaminationTest {
         story.group("moved", until(10)).commits("returns", 0, until(NEVER)).members(second -> "m=returns-0");
         Examination examination = examine(7200);
 
-        assertThat(examination.liveGroups("orders")).extracting(Group::id).containsExactly("live");
-        assertThat(examination.liveGroups("returns")).extracting(Group::id).containsExactly("moved");
+        assertThat(examination.activeGroups("orders")).extracting(Group::id).containsExactly("live");
+        assertThat(examination.activeGroups("returns")).extracting(Group::id).containsExactly("moved");
     }
 }

@@ -346,7 +346,7 @@ class StallsTest {
         Verdict verdict =
                 new Stalls(examination).judge(reader, reader.partitions().get(0));
 
-        assertThat(verdict.harm()).isEqualTo(Impact.STALLED);
+        assertThat(verdict.impact()).isEqualTo(Impact.STALLED);
         assertThat(readers.memories().get(reader.id()).save()).isEqualTo(before);
     }
 }
