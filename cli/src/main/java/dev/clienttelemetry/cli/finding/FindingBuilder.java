@@ -65,7 +65,7 @@ public final class FindingBuilder {
     }
 
     /** Marks the finding as the harm of its subject. A subject has one harm, whose rule may change without a new start. */
-    public FindingBuilder harm() {
+    public FindingBuilder impact() {
         harm = true;
         return this;
     }
@@ -174,7 +174,7 @@ public final class FindingBuilder {
         return this;
     }
 
-    public boolean isHarm() {
+    public boolean isImpact() {
         return harm;
     }
 

@@ -26,16 +26,16 @@ public final class Limits {
     public static final int RESTING_LAG = 2;
 
     /** A reader is stalled if its pause is this many times its longest usual one. Pauses within this ratio are similar. */
-    public static final int PAUSE_FACTOR = 2;
+    public static final int GAP_FACTOR = 2;
 
     /** A reader's pauses say something about it after it has moved this often. */
-    public static final int MIN_MOVES = 3;
+    public static final int MIN_ADVANCES = 3;
 
     /** The limit of a pause until then. A reader that runs all day never has a longer usual pause. */
-    public static final long LONG_PAUSE_MS = 10 * MINUTE_MS;
+    public static final long LONG_GAP_MS = 10 * MINUTE_MS;
 
     /** A reader whose pauses are no longer than this is steady. */
-    public static final long STEADY_PAUSE_MS = 90 * SECOND_MS;
+    public static final long STEADY_GAP_MS = 90 * SECOND_MS;
 
     /** A reader that was steady for this time is expected to go on, so it is stalled also if it leaves. */
     public static final long STEADY_MS = 10 * MINUTE_MS;
@@ -44,7 +44,7 @@ public final class Limits {
     public static final int MIN_RESTARTS = 2;
 
     /** Such a start counts only if the group commits within this time. A slower start can be part of a cycle instead. */
-    public static final long PROMPT_START_MS = PAUSE_FACTOR * STEADY_PAUSE_MS;
+    public static final long PROMPT_START_MS = GAP_FACTOR * STEADY_GAP_MS;
 
     /** A reader runs all day if it has moved for this time without a long pause. */
     public static final long CONTINUOUS_MS = DAY_MS;
@@ -172,7 +172,7 @@ public final class Limits {
     public static final int CRASHES = 4;
 
     /** This many lives without any progress are a crash loop, and this many failed threads are no accident. */
-    public static final int CRASHES_IN_VAIN = 3;
+    public static final int MIN_RESTARTS_WITHOUT_PROGRESS = 3;
 
     /** With a cooperative assignor, a member that joins or leaves causes up to this many rebalances. */
     public static final int REBALANCES_PER_CHANGE = 3;

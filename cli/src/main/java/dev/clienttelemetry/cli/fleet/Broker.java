@@ -52,7 +52,7 @@ public record Broker(
         /** Successful GetTelemetrySubscriptions requests. */
         GET_SUBSCRIPTIONS,
         /** Pushes that Kafka refused as too large or malformed. */
-        PUSHES_REFUSED,
+        PUSHES_REJECTED,
         /** Pushes that the plugin dropped, over all exporters. */
         PUSHES_DROPPED
     }

@@ -150,7 +150,7 @@ final class Brokers {
         return switch (name) {
             case PREFIX + "push.dropped" -> Counter.PUSHES_DROPPED;
             case PREFIX + "broker.push.errors" ->
-                REFUSALS.contains(attributes.getOrDefault("error.type", "")) ? Counter.PUSHES_REFUSED : null;
+                REFUSALS.contains(attributes.getOrDefault("error.type", "")) ? Counter.PUSHES_REJECTED : null;
             case PREFIX + "broker.requests" ->
                 switch (attributes.getOrDefault(PREFIX + "request", "")) {
                     case "InitProducerId" -> Counter.INIT_PRODUCER_ID;

@@ -85,8 +85,8 @@ final class Inventory {
         Software library = software.library();
         String omitted = HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).stream()
                 .findFirst()
-                .map(harm ->
-                        "the recommended subscriptions omit this version, because it " + harm.text() + ". To opt in, ")
+                .map(defect ->
+                        "the recommended subscriptions omit this version, because it " + defect.text() + ". To opt in, ")
                 .orElse(null);
         if (library.name().equals(Software.JAVA)) {
             if (omitted != null) {
@@ -120,7 +120,7 @@ final class Inventory {
     private static String orDisconnected(Software software) {
         return HarmfulVersions.causedBy(Trigger.DISCONNECT, software).stream()
                 .findFirst()
-                .map(harm -> ". This version also " + harm.text())
+                .map(defect -> ". This version also " + defect.text())
                 .orElse("");
     }
 

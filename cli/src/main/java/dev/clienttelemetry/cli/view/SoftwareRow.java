@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.view;
 
-import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.List;
@@ -29,4 +29,4 @@ public record SoftwareRow(
         @Nullable Instant firstSeen,
         @Nullable Instant lastSeen,
         @Nullable String notPushingReason,
-        List<Harm> defects) {}
+        List<Defect> defects) {}

@@ -268,7 +268,7 @@ class ClientMetricsTest {
             });
             alert.start();
             String address = "localhost:" + server.getLocalPort();
-            assertThat(new ListenerProbe(Duration.ofSeconds(20)).answersInTls(address + ",localhost:1"))
+            assertThat(new ListenerProbe(Duration.ofSeconds(20)).respondsWithTls(address + ",localhost:1"))
                     .isEqualTo(tls);
         }
     }

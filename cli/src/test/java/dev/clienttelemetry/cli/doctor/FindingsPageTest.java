@@ -26,11 +26,11 @@ class FindingsPageTest {
     }
 
     @Test
-    void listsExactlyTheRules() {
-        assertThat(Pattern.compile("\\| `([a-z-]+)` \\| (critical|warning|advice) ")
+    void eachRuleHasExactlyOneSection() {
+        assertThat(Pattern.compile("(?m)^#### `([a-z-]+)`$")
                         .matcher(page)
                         .results()
-                        .map(row -> Rule.named(row.group(1))))
+                        .map(heading -> Rule.named(heading.group(1))))
                 .containsExactlyInAnyOrder(Rule.values());
     }
 
@@ -42,8 +42,8 @@ class FindingsPageTest {
                             "| `" + threshold.rule() + "` | `" + threshold + "` | " + threshold.defaultValue() + " |");
         }
         HarmfulVersions.all().stream()
-                .filter(harm -> harm.trigger() != HarmfulVersions.Trigger.DISCONNECT)
-                .forEach(harm -> assertThat(page).contains("| " + harm.text() + " | " + harm.reference() + " |"));
+                .filter(defect -> defect.trigger() != HarmfulVersions.Trigger.DISCONNECT)
+                .forEach(defect -> assertThat(page).contains("| " + defect.text() + " | " + defect.reference() + " |"));
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets the real model and doctor watch one simulated application, as the console does. */
 final class Simulation {
-    private static final long STEADY_PAUSE_MS = 90 * SECOND;
+    private static final long STEADY_GAP_MS = 90 * SECOND;
     private static final long STEADY_LIMIT_MS = 4 * MINUTE;
     private static final long FIRING_MS = 6 * HOUR;
     private static final FleetSettings SETTINGS = FleetSettings.of(FleetSettings.DEFAULT_WINDOW);
@@ -123,7 +123,7 @@ final class Simulation {
             run(HOUR);
         }
         long usualMs = pauses.longestMs();
-        long limitMs = usualMs <= STEADY_PAUSE_MS ? STEADY_LIMIT_MS : 2 * usualMs + MINUTE;
+        long limitMs = usualMs <= STEADY_GAP_MS ? STEADY_LIMIT_MS : 2 * usualMs + MINUTE;
         int earlierPages = pages.size();
         cluster.reader.stop(stop);
         pauses.restart();

@@ -16,7 +16,7 @@ public final class HarmfulVersions {
     /** The suffix of a subscription name that confirms that the subscription's Java clients can load zstd. */
     public static final String OPT_IN_SUFFIX = "-with-zstd";
 
-    private static final List<Harm> ALL = load();
+    private static final List<Defect> ALL = load();
 
     /** The event that triggers a defect. */
     public enum Trigger {
@@ -40,7 +40,7 @@ public final class HarmfulVersions {
      * @param text the defect's impact, as a verb phrase
      * @param reference the URL of the public bug report
      */
-    public record Harm(
+    public record Defect(
             String software, String first, String last, String kind, Trigger trigger, String text, String reference) {
         /** Returns whether a release is in the range. */
         public boolean affects(Release release) {
@@ -50,13 +50,13 @@ public final class HarmfulVersions {
 
     private HarmfulVersions() {}
 
-    private static List<Harm> load() {
+    private static List<Defect> load() {
         try (InputStream in = HarmfulVersions.class.getResourceAsStream("harmful-versions.txt")) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))
                     .map(line -> line.split(" \\| ", -1))
-                    .map(cells -> new Harm(
+                    .map(cells -> new Defect(
                             cells[0],
                             cells[1],
                             cells[2],
@@ -71,18 +71,18 @@ public final class HarmfulVersions {
     }
 
     /** Returns the whole table. */
-    public static List<Harm> all() {
+    public static List<Defect> all() {
         return ALL;
     }
 
     /** Returns the known defects of this software that affect the application, for one kind of client. */
-    public static List<Harm> of(Software software, String kind) {
+    public static List<Defect> of(Software software, String kind) {
         Software library = software.library();
         return ALL.stream()
-                .filter(harm -> harm.software().equals(library.name())
-                        && harm.trigger() != Trigger.DISCONNECT
-                        && (harm.kind().equals("*") || harm.kind().equals(kind))
-                        && harm.affects(Release.of(library.version())))
+                .filter(defect -> defect.software().equals(library.name())
+                        && defect.trigger() != Trigger.DISCONNECT
+                        && (defect.kind().equals("*") || defect.kind().equals(kind))
+                        && defect.affects(Release.of(library.version())))
                 .toList();
     }
 
@@ -90,13 +90,13 @@ public final class HarmfulVersions {
      * Returns the defects of this software that an event can trigger. An unknown version, as reported by some shaded
      * jars, is assumed to be affected.
      */
-    public static List<Harm> causedBy(Trigger trigger, Software software) {
+    public static List<Defect> causedBy(Trigger trigger, Software software) {
         Software library = software.library();
         Release release = Release.of(library.version());
         return ALL.stream()
-                .filter(harm -> harm.software().equals(library.name())
-                        && harm.trigger() == trigger
-                        && (release.equals(Release.UNKNOWN) || harm.affects(release)))
+                .filter(defect -> defect.software().equals(library.name())
+                        && defect.trigger() == trigger
+                        && (release.equals(Release.UNKNOWN) || defect.affects(release)))
                 .toList();
     }
 }

@@ -95,7 +95,7 @@ public final class ListenerProbe {
      *
      * @param bootstrapServers addresses separated by commas
      */
-    public boolean answersInTls(String bootstrapServers) {
+    public boolean respondsWithTls(String bootstrapServers) {
         String first = addresses(bootstrapServers).get(0);
         return hasPort(first) && look(first, apiVersionsRequest()).listener() == Listener.TLS;
     }

@@ -260,10 +260,10 @@ public final class SubscriptionReview {
      */
     private static Stream<Release> affectedReleases(String software) {
         return HarmfulVersions.all().stream()
-                .filter(harm -> harm.software().equals(software) && harm.trigger() == Trigger.SUBSCRIPTION)
-                .flatMap(harm -> IntStream.range(0, 4 * (Release.of(harm.last()).minor() + 1))
-                        .mapToObj(i -> new Release(Release.of(harm.last()).major(), i / 4, i % 4))
-                        .filter(harm::affects));
+                .filter(defect -> defect.software().equals(software) && defect.trigger() == Trigger.SUBSCRIPTION)
+                .flatMap(defect -> IntStream.range(0, 4 * (Release.of(defect.last()).minor() + 1))
+                        .mapToObj(i -> new Release(Release.of(defect.last()).major(), i / 4, i % 4))
+                        .filter(defect::affects));
     }
 
     private static Set<MatchSelector> otherSelectors(Subscription subscription) {

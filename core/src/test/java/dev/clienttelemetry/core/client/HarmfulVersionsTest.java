@@ -28,7 +28,7 @@ class HarmfulVersionsTest {
     void aHarmfulVersionIsFoundWithItsReference(String software, String version, String kind, String reference) {
         assertThat(HarmfulVersions.of(new Software(software, version), kind))
                 .singleElement()
-                .satisfies(harm -> assertThat(harm.reference()).endsWith(reference));
+                .satisfies(defect -> assertThat(defect.reference()).endsWith(reference));
     }
 
     @ParameterizedTest
@@ -53,7 +53,7 @@ class HarmfulVersionsTest {
     @Test
     void aVersionMayHaveSeveralDefects() {
         assertThat(HarmfulVersions.of(new Software(Software.JAVA, "4.1.0"), "streams"))
-                .extracting(HarmfulVersions.Harm::reference)
+                .extracting(HarmfulVersions.Defect::reference)
                 .containsExactly(
                         "https://issues.apache.org/jira/browse/KAFKA-19748",
                         "https://issues.apache.org/jira/browse/KAFKA-20398");
@@ -61,13 +61,13 @@ class HarmfulVersionsTest {
 
     @Test
     void everyLineOfTheTableIsComplete() {
-        assertThat(HarmfulVersions.all()).isNotEmpty().allSatisfy(harm -> {
-            assertThat(harm.software()).isNotBlank();
-            assertThat(harm.kind()).isIn("*", "producer", "consumer", "streams");
-            assertThat(Release.of(harm.last()).isBefore(Release.of(harm.first())))
+        assertThat(HarmfulVersions.all()).isNotEmpty().allSatisfy(defect -> {
+            assertThat(defect.software()).isNotBlank();
+            assertThat(defect.kind()).isIn("*", "producer", "consumer", "streams");
+            assertThat(Release.of(defect.last()).isBefore(Release.of(defect.first())))
                     .isFalse();
-            assertThat(harm.text()).isNotBlank();
-            assertThat(harm.reference()).startsWith("https://");
+            assertThat(defect.text()).isNotBlank();
+            assertThat(defect.reference()).startsWith("https://");
         });
     }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.client.HarmfulVersions;
-import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
 import dev.clienttelemetry.core.client.Software;
 import java.nio.file.Files;
@@ -122,9 +122,9 @@ class RecommendedSubscriptionsTest {
                 assertOmittedIfHarmed(recommended, new Software("confluent-kafka-python", "2.0.0-rdkafka-" + version));
             }
         }
-        for (Harm harm : HarmfulVersions.all()) {
-            assertOmittedIfHarmed(recommended, new Software(harm.software(), harm.first()));
-            assertOmittedIfHarmed(recommended, new Software(harm.software(), harm.last()));
+        for (Defect defect : HarmfulVersions.all()) {
+            assertOmittedIfHarmed(recommended, new Software(defect.software(), defect.first()));
+            assertOmittedIfHarmed(recommended, new Software(defect.software(), defect.last()));
         }
     }
 

@@ -14,7 +14,7 @@ import dev.clienttelemetry.cli.terminal.TerminalText;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.SoftwareRow;
 import dev.clienttelemetry.core.client.HarmfulVersions;
-import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.ApplicationId;
@@ -89,7 +89,7 @@ public final class ClientsCommand implements Callable<Integer> {
         lines.add("");
         for (SoftwareRow row : view.software()) {
             String software = row.softwareName() + " " + row.softwareVersion();
-            for (Harm defect : row.defects()) {
+            for (Defect defect : row.defects()) {
                 String kind = defect.kind().equals("*") ? "" : " (" + defect.kind() + ")";
                 String users = row.applications().isEmpty()
                         ? ""
@@ -133,7 +133,7 @@ public final class ClientsCommand implements Callable<Integer> {
      * push.
      */
     private static List<String> silentInstances(FleetView view, Software software, TerminalTables tables) {
-        List<Harm> defects = HarmfulVersions.causedBy(Trigger.DISCONNECT, software);
+        List<Defect> defects = HarmfulVersions.causedBy(Trigger.DISCONNECT, software);
         List<ApplicationId> silent = view.snapshot().instances().values().stream()
                 .filter(instance -> instance.state() == Instance.State.SILENT
                         && instance.software().equals(software))

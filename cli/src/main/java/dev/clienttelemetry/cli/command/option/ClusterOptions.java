@@ -154,7 +154,7 @@ public final class ClusterOptions {
         String protocol = effective.getString("security.protocol");
         ConnectionFailure failure = failure(bootstrap, protocol, permission);
         boolean plaintext = protocol.toUpperCase(Locale.ROOT).endsWith("PLAINTEXT");
-        if (plaintext && new ListenerProbe(PROBE_TIMEOUT).answersInTls(bootstrap)) {
+        if (plaintext && new ListenerProbe(PROBE_TIMEOUT).respondsWithTls(bootstrap)) {
             throw new ClusterException(failure.speaksTls(bootstrap.split(",")[0]), null);
         }
         return failure;

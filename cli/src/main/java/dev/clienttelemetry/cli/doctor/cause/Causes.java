@@ -140,7 +140,7 @@ public final class Causes {
                 .filter(each -> symptoms.harmed().isEmpty() || symptoms.harmed().contains(each))
                 .or(() -> affected.stream().findFirst());
         FindingBuilder finding =
-                start(symptoms, explanation.rule(), explanation.least()).harm();
+                start(symptoms, explanation.rule(), explanation.least()).impact();
         place.ifPresent(partition -> {
             finding.atLeast(partition.verdict().severity())
                     .evidence(observation(symptoms, partition, explanation))

@@ -56,12 +56,12 @@ final class CrashLoop implements Cause {
                 .stream()
                 .max(Long::compare)
                 .orElse(0L);
-        if (Math.max(members, instances) < Limits.CRASHES_IN_VAIN) {
+        if (Math.max(members, instances) < Limits.MIN_RESTARTS_WITHOUT_PROGRESS) {
             return Optional.empty();
         }
         return Optional.of(new Explanation(
                 Rule.CRASH_LOOP,
-                members >= Limits.CRASHES_IN_VAIN ? Severity.CRITICAL : Severity.WARNING,
+                members >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS ? Severity.CRITICAL : Severity.WARNING,
                 Math.max(members, instances) + " consumers started and ended one after the other without any progress.",
                 REMEDY));
     }

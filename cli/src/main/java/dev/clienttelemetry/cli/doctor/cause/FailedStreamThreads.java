@@ -54,7 +54,7 @@ final class FailedStreamThreads implements Cause {
 
     private static boolean fails(Instance admin) {
         return (failed(admin) > 0 && admin.latest(Signal.ALIVE_THREADS) == 0)
-                || (failed(admin) >= Limits.CRASHES_IN_VAIN
+                || (failed(admin) >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS
                         && Trends.tail(admin.series(Signal.FAILED_THREADS), Limits.REJOIN_MS)
                                         .increase()
                                 > 0);

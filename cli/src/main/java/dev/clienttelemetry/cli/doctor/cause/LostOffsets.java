@@ -47,7 +47,7 @@ public final class LostOffsets {
         long nowMs = snapshot.timeMs();
         lost.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.EVENT_MS);
         // The lifecycle keeps the event open. Until then, partitions that commit later are added to it.
-        jumps.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.LONG_PAUSE_MS);
+        jumps.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.LONG_GAP_MS);
         groups.values().forEach(before -> findLost(before, snapshot));
         if (!lost.isEmpty()) {
             snapshot.groups().values().forEach(group -> findJumps(group, snapshot));

@@ -44,7 +44,7 @@ final class NoAssignment implements Cause {
                                 Rule.NO_ASSIGNMENT,
                                 severity(
                                         symptoms,
-                                        partition.ageMs() >= Limits.LONG_PAUSE_MS
+                                        partition.ageMs() >= Limits.LONG_GAP_MS
                                                 ? partition.ageMs()
                                                 : partition.gapMs()),
                                 "The members read " + partition.id().topic() + ", but none has partition "

@@ -115,7 +115,7 @@ final class OffsetResets {
             Period period = jump.period();
             if (absences.computeIfAbsent(period, each -> hadLeft(members, each))
                     && jump.partition().isEstablished()
-                    && jump.partition().baselineGapMs() <= Limits.STEADY_PAUSE_MS) {
+                    && jump.partition().baselineGapMs() <= Limits.STEADY_GAP_MS) {
                 return true;
             }
             // A consumer counts a fetch only after its last record, so the count is complete only at the end of all its

@@ -89,7 +89,7 @@ final class Standstill implements Cause {
     private static boolean isUnusual(Symptoms symptoms, ConsumedPartition partition) {
         Position position = partition.pushed().orElseThrow();
         long frozenMs = frozenMs(partition, position);
-        return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.PAUSE_FACTOR * longestEndedRestMs(position.lead()))
+        return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.GAP_FACTOR * longestEndedRestMs(position.lead()))
                 && symptoms.justifiesWarning(partition, position.instance().lastMs() - frozenMs);
     }
 
@@ -128,7 +128,7 @@ final class Standstill implements Cause {
 
     private static boolean movesElsewhere(Symptoms symptoms, ConsumedPartition partition) {
         return partition.owner().isPresent()
-                && partition.gapMs() >= Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.baselineGapMs())
+                && partition.gapMs() >= Math.max(Limits.STANDSTILL_MS, Limits.GAP_FACTOR * partition.baselineGapMs())
                 && (symptoms.is(Impact.STALLED) || partition.lag() >= Limits.FEW_RECORDS)
                 && !drainsBacklog(symptoms, partition)
                 && symptoms.ofSameConsumer(partition).stream()

@@ -46,7 +46,7 @@ final class UnexplainedImpact {
             boolean resting = symptoms.paused().contains(partition) && !partition.isAdvancingWithoutCommits();
             if (resting && !partition.hasActiveConsumer()) {
                 if (old
-                        && partition.ageMs() < Limits.LONG_PAUSE_MS
+                        && partition.ageMs() < Limits.LONG_GAP_MS
                         && symptoms.reader().instances().stream().anyMatch(Instance::isPushing)) {
                     symptoms.suspect();
                 }

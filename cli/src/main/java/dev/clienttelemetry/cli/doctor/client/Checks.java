@@ -20,7 +20,7 @@ public final class Checks {
             new ProducerChurn(),
             new ClientErrors(),
             new Configuration(),
-            new RefusedPushes());
+            new RejectedPushes());
 
     private Checks() {}
 

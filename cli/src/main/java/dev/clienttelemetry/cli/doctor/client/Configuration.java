@@ -14,7 +14,7 @@ import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.core.client.HarmfulVersions;
-import dev.clienttelemetry.core.client.HarmfulVersions.Harm;
+import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.client.Software;
 import java.util.HashMap;
 import java.util.List;
@@ -27,12 +27,12 @@ final class Configuration implements Check {
 
     @Override
     public void examine(Examination examination) {
-        Map<List<Object>, List<Harm>> defects = new HashMap<>();
+        Map<List<Object>, List<Defect>> defects = new HashMap<>();
         examination.guardEach(examination.snapshot().instances().values(), instance -> {
             if (instance.isActive()) {
                 Software software = instance.software();
                 String kind = instance.kind().toString();
-                List<Harm> known =
+                List<Defect> known =
                         defects.computeIfAbsent(List.of(software, kind), key -> HarmfulVersions.of(software, kind));
                 version(examination, instance, known);
                 settings(examination, instance);
@@ -40,7 +40,7 @@ final class Configuration implements Check {
         });
     }
 
-    private static void version(Examination examination, Instance instance, List<Harm> defects) {
+    private static void version(Examination examination, Instance instance, List<Defect> defects) {
         if (!defects.isEmpty()) {
             FindingBuilder finding = examination
                     .reportApplication(Rule.HARMFUL_VERSION, Severity.ADVICE, instance)

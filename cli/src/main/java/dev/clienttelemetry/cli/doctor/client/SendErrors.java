@@ -63,6 +63,6 @@ final class SendErrors implements Check {
         if (queuedMs >= Limits.LONG_QUEUE_MS) {
             finding.consequence("Records wait " + Words.seconds(queuedMs / 1000) + " in the producer's buffer.");
         }
-        return finding.harm();
+        return finding.impact();
     }
 }

@@ -150,7 +150,7 @@ public final class Examination {
     /** Returns the harm of a group, if it has been reported with at least this severity, under another rule than this one. */
     public Optional<FindingBuilder> impactReport(String groupId, Severity least, Rule except) {
         return reports.stream()
-                .filter(each -> each.isHarm()
+                .filter(each -> each.isImpact()
                         && each.severity().isAtLeast(least)
                         && each.rule() != except
                         && groupId.equals(each.scope().group()))
@@ -177,7 +177,7 @@ public final class Examination {
         Map<String, FindingBuilder> merged = new LinkedHashMap<>();
         reports.stream()
                 .filter(report -> (settings.isOn(report.rule(), report.scope())
-                                || (report.isHarm() && report.severity() != Severity.ADVICE))
+                                || (report.isImpact() && report.severity() != Severity.ADVICE))
                         && !settings.silences(report.rule(), report.scope()))
                 .sorted(WORST_FIRST)
                 .forEach(report -> merged.merge(report.id(), report, FindingBuilder::absorb));

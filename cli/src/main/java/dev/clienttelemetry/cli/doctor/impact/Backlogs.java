@@ -56,7 +56,7 @@ final class Backlogs {
     void judge() {
         // A partition can wait long for its turn in a slow consumer.
         Set<String> consumedTopics = partitions.stream()
-                .filter(each -> each.movedWithin(Limits.LONG_PAUSE_MS))
+                .filter(each -> each.movedWithin(Limits.LONG_GAP_MS))
                 .map(each -> each.id().topic())
                 .collect(Collectors.toSet());
         for (ConsumedPartition partition : partitions) {

@@ -48,7 +48,7 @@ final class LagOfOne {
     void committed(ConsumerOffsets partition, double advance, boolean wasStalled) {
         if (advance == 1) {
             // Once the group has a history, a very long time for one record is an outage, and must not become normal.
-            normalMs = isKnown() && durationMs > Limits.LONG_PAUSE_MS ? normalMs : Math.max(normalMs, durationMs);
+            normalMs = isKnown() && durationMs > Limits.LONG_GAP_MS ? normalMs : Math.max(normalMs, durationMs);
         } else {
             hasRested |= durationMs >= Limits.STANDSTILL_MS && !wasStalled;
         }
@@ -56,7 +56,7 @@ final class LagOfOne {
         double end = partition.log().end().latest();
         if (partition.committed().latest() == end
                 && partition.log().lastStable().latest() == end) {
-            timesAtEnd = Math.min(timesAtEnd + 1, Limits.MIN_MOVES);
+            timesAtEnd = Math.min(timesAtEnd + 1, Limits.MIN_ADVANCES);
         }
         present = false;
         durationMs = 0;
@@ -73,7 +73,7 @@ final class LagOfOne {
     }
 
     private boolean isKnown() {
-        return timesAtEnd >= Limits.MIN_MOVES;
+        return timesAtEnd >= Limits.MIN_ADVANCES;
     }
 
     /** The position is also at the end while a consumer hangs on the last record, so the consumer must still be polling. */

@@ -6,14 +6,14 @@ package dev.clienttelemetry.cli.doctor.impact;
 
 import static dev.clienttelemetry.cli.finding.Limits.CONTINUOUS_MS;
 import static dev.clienttelemetry.cli.finding.Limits.DAY_MS;
-import static dev.clienttelemetry.cli.finding.Limits.LONG_PAUSE_MS;
+import static dev.clienttelemetry.cli.finding.Limits.LONG_GAP_MS;
 import static dev.clienttelemetry.cli.finding.Limits.MEMORY_WEEKS;
-import static dev.clienttelemetry.cli.finding.Limits.MIN_MOVES;
+import static dev.clienttelemetry.cli.finding.Limits.MIN_ADVANCES;
 import static dev.clienttelemetry.cli.finding.Limits.MIN_RESTARTS;
-import static dev.clienttelemetry.cli.finding.Limits.PAUSE_FACTOR;
+import static dev.clienttelemetry.cli.finding.Limits.GAP_FACTOR;
 import static dev.clienttelemetry.cli.finding.Limits.PROMPT_START_MS;
 import static dev.clienttelemetry.cli.finding.Limits.STEADY_MS;
-import static dev.clienttelemetry.cli.finding.Limits.STEADY_PAUSE_MS;
+import static dev.clienttelemetry.cli.finding.Limits.STEADY_GAP_MS;
 
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
@@ -24,7 +24,7 @@ final class ProgressBaseline {
     private static final int DAYS_PER_WEEK = 7;
     private static final long MEMORY_MS = MEMORY_WEEKS * DAYS_PER_WEEK * DAY_MS;
 
-    /** The longest pause of each week, up to {@link Limits#LONG_PAUSE_MS}. The current week replaces the oldest. */
+    /** The longest pause of each week, up to {@link Limits#LONG_GAP_MS}. The current week replaces the oldest. */
     private long[] shortMs = new long[MEMORY_WEEKS + 1];
 
     /** The same for longer pauses. They are kept apart, so that a reader that runs all day can forget them. */
@@ -55,7 +55,7 @@ final class ProgressBaseline {
         boolean isRepeatedBy(long otherMs, long otherStartMs) {
             return otherStartMs >= endMs
                     && otherStartMs - endMs <= MEMORY_MS
-                    && Math.max(lengthMs, otherMs) <= PAUSE_FACTOR * Math.min(lengthMs, otherMs);
+                    && Math.max(lengthMs, otherMs) <= GAP_FACTOR * Math.min(lengthMs, otherMs);
         }
 
         Ended followedBy(long otherMs, long otherStartMs, long nowMs) {
@@ -109,16 +109,16 @@ final class ProgressBaseline {
         if (moves == 0) {
             firstMoveMs = nowMs;
         } else {
-            if (scaledToZero && nowMs - lastMoveMs > STEADY_PAUSE_MS) {
+            if (scaledToZero && nowMs - lastMoveMs > STEADY_GAP_MS) {
                 restarts = Math.min(restarts + 1, MIN_RESTARTS);
             }
-            runningMs += Math.min(nowMs - lastMoveMs, LONG_PAUSE_MS);
+            runningMs += Math.min(nowMs - lastMoveMs, LONG_GAP_MS);
             if (nowMs / DAY_MS != lastMoveMs / DAY_MS && ++activeDays % DAYS_PER_WEEK == 0) {
                 shortMs[week()] = 0;
                 longMs[week()] = 0;
             }
         }
-        moves = Math.min(moves + 1, MIN_MOVES);
+        moves = Math.min(moves + 1, MIN_ADVANCES);
         lastMoveMs = nowMs;
         scaledToZero = false;
         established |= restarts >= MIN_RESTARTS;
@@ -131,7 +131,7 @@ final class ProgressBaseline {
 
     /** Notes that the consumer has committed, or is a member without lag. Both count towards its steady time. */
     void keptUp(long nowMs) {
-        steadyMs += keptUpMs == 0 ? 0 : Math.max(0, Math.min(nowMs - keptUpMs, STEADY_PAUSE_MS));
+        steadyMs += keptUpMs == 0 ? 0 : Math.max(0, Math.min(nowMs - keptUpMs, STEADY_GAP_MS));
         keptUpMs = nowMs;
         established |= steadyMs >= STEADY_MS;
     }
@@ -165,19 +165,19 @@ final class ProgressBaseline {
     void ended(long lengthMs, long startMs, long nowMs) {
         boolean outage = startMs <= overdueMs;
         scaledToZero &= lengthMs <= PROMPT_START_MS;
-        if (!outage || (lengthMs > STEADY_PAUSE_MS && lastOutage.isRepeatedBy(lengthMs, startMs))) {
-            if (lengthMs <= LONG_PAUSE_MS) {
+        if (!outage || (lengthMs > STEADY_GAP_MS && lastOutage.isRepeatedBy(lengthMs, startMs))) {
+            if (lengthMs <= LONG_GAP_MS) {
                 shortMs[week()] = Math.max(shortMs[week()], lengthMs);
             } else if (nowMs > continuousUntilMs) {
                 longMs[week()] = Math.max(longMs[week()], lengthMs);
             }
         }
-        if (lengthMs > STEADY_PAUSE_MS) {
+        if (lengthMs > STEADY_GAP_MS) {
             established |= lastCycle.isRepeatedBy(lengthMs, startMs);
             lastCycle = lastCycle.followedBy(lengthMs, startMs, nowMs);
             lastOutage = outage ? lastOutage.followedBy(lengthMs, startMs, nowMs) : lastOutage;
             steadyMs = 0;
-            runningMs = lengthMs > LONG_PAUSE_MS ? 0 : runningMs;
+            runningMs = lengthMs > LONG_GAP_MS ? 0 : runningMs;
         }
     }
 
@@ -201,7 +201,7 @@ final class ProgressBaseline {
 
     /** Returns whether the reader has moved often enough for its pauses to say something. */
     boolean isKnown() {
-        return moves >= MIN_MOVES;
+        return moves >= MIN_ADVANCES;
     }
 
     /** Returns whether the consumer is expected to continue, because it was steady, has a cycle, or is restarted on demand. */

@@ -40,7 +40,7 @@ final class Stalls {
             return Verdict.harmless(Impact.UNKNOWN, false);
         }
         // Pushes show a standstill late, so one usual pause without their progress is enough.
-        if (pause.standstillMs() <= Math.max(leastMs(partition), limitMs / Limits.PAUSE_FACTOR)
+        if (pause.standstillMs() <= Math.max(leastMs(partition), limitMs / Limits.GAP_FACTOR)
                 && (!pause.isStalled() || partition.isAdvancingWithoutCommits())) {
             return Verdict.harmless(Impact.OK, true);
         }
@@ -93,10 +93,10 @@ final class Stalls {
         // A delay that all partitions share is both a usual pause and a queue, and must not count twice.
         long limitMs = Math.max(
                 leastMs(partition),
-                Limits.PAUSE_FACTOR * usualMs - partition.pause().queuedMs());
+                Limits.GAP_FACTOR * usualMs - partition.pause().queuedMs());
         // Consumers notice an added partition only after metadata.max.age.ms.
         boolean known = usual.isKnown() && partition.offsets().mark() != ConsumerOffsets.NO_COMMIT;
-        return known ? limitMs : Math.max(limitMs, Limits.LONG_PAUSE_MS);
+        return known ? limitMs : Math.max(limitMs, Limits.LONG_GAP_MS);
     }
 
     private long leastMs(ConsumedPartition partition) {
@@ -112,7 +112,7 @@ final class Stalls {
                 .filter(instance -> instance.state() == Instance.State.TERMINATED
                         ? partition.gapMs()
                                 > leastMs(partition) + Limits.FIRST_PUSH_INTERVALS * instance.pushIntervalMs()
-                        : instance.lastMs() - partition.gapStartMs() > limitMs / Limits.PAUSE_FACTOR)
+                        : instance.lastMs() - partition.gapStartMs() > limitMs / Limits.GAP_FACTOR)
                 .isPresent();
     }
 
@@ -146,7 +146,7 @@ final class Stalls {
                 .maxLag(partition.scope())
                 .map(maxLag -> single.durationMs() > maxLag.toMillis())
                 .orElseGet(() -> (partition.hasActiveConsumer() || partition.isEstablished())
-                        && single.durationMs() > Math.max(leastMs(partition), Limits.PAUSE_FACTOR * normalMs));
+                        && single.durationMs() > Math.max(leastMs(partition), Limits.GAP_FACTOR * normalMs));
     }
 
     private static String describe(long maxLagMs) {
@@ -174,7 +174,7 @@ final class Stalls {
     }
 
     private static long limitOfMoves(ConsumedPartition partition) {
-        return Math.max(Limits.STANDSTILL_MS, Limits.PAUSE_FACTOR * partition.baselineGapMs());
+        return Math.max(Limits.STANDSTILL_MS, Limits.GAP_FACTOR * partition.baselineGapMs());
     }
 
     private static Verdict stalled(ConsumedPartition partition, String usual) {

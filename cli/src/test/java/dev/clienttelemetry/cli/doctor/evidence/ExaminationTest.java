@@ -73,7 +73,7 @@ class ExaminationTest {
         Examination examination = examine(0, "rules: {lag-grows: off}");
         FindingBuilder report = examination.report(Rule.LAG_GROWS, severity, "group a");
         if (harm) {
-            report.harm();
+            report.impact();
         }
 
         assertThat(examination.reports()).hasSize(expected);
@@ -99,7 +99,7 @@ class ExaminationTest {
         examination
                 .report(Rule.OFFSETS_RESET, Severity.WARNING, "group billing")
                 .affects(group);
-        examination.report(rule, severity, "group billing").affects(group).harm();
+        examination.report(rule, severity, "group billing").affects(group).impact();
 
         assertThat(examination.impactReport(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent())
                 .isEqualTo(expected);

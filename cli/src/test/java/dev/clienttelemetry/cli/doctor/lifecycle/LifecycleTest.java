@@ -24,7 +24,7 @@ class LifecycleTest {
     private Visibility visibility = Visibility.OBSERVED;
 
     private static FindingBuilder harm(Rule rule, Severity severity) {
-        return new FindingBuilder(rule, severity, "group billing").harm();
+        return new FindingBuilder(rule, severity, "group billing").impact();
     }
 
     private static FindingBuilder stuck() {

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RefusedPushesTest {
+class RejectedPushesTest {
     private final Scene scene = new Scene();
 
     @ParameterizedTest

@@ -11,12 +11,12 @@ import dev.clienttelemetry.cli.finding.Words;
 import dev.clienttelemetry.cli.fleet.Broker;
 
 /** Gives advice about the pushes that a broker rejects or drops. */
-final class RefusedPushes implements Check {
+final class RejectedPushes implements Check {
     @Override
     public void examine(Examination examination) {
         for (Broker broker : examination.snapshot().brokers().values()) {
             String subject = "broker " + broker.nodeId();
-            double rejected = broker.series(Broker.Counter.PUSHES_REFUSED).increase();
+            double rejected = broker.series(Broker.Counter.PUSHES_REJECTED).increase();
             double dropped = broker.series(Broker.Counter.PUSHES_DROPPED).increase();
             if (rejected > 0) {
                 examination
