@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
  * clock by 15 s.
  */
 @Tag("extended")
-class DeadGroupsIT {
+class InactiveGroupsIT {
     private static final int GROUPS = 3_000;
     private static final int TOPICS = 20;
     private static final int PARTITIONS = 24;

@@ -71,7 +71,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands against an aged cluster of three brokers, of which parts cannot be read. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class BlindIT {
+class DegradedClusterIT {
     private static final String TELEMETRY = "client-telemetry";
     private static final long HOUR_MS = 3_600_000;
     private static final int GROUPS = 9;
