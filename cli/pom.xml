@@ -55,7 +55,7 @@
             <scope>runtime</scope>
         </dependency>
         <dependency>
-            <!-- Kafka's client needs it for a login with OAuth, but does not depend on it. -->
+            <!-- Kafka's client needs it for OAuth authentication, but does not depend on it. -->
             <groupId>org.bitbucket.b_c</groupId>
             <artifactId>jose4j</artifactId>
             <version>${jose4j.version}</version>

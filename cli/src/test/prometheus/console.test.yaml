@@ -63,7 +63,7 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 4m, exp_samples: [{labels: '{alertname="KafkaClientConsoleDown"}', value: 1}]}
 
-  - name: a denied read and repeated internal errors are partly blind; skipped records, a missing plugin and pushed names are not
+  - name: a denied read and repeated internal errors count as degraded; skipped records, a missing plugin and pushed names do not
     interval: 1m
     input_series:
       - {series: 'client_metrics_console_ready{job="denied", instance="a"}', values: 1x20}

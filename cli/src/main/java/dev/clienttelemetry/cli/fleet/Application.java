@@ -8,12 +8,13 @@ import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.List;
 
 /**
- * The instances and group members with one name and principal. Immutable.
+ * An application, which consists of the client instances and group members that have the same application name and
+ * principal. Immutable.
  *
- * @param instances the instances within the window, also ended ones
- * @param groups the groups that belong to the application or have one of its members
+ * @param instances the instances within the window, including those that have stopped
+ * @param groups the groups that belong to the application or have a member that belongs to it
  * @param load the current load
- * @param history the load of the last hour, at least one value a minute, oldest first
+ * @param history the load of the last hour, with at least one value per minute, oldest first
  */
 public record Application(
         ApplicationId id, List<Instance> instances, List<Group> groups, Load load, List<Load> history) {}

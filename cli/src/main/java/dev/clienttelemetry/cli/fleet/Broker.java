@@ -12,11 +12,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The metrics of the plugin in one broker. Counters are totals that start at 0 with the first record that was read. Immutable.
+ * The metrics that the plugin reports about one broker. Counters are totals that start at 0 with the first record that
+ * was read. Immutable.
  *
  * @param lastMs the time of the last record
  * @param connections the open connections by client software, including those of brokers
- * @param throttles the average delays in milliseconds, of the quotas that were exceeded within three minutes before the last record
+ * @param throttles the average throttle time in milliseconds, for each quota that was exceeded in the three minutes
+ *     before the last record
  */
 public record Broker(
         int nodeId,
@@ -25,7 +27,7 @@ public record Broker(
         Map<Software, Integer> connections,
         Map<Quota, Series> throttles) {
     /**
-     * Names a byte rate quota. An empty user or client id means that all share it.
+     * Identifies a byte rate quota. An empty user or client id means that all users or all client ids share the quota.
      *
      * @param request {@code Produce} or {@code Fetch}
      * @param user URL-encoded, and without the principal's type
@@ -39,7 +41,10 @@ public record Broker(
             return spellings(user).flatMap(name -> spellings(clientId).map(id -> new Quota(request, name, id)));
         }
 
-        /** A quota has a value, or its hash if the label is switched off, or nothing if all share the quota. */
+        /**
+         * A quota is labeled with the value, with its hash if the label is disabled, or with an empty string if the
+         * quota is shared.
+         */
         private static Stream<String> spellings(String value) {
             return Stream.of(value, Redaction.hash(value), "").distinct();
         }
@@ -51,12 +56,13 @@ public record Broker(
         INIT_PRODUCER_ID,
         /** Successful GetTelemetrySubscriptions requests. */
         GET_SUBSCRIPTIONS,
-        /** Pushes that Kafka refused as too large or malformed. */
+        /** Pushes that Kafka rejected as too large or malformed. */
         PUSHES_REJECTED,
-        /** Pushes that the plugin dropped, over all exporters. */
+        /** Pushes that the plugin dropped, summed over all exporters. */
         PUSHES_DROPPED
     }
 
+    /** Returns the totals of a counter, or an empty series if the broker has not reported it. */
     public Series series(Counter counter) {
         return counters.getOrDefault(counter, Series.EMPTY);
     }

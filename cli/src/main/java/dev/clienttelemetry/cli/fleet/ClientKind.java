@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /** The kinds of clients, detected by the names of the metrics that they push. */
 public enum ClientKind {
-    /** Pushes metrics of Kafka Streams beside those of its consumer. */
+    /** Pushes metrics of Kafka Streams in addition to those of its consumer. */
     STREAMS("org.apache.kafka.stream."),
     /** A consumer of a share group. */
     SHARE("org.apache.kafka.consumer.share."),
@@ -34,11 +34,12 @@ public enum ClientKind {
         this.prefixUtf8 = prefix.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the bit of the kind of clients that push a metric. */
+    /** Returns the kind of client that pushes a metric, as the bit {@code 1 << ordinal()}. See {@link #of}. */
     public static int bitOf(String metric) {
         return firstBit(kind -> metric.startsWith(kind.prefix));
     }
 
+    /** Does the same as {@link #bitOf(String)} without decoding the name. */
     public static int bitOf(Utf8 metric) {
         return firstBit(kind -> metric.startsWith(kind.prefixUtf8));
     }
@@ -49,10 +50,10 @@ public enum ClientKind {
                 return 1 << kind.ordinal();
             }
         }
-        throw new IllegalStateException("each name starts with the last prefix");
+        throw new IllegalStateException("The empty prefix of OTHER must match every name");
     }
 
-    /** Returns the most specific of several kinds. */
+    /** Returns the most specific kind in a bit set that was built with {@link #bitOf(String)}. */
     public static ClientKind of(int bits) {
         for (ClientKind kind : ALL) {
             if ((bits & 1 << kind.ordinal()) != 0) {

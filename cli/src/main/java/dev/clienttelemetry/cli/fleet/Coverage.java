@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says how complete and how recent a snapshot is.
+ * Describes how complete and how recent a snapshot is.
  *
  * @param loaded whether the replay of the topic and the first sample have both ended, with or without success
  * @param pushes the number of pushes that were read
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param evicted the number of instances, groups and topics that were dropped because the memory budget was full
  * @param bytes the estimated size of the model
  * @param gaps everything that could not be read, including the failures of the two sources
- * @param missingStep the step of the setup to take next, if no client has pushed
+ * @param missingStep the next setup step to take if no client has pushed, otherwise usually null
  */
 public record Coverage(
         boolean loaded,
@@ -31,7 +31,10 @@ public record Coverage(
         long bytes,
         List<Gap> gaps,
         @Nullable SetupStep missingStep) {
-    /** Returns whether a read failed. A cluster without the plugin, an optional permission and skipped records are no failures. */
+    /**
+     * Returns whether a read failed. A missing plugin, a missing optional permission and skipped records do not count
+     * as failures.
+     */
     public boolean readFailed() {
         return gaps.stream().anyMatch(Gap::isFailure);
     }
@@ -40,8 +43,8 @@ public record Coverage(
      * The state of one source.
      *
      * @param lastSuccessMs when the source was last up to date, 0 if it never was
-     * @param failure why it cannot be read now
-     * @param current whether it was up to date recently, and has not failed since
+     * @param failure why the source cannot be read now, or null
+     * @param current whether the source was up to date recently, and has not failed since
      */
     public record SourceState(long lastSuccessMs, @Nullable Gap failure, boolean current) {}
 }

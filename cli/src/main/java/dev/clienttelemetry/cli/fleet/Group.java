@@ -14,20 +14,23 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A group of consumers, as the Admin API describes it. Immutable.
+ * A consumer, streams or share group, as the Admin API describes it. Immutable.
  *
- * @param application the application of most members; for an empty group, the last one
+ * @param application the application of most members; an empty group keeps its last application
  * @param firstSampleMs when the group was first sampled, which may be before the window
- * @param formerMembers the members that earlier samples of the window had, without assignment
- * @param partitions the partitions with a commit, and all partitions of assigned topics, if their offsets were ever read
- * @param unknownPartitions the others, such as a partition that had no leader in any sample. Nothing follows from their missing commits
- * @param current whether members and commits were read when they were last due. An inactive group's last commits count as current
- * @param inactive whether the group has had no member, commit or push for an hour. Timestamps of records estimate the time before the
- *     first sample. A watched group is never inactive
- * @param commitsDue whether the group's lag in a topic has risen from 0 since its commits were last read. A job that commits without
- *     joining the group may have consumed the new records
- * @param instanceIds the instances whose pushes may speak for the group: those of the principals with verified pushes, or else
- *     of the first principal that pushed for it
+ * @param formerMembers the members that have left the group within the window; their assignments are empty
+ * @param partitions the partitions with a committed offset and all partitions of the assigned topics, provided that
+ *     their log offsets have been read at least once
+ * @param unknownPartitions the partitions whose log offsets have never been read, for example because they had no
+ *     leader in any sample. It is unknown whether the group has commits or lag in them
+ * @param current whether members and commits were read when they were last due. An inactive group's last commits count
+ *     as current
+ * @param inactive whether the group has had no member, commit or push for an hour. For the time before the first
+ *     sample, this is estimated from record timestamps. A watched group is never inactive
+ * @param commitsDue whether the group's lag in a topic has risen from 0 since its commits were last read. A job that
+ *     commits without joining the group may have consumed the new records
+ * @param instanceIds the instances whose pushes are trusted for this group. They belong to the principals with verified
+ *     pushes or, if there are none, to the first principal that pushed the group's id
  */
 public record Group(
         String id,
@@ -54,14 +57,14 @@ public record Group(
         return current && unknownPartitions.isEmpty() && counted().allMatch(GroupPartition::current);
     }
 
-    /** Returns the total lag in records; NaN if a part is not current. */
+    /** Returns the total lag in records, or NaN unless {@link #isLagKnown}. */
     public double lag() {
         return isLagKnown()
                 ? counted().mapToDouble(GroupPartition::currentLag).reduce(Double.NaN, Load::sum)
                 : Double.NaN;
     }
 
-    /** Returns the highest estimated lag of a partition in seconds; NaN if a part is not current. */
+    /** Returns the highest estimated time lag of any partition in seconds, or NaN unless {@link #isLagKnown}. */
     public double lagSeconds() {
         return isLagKnown()
                 ? counted().mapToDouble(GroupPartition::lagSeconds).reduce(Double.NaN, Load::max)

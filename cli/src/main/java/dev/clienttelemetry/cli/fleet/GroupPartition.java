@@ -13,13 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param log the offsets of the partition itself
  * @param owner the member to which the partition is assigned
  * @param committed the committed offsets, or the start offsets of a share group; empty if the group has none
- * @param committedSinceMs the first sample with the current committed offset, or without any, since the last outage. May be before the window
- * @param lag the end offset minus the committed offset, or the lag that the broker reports for a share group. Without a commit it is
- *     empty, unless a stable group reads the topic and no member has this partition: then all its records count
- * @param lagSeconds the estimated age of the oldest uncommitted record; 0 for a lag of 1, which may be a transaction marker; NaN unless current
+ * @param committedSinceMs the time of the first sample since the last outage that had the current committed offset, or
+ *     that had no commit if there is still none. It may be before the window
+ * @param lag the end offset minus the committed offset, or the lag that the broker reports for a share group. It is
+ *     empty without a commit, except if a stable group consumes the topic and has not assigned this partition. In that
+ *     case, all records of the partition count as lag
+ * @param lagSeconds the time lag, which is the estimated age of the oldest uncommitted record. It is 0 for a lag of 1,
+ *     which may be a transaction marker, and NaN if the offsets are not current
  * @param current whether the group and the partition were read when they were last due
- * @param retired whether a deployment has dropped this topic, or the group has long consumed only other topics. A retired topic is
- *     left out of all totals
+ * @param retired whether a deployment has dropped this topic, or the group has consumed only other topics for a long
+ *     time. A retired topic is left out of all totals
  */
 public record GroupPartition(
         Partition log,
@@ -37,7 +40,7 @@ public record GroupPartition(
         return log.id();
     }
 
-    /** Returns the latest lag; NaN unless it is current. */
+    /** Returns the latest lag, or NaN if the offsets are not current. */
     public double currentLag() {
         return current ? lag.latest() : Double.NaN;
     }
@@ -56,7 +59,10 @@ public record GroupPartition(
                 && committed.since(fromMs).values().distinct().count() > 2;
     }
 
-    /** Returns the offsets committed per second; NaN after a reset to an earlier offset, or unless it is current. */
+    /**
+     * Returns by how many offsets per second the committed offset advances. Returns NaN after a reset to an earlier
+     * offset, or if the offsets are not current.
+     */
     public double commitRate() {
         double rate = committed.currentRate();
         return rate < 0 || !current ? Double.NaN : rate;

@@ -9,11 +9,11 @@ import dev.clienttelemetry.core.label.Label;
 import java.util.Map;
 
 /**
- * Says who an instance is, by its last push.
+ * The labels and resource attributes that identify a client instance, as of its last push. Immutable.
  *
  * @param rack the pushed {@code client.rack}
- * @param kinds a bit for the ordinal of each {@link ClientKind} whose metrics it pushed
- * @param nodeId the broker that received the push, -1 if unknown
+ * @param kinds a bit set of each {@link ClientKind} whose metrics the instance has pushed
+ * @param nodeId the broker that received the push, or -1 if unknown
  * @param pushIntervalMs 0 if the broker does not report it
  */
 public record Identity(
@@ -25,6 +25,7 @@ public record Identity(
         int kinds,
         int nodeId,
         int pushIntervalMs) {
+    /** Returns the value of a label, or an empty string if the push did not have it. */
     public String label(Label label) {
         return labels.getOrDefault(label, "");
     }

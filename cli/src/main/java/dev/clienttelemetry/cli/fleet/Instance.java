@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.fleet;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.label.Label;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,9 @@ import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A client instance with its pushes within the window: the last four, and one for each tenth of the window. Counters
- * are totals that start at 0 with the first push that was read, and continue across restarts. Immutable.
+ * A client instance with the pushes that are retained from the window: the last four, and one for each tenth of the
+ * window. Counters are totals that start at 0 with the first push that was read, and they keep increasing when the
+ * client's own counter restarts. Immutable.
  */
 public final class Instance {
     private final String id;
@@ -27,15 +29,27 @@ public final class Instance {
     private final TopicNames topicNames;
     private final List<GroupPartition> partitions;
 
-    /** Says whether an instance still pushes. */
+    /** Indicates whether an instance is still pushing. */
     public enum State {
         ACTIVE,
-        /** The broker expired the instance, or it missed three pushes and a minute has passed. */
+        /**
+         * The broker has expired the instance, or the instance has not pushed for three intervals and at least a
+         * minute.
+         */
         SILENT,
-        /** The client closed and said so in its last push. */
+        /** The client has closed and sent a terminating push. */
         TERMINATED
     }
 
+    /**
+     * Creates the view of an instance for one snapshot.
+     *
+     * @param pushing see {@link #isPushing}
+     * @param verified see {@link #isVerified}
+     * @param outdated whether the last push is too old to give current rates, because the telemetry topic cannot be
+     *     read
+     * @param partitions the partitions that are assigned to the instance's group member
+     */
     public Instance(
             String id,
             RetainedPushes history,
@@ -120,7 +134,10 @@ public final class Instance {
         return state == State.ACTIVE;
     }
 
-    /** Returns whether the instance is active and has missed no push. Time stands still while the topic cannot be read. */
+    /**
+     * Returns whether the instance is active and has missed no push. Time during which the telemetry topic cannot be
+     * read does not count.
+     */
     public boolean isPushing() {
         return pushing;
     }
@@ -130,12 +147,15 @@ public final class Instance {
         return verified;
     }
 
-    /** Returns whether the instance is active, and its rates are recent. They age while the topic cannot be read. */
+    /**
+     * Returns whether the instance is active and its rates are recent. The rates become outdated while the telemetry
+     * topic cannot be read.
+     */
     public boolean hasCurrentRates() {
         return isActive() && !outdated;
     }
 
-    /** Returns the push interval. If the broker does not report it, it is estimated from the pushes. */
+    /** Returns the push interval in milliseconds. If the broker does not report it, it is estimated from the pushes. */
     public long pushIntervalMs() {
         return history.intervalMs();
     }
@@ -155,9 +175,9 @@ public final class Instance {
         return history.pushes();
     }
 
-    /** Returns the number of values of signals in the last push. */
+    /** Returns the number of signal values in the last push. */
     public int signalCount() {
-        return history.last().keys().length;
+        return history.last().keys().size();
     }
 
     /** Returns the value of a signal in the last push. */
@@ -165,7 +185,10 @@ public final class Instance {
         return history.last().value(signal);
     }
 
-    /** Returns a signal as the last push had it. For a cumulative counter, this includes the time before the window. */
+    /**
+     * Returns the raw value of a signal in the last push. For a cumulative counter, this includes the time before the
+     * window.
+     */
     public double pushed(Signal signal) {
         return history.pushed(SeriesKey.of(signal));
     }
@@ -204,7 +227,7 @@ public final class Instance {
         return all;
     }
 
-    /** Returns the rates between the last two pushes if they are current, and the lag of its partitions. */
+    /** Returns the lag of the instance's partitions, and the rates between its last two pushes if they are current. */
     public Load load() {
         Load pushed = hasCurrentRates() ? history.load() : Load.unknown(lastMs());
         Load offsets = Load.of(lastMs(), partitions);
@@ -215,8 +238,8 @@ public final class Instance {
     }
 
     /**
-     * Returns whether offsets measure consumption better than the pushed count. The Java consumer counts a fetch only after
-     * its last record, which with a backlog can take several push intervals.
+     * Returns whether offsets measure consumption better than the pushed count. The Java consumer counts the records of
+     * a fetch only after it has returned the last of them, which can take several push intervals if it has a backlog.
      */
     public boolean countsInBursts() {
         return hasSteadyBacklog()
@@ -230,8 +253,9 @@ public final class Instance {
     }
 
     /**
-     * Returns by topic how many offsets a second the pushed positions advance; NaN if one fell, as after retention. Empty if
-     * there are enough samples of committed offsets, which are more recent.
+     * Returns for each topic by how many offsets per second the pushed positions advance. A rate is NaN if a position
+     * has decreased, as it does after retention. The map is empty if there are enough samples of committed offsets,
+     * because those are more recent.
      */
     public Map<String, Double> positionRates() {
         Map<String, Double> rates = new LinkedHashMap<>();
@@ -240,7 +264,7 @@ public final class Instance {
                     .forEach((id, lead) -> rates.merge(
                             id.topic(), lead.currentRate() < 0 ? Double.NaN : lead.currentRate(), Double::sum));
         }
-        return rates;
+        return Collections.unmodifiableMap(rates);
     }
 
     /** Returns the load between the two pushes around a time. */

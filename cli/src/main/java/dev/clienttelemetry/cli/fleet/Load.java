@@ -9,18 +9,20 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * The main numbers of an instance or application at one time. This record is also part of the JSON of their rows.
+ * The throughput, errors, latency and lag of an instance or application at one time. This record is also part of their
+ * JSON rows.
  *
  * @param instances the number of active instances that push
  * @param produced records per second
- * @param consumed records per second; from committed offsets for members that push no count or have a backlog
+ * @param consumed records per second; derived from committed offsets for members that push no count or have a backlog
  * @param bytes bytes per second, sent and consumed
  * @param errors failed records or acknowledgements per second
  * @param retries retried records per second
- * @param latencyMs the highest average latency of produce requests. Fetch latency is omitted, because it is mostly the wait for new records
- * @param throttleMs the highest average delay by quotas
+ * @param latencyMs the highest average latency of produce requests. Fetch latency is omitted, because it is mostly the
+ *     wait for new records
+ * @param throttleMs the highest average throttle time
  * @param lag the records between the committed and the end offsets
- * @param lagSeconds the highest estimated lag in time
+ * @param lagSeconds the highest estimated time lag
  */
 public record Load(
         @JsonIgnore long timeMs,
@@ -36,15 +38,20 @@ public record Load(
         double lagSeconds) {
     private static final double UNKNOWN = Double.NaN;
 
+    /** Returns a load without instances in which every value is unknown. */
     public static Load unknown(long timeMs) {
         return ofOffsets(timeMs, UNKNOWN, UNKNOWN, UNKNOWN);
     }
 
+    /** Returns a load that has only the values which can be derived from offsets. */
     public static Load ofOffsets(long timeMs, double consumed, double lag, double lagSeconds) {
         return new Load(timeMs, 0, UNKNOWN, consumed, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, lag, lagSeconds);
     }
 
-    /** Returns the load of some partitions, by their committed offsets. The lag is unknown if one of them is not current. */
+    /**
+     * Returns the load of some partitions, derived from their committed offsets. The lag is unknown if any partition is
+     * not current.
+     */
     public static Load of(long timeMs, List<GroupPartition> partitions) {
         Load load = unknown(timeMs);
         for (GroupPartition each : partitions) {
@@ -53,6 +60,7 @@ public record Load(
         return partitions.stream().allMatch(GroupPartition::current) ? load : load.withoutLag();
     }
 
+    /** Returns a copy whose lag and time lag are unknown. */
     public Load withoutLag() {
         return new Load(
                 timeMs, instances, produced, consumed, bytes, errors, retries, latencyMs, throttleMs, UNKNOWN, UNKNOWN);
@@ -63,6 +71,7 @@ public record Load(
                 timeMs, instances, produced, rate, bytes, errors, retries, latencyMs, throttleMs, lag, lagSeconds);
     }
 
+    /** Combines two loads. Rates and lag are added up, and the higher latency, throttle time and time lag are kept. */
     public Load plus(Load other) {
         return new Load(
                 timeMs,
@@ -78,12 +87,12 @@ public record Load(
                 max(lagSeconds, other.lagSeconds));
     }
 
-    /** Adds two numbers, and ignores an unknown one. */
+    /** Adds two numbers. If one of them is NaN, returns the other. */
     public static double sum(double one, double other) {
         return Double.isNaN(one) ? other : Double.isNaN(other) ? one : one + other;
     }
 
-    /** Returns the larger of two numbers, and ignores an unknown one. */
+    /** Returns the larger of two numbers. If one of them is NaN, returns the other. */
     public static double max(double one, double other) {
         return Double.isNaN(one) || other > one ? other : one;
     }

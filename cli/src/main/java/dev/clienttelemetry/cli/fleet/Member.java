@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * A member of a group. Immutable.
  *
  * @param groupInstanceId empty unless the member is static
- * @param firstSeenMs the first sample that had the member
- * @param lastSeenMs the last sample that had the member
- * @param instanceId the client instance that pushed this member id; absent if the member does not push
+ * @param firstSeenMs the time of the first sample that had the member
+ * @param lastSeenMs the time of the last sample that had the member
+ * @param instanceId the client instance that pushed this member id, or null if the member does not push
  */
 public record Member(
         String id,

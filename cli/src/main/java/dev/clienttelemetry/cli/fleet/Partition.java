@@ -10,8 +10,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets of a partition over the window. {@code start}, {@code lastStable} and {@code end} have the same times. They
- * are empty if the offsets were never read, for example because the partition had no leader. Immutable.
+ * The offsets of a partition over the window. {@code start}, {@code lastStable} and {@code end} have the same
+ * timestamps. They are empty if the offsets were never read, for example because the partition had no leader.
+ * Immutable.
  *
  * @param leader -1 if the partition has none
  * @param replicas the ids of the assigned brokers, of which the first is the preferred leader
@@ -32,6 +33,7 @@ public record Partition(
         Series end,
         Series earlierEnds,
         @Nullable Producers producers) {
+    /** Returns a partition that has not been sampled yet. */
     public static Partition empty(TopicPartition id) {
         return new Partition(
                 id,
@@ -47,6 +49,7 @@ public record Partition(
                 null);
     }
 
+    /** Returns a copy that keeps its history, but is marked as neither described nor current. */
     public Partition stale() {
         return described
                 ? new Partition(
@@ -66,8 +69,8 @@ public record Partition(
 
     /**
      * Estimates how many seconds before the last sample an offset was written, by interpolation between end offsets.
-     * Returns 0 for the end offset, and NaN if the history does not reach back far enough. For a deleted offset, returns
-     * the age of the oldest remaining record. Does not allocate.
+     * Returns 0 for the end offset, and NaN if the history does not reach back far enough. For a deleted offset,
+     * returns the age of the oldest remaining record. Does not allocate.
      */
     public double ageSeconds(double offset) {
         double wanted = Math.max(offset, start.latest());
@@ -85,7 +88,7 @@ public record Partition(
                 continue;
             }
             if (ends.value(index) <= wanted) {
-                // Records are taken to be evenly spaced, each in the middle of its share of the time.
+                // Records are assumed to be evenly spaced, each in the middle of its time slot.
                 double share = (wanted + 0.5 - ends.value(index)) / (later - ends.value(index));
                 return (nowMs - ends.timeMs(index) - share * (laterMs - ends.timeMs(index))) / 1000;
             }

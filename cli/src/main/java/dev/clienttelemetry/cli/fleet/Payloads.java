@@ -10,6 +10,7 @@ import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.PushReader;
 import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -32,6 +33,7 @@ public final class Payloads {
         this.last = last;
     }
 
+    /** Returns a copy that holds this object's last push and the given OTLP payload. */
     public Payloads plus(byte[] push) {
         return new Payloads(last, Zstd.compress(push, FASTEST_LEVEL));
     }
@@ -71,7 +73,9 @@ public final class Payloads {
         return values;
     }
 
-    /** Returns none for a malformed push. Only its signals were checked when it arrived. */
+    /**
+     * Returns an empty list for a malformed push. That can happen because only the signals were validated on arrival.
+     */
     private static List<PushedMetric> metricsOf(byte[] push) {
         try {
             return new PushReader().read(push).metrics();
@@ -80,13 +84,14 @@ public final class Payloads {
         }
     }
 
+    /** Returns the attributes of a data point, with keys and values {@linkplain Texts#truncate truncated}. */
     public static SortedMap<String, String> attributes(PushedPoint point) {
         SortedMap<String, String> attributes = new TreeMap<>();
         AttributeReader reader = point.attributes();
         while (reader.next()) {
             attributes.put(Texts.truncate(reader.key().toString()), Texts.truncate(reader.valueText()));
         }
-        return attributes;
+        return Collections.unmodifiableSortedMap(attributes);
     }
 
     private static double rate(PushedMetric metric, PushedPoint point, @Nullable Value before) {

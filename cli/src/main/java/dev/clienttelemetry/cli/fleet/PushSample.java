@@ -4,7 +4,8 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
-import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 
 /** The signals of one push. Counters are totals, as {@link Instance} describes. Immutable. */
 public final class PushSample {
@@ -12,15 +13,21 @@ public final class PushSample {
     private final String memberId;
     private final boolean restarted;
     /** Sorted, and shared with the previous push if equal. */
-    private final SeriesKey[] keys;
+    private final List<SeriesKey> keys;
 
     private final double[] values;
 
-    public PushSample(long timeMs, String memberId, boolean restarted, SeriesKey[] keys, double[] values) {
+    /**
+     * Creates a sample. It takes ownership of {@code values}, which the caller must not change afterwards.
+     *
+     * @param keys the sorted keys of the series in the push
+     * @param values one value for each key
+     */
+    public PushSample(long timeMs, String memberId, boolean restarted, List<SeriesKey> keys, double[] values) {
         this.timeMs = timeMs;
         this.memberId = memberId;
         this.restarted = restarted;
-        this.keys = keys;
+        this.keys = List.copyOf(keys);
         this.values = values;
     }
 
@@ -29,6 +36,7 @@ public final class PushSample {
         return timeMs;
     }
 
+    /** Returns the group member id in the push, or an empty string if it has none. */
     public String memberId() {
         return memberId;
     }
@@ -48,15 +56,18 @@ public final class PushSample {
         return index < 0 ? Double.NaN : values[index];
     }
 
+    /** Returns the value of the series at an index of {@link #keys}. */
     public double valueAt(int index) {
         return values[index];
     }
 
+    /** Returns the index of a series in {@link #keys}, or a negative number if the push does not have it. */
     public int indexOf(SeriesKey key) {
-        return Arrays.binarySearch(keys, key);
+        return Collections.binarySearch(keys, key);
     }
 
-    public SeriesKey[] keys() {
+    /** Returns the keys of all series in the push, in their natural order. */
+    public List<SeriesKey> keys() {
         return keys;
     }
 }

@@ -7,7 +7,9 @@ package dev.clienttelemetry.cli.fleet;
 import java.util.Arrays;
 import java.util.List;
 
-/** The retained pushes of one instance. Immutable, so that snapshots share it with the writer. */
+/**
+ * The retained pushes of one instance. Immutable, so that snapshots can share it with the thread that builds the model.
+ */
 public final class RetainedPushes {
     /** Kafka's default, and the longest interval that takes effect. */
     private static final long MAX_INTERVAL_MS = 300_000;
@@ -16,12 +18,16 @@ public final class RetainedPushes {
     private final long firstMs;
     private final List<PushSample> pushes;
     private final Payloads payloads;
-    /** The values of the last push as pushed, in the order of its keys. */
+    /** The raw values of the last push, in the order of its keys. */
     private final double[] pushedValues;
 
     private final long[] startTimes;
 
-    /** Takes ownership of the arrays, which have one entry for each key of the last push. */
+    /**
+     * Creates a history. It takes ownership of the arrays, which have one entry for each key of the last push.
+     *
+     * @param pushes an unmodifiable list of at least one push, oldest first
+     */
     public RetainedPushes(
             Identity identity,
             long firstMs,
@@ -37,12 +43,12 @@ public final class RetainedPushes {
         this.startTimes = startTimes;
     }
 
-    /** Returns the value with an index in the last push, as the client pushed it. */
+    /** Returns the raw value of the series at an index of the last push's keys. */
     public double pushedValueAt(int index) {
         return pushedValues[index];
     }
 
-    /** Returns the start time of the value with an index in the last push, in nanoseconds since the epoch. */
+    /** Returns the start time of the series at an index of the last push's keys, in nanoseconds since the epoch. */
     public long startTimeAt(int index) {
         return startTimes[index];
     }
@@ -51,10 +57,12 @@ public final class RetainedPushes {
         return identity;
     }
 
+    /** Returns the time of the first push that was read, which may no longer be retained. */
     public long firstMs() {
         return firstMs;
     }
 
+    /** Returns the retained pushes, oldest first. There is at least one. */
     public List<PushSample> pushes() {
         return pushes;
     }
@@ -75,6 +83,10 @@ public final class RetainedPushes {
                 .toList();
     }
 
+    /**
+     * Returns the push interval in milliseconds, at most five minutes. If the broker does not report it, the time
+     * between the last two pushes is used.
+     */
     public long intervalMs() {
         long intervalMs = identity.pushIntervalMs();
         if (intervalMs <= 0 && pushes.size() > 1) {
@@ -101,10 +113,11 @@ public final class RetainedPushes {
         return startTimes[last().indexOf(key)] / 1_000_000 >= newSinceMs ? pushed(key) : 0;
     }
 
+    /** Returns the finite values of one series in the retained pushes. */
     public Series series(SeriesKey key) {
         long[] timesMs = new long[pushes.size()];
         double[] values = new double[pushes.size()];
-        SeriesKey[] searched = null;
+        List<SeriesKey> searched = null;
         int index = -1;
         int size = 0;
         for (PushSample push : pushes) {
@@ -157,11 +170,12 @@ public final class RetainedPushes {
         return increase * 1000 / (to.timeMs() - from.timeMs());
     }
 
+    /** Returns the estimated heap size in bytes. */
     public long bytes() {
         long bytes = 384 + identity.bytes() + payloads.bytes() + 16L * pushedValues.length;
-        SeriesKey[] counted = null;
+        List<SeriesKey> counted = null;
         for (PushSample push : pushes) {
-            bytes += 64 + 8L * push.keys().length + Texts.bytes(push.memberId());
+            bytes += 64 + 8L * push.keys().size() + Texts.bytes(push.memberId());
             if (push.keys() != counted) {
                 counted = push.keys();
                 for (SeriesKey key : counted) {

@@ -6,7 +6,10 @@ package dev.clienttelemetry.cli.fleet;
 
 import java.util.Locale;
 
-/** Says in which direction, and between which zones, bytes flow. Either zone can be {@link Zones#UNKNOWN}. Immutable. */
+/**
+ * The direction in which bytes flow, and the zones between which they flow. Either zone can be {@link Zones#UNKNOWN}.
+ * Immutable.
+ */
 public record Route(Direction direction, String clientZone, String brokerZone) {
     /** The direction in which records flow. Requests of consumers and responses to producers are not counted. */
     public enum Direction {
@@ -31,7 +34,9 @@ public record Route(Direction direction, String clientZone, String brokerZone) {
         }
     }
 
-    /** Returns whether the zone of the client or of the broker is unknown. Such a route is neither local nor cross-zone. */
+    /**
+     * Returns whether the zone of the client or of the broker is unknown. Such a route is neither local nor cross-zone.
+     */
     public boolean hasUnknownZone() {
         return clientZone.equals(Zones.UNKNOWN) || brokerZone.equals(Zones.UNKNOWN);
     }

@@ -6,8 +6,6 @@ package dev.clienttelemetry.cli.fleet;
 
 import java.util.Arrays;
 import java.util.function.IntPredicate;
-import java.util.function.ToLongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 
 /** A sequence of values over time, oldest first. Methods return NaN if there are too few values. Immutable. */
@@ -119,7 +117,7 @@ public final class Series {
         return from(countBefore(timeMs));
     }
 
-    /** Returns the time of the first value from which all equal the latest. The series must not be empty. */
+    /** Returns the time since which the value has not changed. The series must not be empty. */
     public long unchangedSinceMs() {
         int index = size() - 1;
         while (index > 0 && value(index - 1) == value(index)) {
@@ -128,7 +126,7 @@ public final class Series {
         return timesMs[index];
     }
 
-    /** Returns this series, preceded by the earlier values of another. This series must not be empty. */
+    /** Returns this series, preceded by the earlier values of another series. This series must not be empty. */
     public Series precededBy(Series other) {
         Series before = other.range(0, other.countBefore(timesMs[0]));
         if (before.isEmpty()) {
@@ -141,6 +139,7 @@ public final class Series {
         return joined;
     }
 
+    /** Returns the values whose index passes a test. */
     public Series filter(IntPredicate keepsIndex) {
         long[] keptTimes = new long[size()];
         double[] keptValues = new double[size()];
@@ -154,10 +153,12 @@ public final class Series {
         return kept == size() ? this : new Series(Arrays.copyOf(keptTimes, kept), Arrays.copyOf(keptValues, kept));
     }
 
+    /** Returns the values from an index to the end. */
     public Series from(int index) {
         return range(index, size());
     }
 
+    /** Returns a series without the value at an index. */
     public Series without(int index) {
         double[] all = allValues();
         Series shorter = new Series(Arrays.copyOf(timesMs, size() - 1), Arrays.copyOf(all, size() - 1));
@@ -177,24 +178,28 @@ public final class Series {
         return index < 0 ? -index - 1 : index;
     }
 
-    /** Returns an equal series that shares its times, and holds a constant value only once. */
-    public Series compact(UnaryOperator<long[]> shareTimes) {
-        long[] shared = shareTimes.apply(timesMs);
+    /**
+     * Returns an equivalent series that shares its timestamps with other series, and stores a constant value only once.
+     */
+    public Series compact(SharedTimes times) {
+        long[] shared = times.share(timesMs);
         double[] kept = values.length > 1 && unchangedSinceMs() == timesMs[0] ? new double[] {values[0]} : values;
         return shared == timesMs && kept == values ? this : new Series(shared, kept);
     }
 
+    /** Returns whether both series have the same values in the same order, regardless of their timestamps. */
     public boolean hasSameValues(Series other) {
         return Arrays.equals(allValues(), other.allValues());
     }
 
+    /** Returns the estimated heap size in bytes. */
     public long bytes() {
         return 56 + 8L * (timesMs.length + values.length);
     }
 
-    /** Returns the size without the times, if another series has already counted them. */
-    public long bytes(ToLongFunction<long[]> bytesOfTimes) {
-        return 40 + 8L * values.length + bytesOfTimes.applyAsLong(timesMs);
+    /** Returns the estimated heap size in bytes, without the timestamps if {@code times} has already counted them. */
+    public long bytes(SharedTimes times) {
+        return 40 + 8L * values.length + times.count(timesMs);
     }
 
     @Override

@@ -18,6 +18,7 @@ public record SeriesKey(Signal signal, String topic, int number) implements Comp
             .map(signal -> new SeriesKey(signal, "", -1))
             .toList();
 
+    /** Returns the key of a signal that has one value per instance. */
     public static SeriesKey of(Signal signal) {
         return PLAIN.get(signal.ordinal());
     }

@@ -4,33 +4,33 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
-/** A step of the setup without which no push reaches the command line. */
+/** A setup step that is required before any push can reach the command line. */
 public enum SetupStep {
     CONNECTION(
-            "The connection or the login fails. Check --bootstrap-server and --command-config.",
+            "Cannot connect or authenticate to the cluster. Check --bootstrap-server and --command-config.",
             "kafka-broker-api-versions.sh --bootstrap-server BROKER --command-config FILE"),
     PERMISSION(
-            "The principal may not read the telemetry topic. Allow it:",
+            "The principal may not read the telemetry topic. Grant the permission:",
             "kafka-acls.sh --bootstrap-server BROKER --add --allow-principal User:NAME --operation Read --topic client-telemetry"),
     UPGRADE(
             "The brokers do not support client telemetry. It needs Kafka 3.7 or later without ZooKeeper; do not install the"
-                    + " plugin before that. Lag and the findings from offsets work without it:",
+                    + " plugin before that. Lag and offset-based findings work without the plugin:",
             "client-metrics doctor --bootstrap-server BROKER"),
     PLUGIN(
             "The brokers do not accept client telemetry. Copy the plugin's jar to libs/, add this line to"
                     + " server.properties, and restart them (before Kafka 4.2 the class is ClientTelemetryReceiverReporter):",
             "metric.reporters=org.apache.kafka.common.metrics.JmxReporter,dev.clienttelemetry.reporter.ClientTelemetryReporter"),
     EXPORTER(
-            "No broker writes the telemetry topic. Add 'topic' to the plugin's exporters in server.properties:",
+            "No broker writes to the telemetry topic. Add 'topic' to the plugin's exporters in server.properties:",
             "client.telemetry.exporters=otlp,topic"),
     SUBSCRIPTION(
-            "No client pushes. Restart Java clients that started before the plugin. Apply a subscription that matches the"
-                    + " clients; they notice it within five minutes:",
+            "No client is pushing. Restart Java clients that connected before the plugin was installed, and apply a"
+                    + " subscription that matches the clients. They pick it up within five minutes:",
             "client-metrics apply config/client-metrics.yaml --bootstrap-server BROKER"),
     SUBSCRIPTION_OR_EXPORTER(
-            "The telemetry topic has no recent record. Check that client.telemetry.exporters on the brokers contains"
-                    + " 'topic'. Restart Java clients that started before the plugin. Apply a subscription; clients"
-                    + " notice it within five minutes:",
+            "The telemetry topic has no recent records. Check that client.telemetry.exporters on the brokers contains"
+                    + " 'topic'. Restart Java clients that connected before the plugin was installed, and apply a"
+                    + " subscription. Clients pick it up within five minutes:",
             SUBSCRIPTION.command);
 
     private final String message;

@@ -5,8 +5,9 @@
 package dev.clienttelemetry.cli.fleet;
 
 /**
- * The metrics that commands read, by the names that clients push. Clients push some names twice, with a topic or
- * partition as attribute and without; a signal reads one of the two forms, because adding both counts everything twice.
+ * The client metrics that the commands evaluate, with the names under which clients push them. Clients push some
+ * metrics twice: once for each topic or partition, and once as a total. A signal reads only one of the two forms,
+ * because adding both would count everything twice.
  */
 public enum Signal {
     START_TIME("org.apache.kafka.app.info.start.time.ms", Form.PLAIN),
@@ -60,7 +61,7 @@ public enum Signal {
     SHARE_POLL_INTERVAL_MAX(Prefix.SHARE + "time.between.poll.max", Form.PLAIN),
     SHARE_ACK_ERRORS(Prefix.SHARE + "fetch.manager.acknowledgements.error.total", Form.COUNTER),
 
-    /** The state of a thread that does not run, if there is one. */
+    /** The state of a thread that is not running, if there is one. */
     THREAD_STATE(Prefix.STREAM_THREAD + "thread.state", Form.THREAD),
 
     ALIVE_THREADS("org.apache.kafka.stream.alive.stream.threads", Form.THREAD),
@@ -82,7 +83,7 @@ public enum Signal {
         private static final String STREAM_THREAD = "org.apache.kafka.stream.thread.";
     }
 
-    /** The points of a metric that a signal reads. */
+    /** Selects the data points of a metric that a signal reads. */
     public enum Form {
         /** A gauge of the whole instance. */
         PLAIN,

@@ -12,20 +12,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The fleet at one time. All commands and the console read only this. Immutable; the maps are sorted by key.
+ * The state of a cluster and its clients at one time. It is the only input of the inspection commands and the console.
+ * Immutable; the maps are sorted by key.
  *
  * @param window how far the history of instances, members and offsets reaches back at most
  * @param applications the applications with an instance or a group
- * @param instances the instances that pushed within the window, also ended ones, by client instance id
+ * @param instances the instances that pushed within the window, including those that have stopped, by client instance
+ *     id
  * @param groups the groups that could be described, now or earlier
  * @param topics the topics that could be described, now or earlier
  * @param transactions the transactional ids that could be described
  * @param brokers the plugin's own metrics, by node id
- * @param groupIds all groups that are not known to be deleted, also unreadable ones and those dropped for memory
+ * @param groupIds all groups that are not known to be deleted, including unreadable and evicted ones
  * @param topicNames all topics that are not known to be deleted
  * @param clusterId empty if unknown
- * @param nodes the address and rack of each broker in the last successful sample of the Admin API, by node id. Stopped and
- *     fenced brokers are missing
+ * @param nodes the address and rack of each broker in the last successful sample of the Admin API, by node id. Stopped
+ *     and fenced brokers are missing
  */
 public record Snapshot(
         long timeMs,

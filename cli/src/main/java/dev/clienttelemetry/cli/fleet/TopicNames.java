@@ -9,11 +9,19 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Restores the dots in topic names. Java consumers before 4.1 push {@code orders_v1} for {@code orders.v1}. Immutable. */
+/**
+ * Restores the dots in topic names. Java consumers before 4.1 push {@code orders_v1} for {@code orders.v1}. Immutable.
+ */
 public final class TopicNames {
     private final Map<String, String> byPushedName = new HashMap<>();
     private final Selection.Patterns selected;
 
+    /**
+     * Creates the mapping for one cluster.
+     *
+     * @param clusterTopics the names of all topics in the cluster
+     * @param selected the topics that the user has selected; the pushed series of all other topics are hidden
+     */
     public TopicNames(Collection<String> clusterTopics, Selection.Patterns selected) {
         this.selected = selected;
         for (String topic : clusterTopics) {
@@ -26,7 +34,7 @@ public final class TopicNames {
         return selected.selects(topic);
     }
 
-    /** Returns the cluster's topic if exactly one fits, otherwise the name as pushed. */
+    /** Returns the cluster's topic if exactly one matches, otherwise the name as pushed. */
     public String resolve(String pushed) {
         return byPushedName.getOrDefault(pushed, pushed);
     }

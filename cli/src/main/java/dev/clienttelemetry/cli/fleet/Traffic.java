@@ -13,7 +13,10 @@ import java.util.List;
  * @param pricePerGb the price of 10<sup>9</sup> bytes that cross zones; NaN if the user has given none
  */
 public record Traffic(Zones zones, List<Total> totals, double pricePerGb) {
-    /** The most bytes that a client is believed to transfer in one push. Forged values must not overflow a shared sum. */
+    /**
+     * The largest number of bytes that is accepted from one push. The limit keeps forged values from overflowing a
+     * shared sum.
+     */
     public static final double MAX_BYTES = 1e14;
 
     /** The bytes that all applications with one name have pushed for a route since the process started. */

@@ -8,8 +8,8 @@ import dev.clienttelemetry.core.client.Software;
 import java.util.Comparator;
 
 /**
- * Compares texts as versions: numbers in them by their value, so that 3.10 comes after 3.9, and a version with a suffix
- * after a hyphen before the version itself, so that 4.0.0-rc1 comes before 4.0.0.
+ * Compares version strings. Numbers are compared by value, so 3.10 comes after 3.9. A version with a suffix after a
+ * hyphen comes before the version itself, so 4.0.0-rc1 comes before 4.0.0.
  */
 public final class VersionOrder {
     /** Sorts by name, and then by version. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Places brokers and clients in availability zones. Immutable. */
+/** Maps brokers and clients to availability zones. Immutable. */
 public final class Zones {
     /** The zone of a client or broker whose zone is not known. */
     public static final String UNKNOWN = "unknown";
@@ -24,6 +24,12 @@ public final class Zones {
     private final Map<Integer, String> byBroker;
     private final SortedSet<String> racks;
 
+    /**
+     * Creates the zones of a cluster.
+     *
+     * @param file the zones of the clients' addresses
+     * @param byBroker the zone of each broker by node id, or {@link #UNKNOWN} for a broker without a rack
+     */
     public Zones(ZonesFile file, Map<Integer, String> byBroker) {
         this.file = file;
         this.byBroker = Map.copyOf(byBroker);
@@ -32,7 +38,10 @@ public final class Zones {
         racks = Collections.unmodifiableSortedSet(names);
     }
 
-    /** Returns these zones with the racks of a sample. A broker that is missing keeps its rack, because it may be restarting. */
+    /**
+     * Returns a copy that is updated with the racks of a sample. A broker that is missing keeps its rack, because it
+     * may be restarting.
+     */
     public Zones with(List<BrokerSample> brokers) {
         Map<Integer, String> all = new HashMap<>(byBroker);
         brokers.forEach(broker -> all.put(broker.id(), broker.rack().isEmpty() ? UNKNOWN : broker.rack()));
@@ -54,11 +63,15 @@ public final class Zones {
         return nodeId < MIN_COORDINATOR_ID || byBroker.containsKey(nodeId);
     }
 
+    /** Returns the rack of a broker, or {@link #UNKNOWN}. */
     public String ofBroker(int nodeId) {
         return byBroker.getOrDefault(nodeId, UNKNOWN);
     }
 
-    /** Returns the zone of a client's address in the zones file, or else its {@code client.rack} if a broker has that rack. */
+    /**
+     * Returns the zone of a client's address in the zones file, or else its {@code client.rack} if a broker has that
+     * rack.
+     */
     public String ofClient(String address, String rack) {
         String zone = file.zoneOf(address);
         return zone.equals(UNKNOWN) && racks.contains(rack) ? rack : zone;

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps client addresses to availability zones. Each line of the file has an address range in CIDR notation and a zone, and the
- * longest matching prefix wins. No name is ever resolved. Immutable.
+ * Maps client addresses to availability zones. Each line of the file has an address range in CIDR notation and a zone,
+ * and the longest matching prefix wins. Host names are never resolved. Immutable.
  */
 public final class ZonesFile {
     /** The file that applies if the user has given none. */

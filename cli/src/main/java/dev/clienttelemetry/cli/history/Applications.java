@@ -24,7 +24,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Adds up instances and groups to applications, and keeps an hour of their load within a budget. For one thread. */
+/**
+ * Aggregates instances and groups into applications, and keeps an hour of their load within a memory budget. Not
+ * thread-safe.
+ */
 final class Applications {
     private static final long MINUTE_MS = 60_000;
     private static final long SAMPLE_PERIOD_MS = 3_000;
@@ -59,7 +62,7 @@ final class Applications {
     }
 
     /**
-     * Returns the applications.
+     * Builds the applications of a snapshot, and extends their load histories if a sample is due.
      *
      * @param isCurrent whether the data is recent enough to enter the history
      */
@@ -82,10 +85,10 @@ final class Applications {
                 add(group, partsOf, group.instanceIds().stream().anyMatch(counted::contains));
             }
         }
-        // A dead group counts only in an application that has nothing else.
-        Set<ApplicationId> alive = new HashSet<>(all.keySet());
+        // An inactive group adds to the load only if its application has no instance and no active group.
+        Set<ApplicationId> active = new HashSet<>(all.keySet());
         for (Group group : groups) {
-            if (group.inactive() && alive.contains(group.application())) {
+            if (group.inactive() && active.contains(group.application())) {
                 partsOf.apply(group.application()).groups.put(group.id(), group);
             } else if (group.inactive()) {
                 add(group, partsOf, false);
@@ -110,7 +113,7 @@ final class Applications {
     /**
      * Adds the partitions that belong to no instance.
      *
-     * @param isCounted whether instances without an assignment have pushed the number of these records
+     * @param isCounted whether instances without an assignment already report the consumed records in their pushes
      */
     private static void add(Group group, Function<ApplicationId, Parts> partsOf, boolean isCounted) {
         partsOf.apply(group.application()).add(group);
@@ -128,13 +131,16 @@ final class Applications {
         }
     }
 
-    /** Extends the histories. Those of applications that are gone stay for an hour, if the budget has room. */
+    /** Discards the load histories of all applications. */
     void clearHistory() {
         histories = Map.of();
         sampledMs = 0;
         bytes = 0;
     }
 
+    /**
+     * Extends the histories. The history of an application that has gone is kept for an hour if the budget allows it.
+     */
     private void sample(long nowMs, Map<ApplicationId, Parts> all) {
         Map<ApplicationId, List<Load>> previous = histories;
         histories = new HashMap<>();
@@ -165,7 +171,7 @@ final class Applications {
         }
     }
 
-    /** Reconstructs the load before the start from the replayed pushes. */
+    /** Reconstructs the load before this process started from the replayed pushes. */
     private static List<Load> replayed(List<Instance> instances, long nowMs) {
         List<Load> history = new ArrayList<>();
         // In the first minute of the replay, only some instances have pushed.

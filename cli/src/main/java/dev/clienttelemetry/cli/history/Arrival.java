@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.history;
 
-/** Relates a record to the last one with the same key. */
+/** Classifies a record by comparing its timestamp with that of the previous record with the same key. */
 enum Arrival {
     /** The record starts a history. */
     FIRST,

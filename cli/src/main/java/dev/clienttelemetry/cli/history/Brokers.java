@@ -29,10 +29,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the plugin's own metrics, and keeps the most recently updated brokers within a budget. For one thread. */
+/**
+ * Reads the plugin's own metrics, and keeps the most recently updated brokers within a memory budget. Not thread-safe.
+ */
 final class Brokers {
     private static final String PREFIX = "client_telemetry.";
-    private static final Set<String> REFUSALS = Set.of("INVALID_RECORD", "TELEMETRY_TOO_LARGE");
+    private static final Set<String> REJECTIONS = Set.of("INVALID_RECORD", "TELEMETRY_TOO_LARGE");
     private static final int MAX_SOFTWARE = 256;
     private static final int MAX_QUOTAS = 256;
     private static final long QUOTA_MEMORY_MS = 180_000;
@@ -150,7 +152,7 @@ final class Brokers {
         return switch (name) {
             case PREFIX + "push.dropped" -> Counter.PUSHES_DROPPED;
             case PREFIX + "broker.push.errors" ->
-                REFUSALS.contains(attributes.getOrDefault("error.type", "")) ? Counter.PUSHES_REJECTED : null;
+                REJECTIONS.contains(attributes.getOrDefault("error.type", "")) ? Counter.PUSHES_REJECTED : null;
             case PREFIX + "broker.requests" ->
                 switch (attributes.getOrDefault(PREFIX + "request", "")) {
                     case "InitProducerId" -> Counter.INIT_PRODUCER_ID;

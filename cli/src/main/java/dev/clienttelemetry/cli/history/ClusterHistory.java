@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.Partition;
+import dev.clienttelemetry.cli.fleet.SharedTimes;
 import dev.clienttelemetry.cli.fleet.Texts;
 import dev.clienttelemetry.cli.fleet.Topic;
 import dev.clienttelemetry.cli.source.ClusterSample;
@@ -28,8 +29,8 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Accumulates the samples of the Admin API within a budget. If it is full, topics that no group reads, empty groups and
- * closed transactions are dropped first. For one thread.
+ * Accumulates the samples of the Admin API within a memory budget. If the budget is full, unconsumed topics, empty
+ * groups and completed transactions are evicted first. Not thread-safe.
  */
 final class ClusterHistory {
     private final Map<String, Topic> topics = new TreeMap<>();
@@ -142,7 +143,9 @@ final class ClusterHistory {
                 sample.configs().isEmpty() ? before.configs() : sample.configs());
     }
 
-    /** Counts items, and drops those that would raise the total above a limit: the idle ones first, then the largest. */
+    /**
+     * Adds the sizes of items to the total, and evicts those that exceed a limit: idle items first, then the largest.
+     */
     private <T> void fit(Map<String, T> items, Predicate<T> isIdle, ToLongFunction<T> size, long limit) {
         record Item(String key, boolean idle, long bytes) {}
         List<Item> order = new ArrayList<>();
@@ -211,7 +214,7 @@ final class ClusterHistory {
         return group != null && group.isVerified(instanceId);
     }
 
-    /** Returns whether everything that the last sample listed is known. */
+    /** Returns whether the model contains everything that the last sample listed. */
     boolean isComplete() {
         return complete;
     }

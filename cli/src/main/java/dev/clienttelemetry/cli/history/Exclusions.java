@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** Removes excluded topics from samples, and with them the groups that read only excluded topics. For one thread. */
+/** Removes excluded topics from samples, along with the groups that consume only excluded topics. Not thread-safe. */
 final class Exclusions {
     private final Set<String> groupsOfExcludedTopics = new HashSet<>();
     private Selection selection = Selection.ALL;
@@ -32,9 +32,9 @@ final class Exclusions {
         List<GroupSample> groups = new ArrayList<>();
         for (GroupSample group : sample.groups()) {
             GroupSample selected = selected(group);
-            if (reads(selected)) {
+            if (consumes(selected)) {
                 groupsOfExcludedTopics.remove(group.id());
-            } else if (reads(group)) {
+            } else if (consumes(group)) {
                 groupsOfExcludedTopics.add(group.id());
             }
             if (!groupsOfExcludedTopics.contains(group.id())) {
@@ -56,7 +56,7 @@ final class Exclusions {
                 sample.brokers());
     }
 
-    private static boolean reads(GroupSample group) {
+    private static boolean consumes(GroupSample group) {
         return !group.committed().isEmpty()
                 || group.members().stream()
                         .anyMatch(member -> !member.assignment().isEmpty());
@@ -77,7 +77,7 @@ final class Exclusions {
         return new GroupSample(group.id(), group.type(), group.state(), members, committed, group.shareLags());
     }
 
-    /** Returns whether a group is selected. A client without a group is. */
+    /** Returns whether a group is selected. The empty id of a client without a group is always selected. */
     boolean selectsGroup(String id) {
         return id.isEmpty() || (selection.groups().selects(id) && !groupsOfExcludedTopics.contains(id));
     }

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the model from observations. It has no clock and does no I/O, so a recording gives the same snapshots as the
- * live cluster did. For one thread; its snapshots are for any thread.
+ * live cluster did. Not thread-safe, but any thread may use its snapshots.
  */
 public final class Fleet {
     private static final int RECENT_SAMPLES = 14;
@@ -68,8 +68,7 @@ public final class Fleet {
     private final double pricePerGb;
     private final Exclusions exclusions = new Exclusions();
     private Zones zones;
-    // No rate or age may span a step of the clock. Each source notices a step by itself, and then reads its history
-    // again.
+    // No rate or age may span a clock step. Each source detects a step independently, and then reads its history again.
     private final ClockSteps topicClock = new ClockSteps();
     private final ClockSteps adminClock = new ClockSteps();
 
@@ -93,7 +92,7 @@ public final class Fleet {
         window = settings.window();
         long historyMs = Math.max(window.toMillis(), FleetSettings.DEFAULT_WINDOW.toMillis());
         Retention samples = new Retention(historyMs, historyMs / SAMPLE_STEPS, RECENT_SAMPLES);
-        // Each part has its own share, so that a flood of one kind cannot displace the others.
+        // Each part has its own share of the budget, so that a flood of one kind cannot evict the others.
         long percent = settings.maxBytes() / 100;
         instances = new Instances(settings, 56 * percent);
         cluster = new ClusterHistory(samples, 36 * percent);
@@ -104,14 +103,15 @@ public final class Fleet {
         pricePerGb = settings.pricePerGb();
     }
 
-    /** Names the groups that are never dead, instead of the previous ones. */
+    /** Sets the watched groups, which never count as inactive. Replaces the previous set. */
     public void watch(Set<String> groupIds) {
         watched = Set.copyOf(groupIds);
     }
 
     /**
-     * Leaves topics out of the totals of groups that have dropped them, without waiting a day. Replaces the previous topics. A topic
-     * still counts if the latest sample shows an assignment or a new commit in it.
+     * Removes topics from the totals of the groups that have dropped them, without the normal delay of a day. Replaces
+     * the topics of the previous call. A topic still counts if the latest sample shows an assignment or a new commit in
+     * it.
      *
      * @param topicsByGroup the names of the topics, by group id
      */
@@ -124,7 +124,7 @@ public final class Fleet {
         add(observation, read(observation));
     }
 
-    /** Adds observations in order. Reading the pushes is most of the work, so all cores do it. */
+    /** Adds observations in order. Parsing the pushes is most of the work, so it runs in parallel. */
     void addAll(List<Observation> observations) {
         List<Optional<Reading>> readings =
                 observations.parallelStream().map(this::read).toList();
@@ -301,7 +301,9 @@ public final class Fleet {
         return !source.current() && source.lastSuccessMs() > 0;
     }
 
-    /** Returns the time by which silence is judged. It stands still while the topic cannot be read. */
+    /**
+     * Returns the time that decides whether an instance is silent. It does not advance while the topic cannot be read.
+     */
     private long pushClockMs(long nowMs) {
         long readUntilMs = readUntilMs(nowMs);
         return Math.max(readUntilMs - CLOCK_TOLERANCE_MS, Math.min(readUntilMs, newestRecordMs));
@@ -322,7 +324,8 @@ public final class Fleet {
                     identity.application(),
                     (one, other) -> one.equals(other) ? one : new ApplicationId(one.name(), ""));
         }
-        // The Admin API reports no principal. A member joins the application of its name if there is exactly one.
+        // The Admin API reports no principal. A member is assigned to the application with its name, if there is
+        // exactly one.
         Function<String, ApplicationId> named = name -> byName.getOrDefault(name, new ApplicationId(name, ""));
         Map<String, Group> groups = new TreeMap<>();
         for (GroupHistory group : cluster.groups()) {
@@ -380,10 +383,10 @@ public final class Fleet {
         if (evicted > 0 && nowMs - lastEvictedMs <= window.toMillis()) {
             gaps.add(new Gap(
                     Gap.Kind.SKIPPED,
-                    "The memory budget is full. Evicted instances (ended ones first): " + instances.evicted()
+                    "The memory budget is full. Evicted instances (stopped ones first): " + instances.evicted()
                             + ". Evicted groups, topics and transactions: " + cluster.evicted()
                             + ". Evicted traffic counters: " + traffic.evicted()
-                            + ". Raise the heap (-Xmx)."));
+                            + ". Increase the heap size (-Xmx)."));
         }
         if (skipped > 0 && nowMs - lastSkippedMs <= window.toMillis()) {
             gaps.add(new Gap(

@@ -19,7 +19,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds a fleet from a source, on the caller's thread. Failures of the cluster appear in {@link Coverage}. For one thread. */
+/**
+ * Passes the observations of a source to a {@link Fleet}, on the caller's thread. Cluster failures are not thrown, but
+ * reported in {@link Coverage}. Not thread-safe.
+ */
 public final class FleetReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final int MANY_PRODUCERS_PER_MINUTE = 10;
@@ -41,22 +44,24 @@ public final class FleetReader implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** Names the groups that are never dead, and so are sampled each time. Replaces the previous ones. */
+    /**
+     * Sets the watched groups, which never count as inactive and are read in every sample. Replaces the previous set.
+     */
     public void watch(Set<String> groupIds) {
         fleet.watch(groupIds);
     }
 
-    /** Names the topics that groups have dropped; see {@link Fleet#retire}. */
+    /** Sets the topics that groups have dropped; see {@link Fleet#retire}. */
     public void retire(Map<String, Set<String>> topicsByGroup) {
         fleet.retire(topicsByGroup);
     }
 
-    /** Adds Kafka's internal topics to further samples, even if no group consumes them. */
+    /** Adds Kafka's internal topics to all later samples, even if no group consumes them. */
     public void sampleInternalTopics() {
         source.sampleInternalTopics();
     }
 
-    /** Writes all further observations and the times of snapshots to a recording, which this reader then owns. */
+    /** Writes all later observations and the times of snapshots to a recording, which this reader then owns. */
     public void record(Recording target) {
         recording = target;
     }
@@ -73,7 +78,9 @@ public final class FleetReader implements AutoCloseable {
         return admin.current() || admin.failure() != null ? snapshot : nextSample();
     }
 
-    /** Reads both sources for a period, and extends the history of applications. May be called without {@link #load}. */
+    /**
+     * Reads both sources for a period, and extends the history of applications. May be called without {@link #load}.
+     */
     public Snapshot follow(Duration period) throws InterruptedException {
         long deadline = System.nanoTime() + period.toNanos();
         for (long left = period.toNanos(); left > 0; left = deadline - System.nanoTime()) {
@@ -103,7 +110,9 @@ public final class FleetReader implements AutoCloseable {
         return snapshot(true);
     }
 
-    /** Reads until the next sample of the Admin API. From now on, only the given groups and their topics are sampled. */
+    /**
+     * Reads until the next sample of the Admin API. From now on, only the given groups and their topics are sampled.
+     */
     public Snapshot sampleAgain(Set<String> groupIds) throws InterruptedException {
         source.focus(groupIds);
         return nextSample();

@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * Bounds a fleet.
+ * The limits and options of a {@link Fleet}.
  *
  * @param window how long the history of instances, members and offsets is kept
  * @param maxBytes the budget for the estimated size of the model
- * @param keepsMetrics selects the records of which all metrics are kept, not only the signals
+ * @param keepsMetrics selects the records for which all metrics are kept, not only the signals
  * @param clientZones the zones of the clients' addresses
  * @param pricePerGb the price of 10<sup>9</sup> bytes that cross zones; NaN if the user has given none
  */
@@ -31,15 +31,19 @@ public record FleetSettings(
         this(window, maxBytes, keepsMetrics, ZonesFile.NONE, Double.NaN);
     }
 
-    /** Returns settings that keep only signals, in at most 45 % of the heap. Snapshots and buffers need the rest. */
+    /**
+     * Returns settings that keep only signals, and use at most 45% of the heap. Snapshots and buffers need the rest.
+     */
     public static FleetSettings of(Duration window) {
         return new FleetSettings(window, Runtime.getRuntime().maxMemory() / 100 * 45, record -> false);
     }
 
+    /** Returns a copy that keeps all metrics of the matching records. */
     public FleetSettings keepingMetrics(Predicate<TelemetryRecord> records) {
         return new FleetSettings(window, maxBytes, records, clientZones, pricePerGb);
     }
 
+    /** Returns a copy with the zones of clients and the price per GB of cross-zone traffic. */
     public FleetSettings withTraffic(ZonesFile zones, double price) {
         return new FleetSettings(window, maxBytes, keepsMetrics, zones, price);
     }

@@ -10,6 +10,7 @@ import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.SharedTimes;
 import dev.clienttelemetry.cli.fleet.Texts;
 import dev.clienttelemetry.cli.fleet.Topic;
 import dev.clienttelemetry.cli.history.Instances.Entry;
@@ -33,14 +34,17 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Accumulates the samples of one group. For one thread. */
+/** Accumulates the samples of one group. Not thread-safe. */
 final class GroupHistory {
     private static final int MAX_FORMER_MEMBERS = 200;
     private static final long MIN_OUTAGE_MS = 15_000;
-    private static final long DEAD_AFTER_MS = 3_600_000;
+    private static final long INACTIVE_AFTER_MS = 3_600_000;
     private static final long RETIRED_AFTER_MS = 86_400_000;
     private static final Retention LATEST_ONLY = new Retention(0, 1, 1);
-    /** Thousands of groups may never have been seen active. After this time, they keep only a coarse history. */
+    /**
+     * A cluster may have thousands of groups that were never seen active. After this time, they keep only a coarse
+     * history.
+     */
     private static final long COARSE_AFTER_MS = 120_000;
 
     private static final Comparator<TopicPartition> PARTITION_ORDER =
@@ -50,8 +54,8 @@ final class GroupHistory {
     private final long firstMs;
     private final Map<String, SeenMember> former = new LinkedHashMap<>();
     private final Map<TopicPartition, Offsets> offsets = new TreeMap<>(PARTITION_ORDER);
-    private final TrustedPrincipals speakers = new TrustedPrincipals();
-    /** When a topic last had an owner or a new commit; absent if no sample showed that. */
+    private final TrustedPrincipals trustedPrincipals = new TrustedPrincipals();
+    /** When a topic last had an owner or a new commit; absent if no sample has shown either. */
     private final Map<String, Long> topicActiveMs = new HashMap<>();
 
     private final Set<String> retiredTopics = new HashSet<>();
@@ -60,7 +64,7 @@ final class GroupHistory {
     private GroupType type = GroupType.UNKNOWN;
     private GroupState state = GroupState.UNKNOWN;
     private long lastMs;
-    /** When the group last had a member, a new commit or a push; 0 if that was not seen. */
+    /** When the group last had a member, a new commit or a push; 0 if none has been seen. */
     private long activeMs;
 
     private boolean current;
@@ -68,7 +72,7 @@ final class GroupHistory {
     private boolean commitsDue;
     private @Nullable ApplicationId application;
 
-    /** A member with the name that the built-in rules give it. */
+    /** A member, with the application name that the built-in rules give it. */
     record SeenMember(MemberSample sample, String name, long firstMs, long lastMs) {
         SeenMember withoutAssignment() {
             return new SeenMember(
@@ -93,8 +97,11 @@ final class GroupHistory {
             return new Offsets(topicId, latest, committed, sinceMs, lag, false);
         }
 
-        /** Estimates the age of the last record that the group has read, which its commit cannot exceed. */
-        double readAgeMs() {
+        /**
+         * Estimates the age of the last record that the group has consumed. The group's last commit cannot be older
+         * than that.
+         */
+        double lastConsumedAgeMs() {
             // Retention has emptied the partition, or it never had a record.
             return log.end().latest() == log.start().latest()
                     ? Double.POSITIVE_INFINITY
@@ -157,15 +164,18 @@ final class GroupHistory {
                 : retention;
         for (TopicPartition partition : partitions) {
             Long committed = sample.committed().get(partition);
-            boolean unread = state == GroupState.STABLE && type != GroupType.SHARE && !assigned.contains(partition);
-            update(partition, topics, committed, sample.shareLags().get(partition), unread, kept, times);
+            boolean unassigned = state == GroupState.STABLE && type != GroupType.SHARE && !assigned.contains(partition);
+            update(partition, topics, committed, sample.shareLags().get(partition), unassigned, kept, times);
         }
         partitions.removeIf(offsets::containsKey);
         unknownPartitions = Set.copyOf(partitions);
         updateRetired(!assigned.isEmpty());
     }
 
-    /** Follows a sample in which the group was not due. The lag of an inactive group goes on, without a history. */
+    /**
+     * Handles a sample in which the group was not due. The lag of an inactive group is updated from the new end
+     * offsets, but no history is kept.
+     */
     void defer(long timeMs, Map<String, Topic> topics, SharedTimes times) {
         if (inactive && current) {
             lastMs = timeMs;
@@ -191,7 +201,7 @@ final class GroupHistory {
         return offsets.keySet().stream().map(TopicPartition::topic);
     }
 
-    /** Follows a sample that could not read the group. */
+    /** Handles a sample in which the group could not be read. */
     void stale(Map<String, Topic> topics) {
         current = false;
         offsets.replaceAll((partition, each) -> {
@@ -206,7 +216,7 @@ final class GroupHistory {
             Map<String, Topic> topics,
             @Nullable Long committed,
             @Nullable Long shareLag,
-            boolean unread,
+            boolean unassigned,
             Retention retention,
             SharedTimes times) {
         Topic topic = topics.get(partition.topic());
@@ -230,7 +240,7 @@ final class GroupHistory {
             activeMs = lastMs;
             topicActiveMs.put(topic.name(), lastMs);
         }
-        // The commits, if there are any, have the same times as the lag.
+        // The commits, if there are any, have the same timestamps as the lag.
         if (before == null
                 || !before.topicId().equals(topic.id())
                 || (!inactive && followsOutage(before.log().end()))
@@ -238,59 +248,62 @@ final class GroupHistory {
                         != (committed == null ? 0 : before.lag().size())) {
             before = new Offsets(topic.id(), log, Series.EMPTY, lastMs, Series.EMPTY, true);
         }
-        double position = committed == null && unread ? log.start().latest() : offset;
+        double position = committed == null && unassigned ? log.start().latest() : offset;
         double lag = shareLag != null ? shareLag.doubleValue() : log.end().latest() - position;
         offsets.put(
                 log.id(),
                 new Offsets(
                         topic.id(),
                         log,
-                        retention.append(before.committed(), lastMs, offset).compact(times::share),
+                        retention.append(before.committed(), lastMs, offset).compact(times),
                         committed == null || offset == before.committed().latest() ? before.sinceMs() : lastMs,
                         Double.isNaN(lag)
                                 ? Series.EMPTY
                                 : retention
                                         .append(before.lag(), lastMs, Math.max(0, lag))
-                                        .compact(times::share),
+                                        .compact(times),
                         true));
     }
 
-    /** A topic stays retired until it is read again, so that a rebalance does not bring its lag back. */
-    private void updateRetired(boolean readsOthers) {
-        Map<String, Boolean> recentlyRead = new HashMap<>();
+    /** A topic stays retired until it is consumed again, so that a rebalance does not bring its lag back. */
+    private void updateRetired(boolean consumesOthers) {
+        Map<String, Boolean> recentlyConsumed = new HashMap<>();
         for (Offsets each : offsets.values()) {
             String topic = each.log().id().topic();
-            Long readMs = topicActiveMs.get(topic);
-            boolean recent = readMs != null
-                    ? lastMs - readMs < RETIRED_AFTER_MS
-                    : each.committed().latest() > each.log().start().latest() && each.readAgeMs() < DEAD_AFTER_MS;
-            recentlyRead.merge(topic, recent, Boolean::logicalOr);
+            Long consumedMs = topicActiveMs.get(topic);
+            boolean recent = consumedMs != null
+                    ? lastMs - consumedMs < RETIRED_AFTER_MS
+                    : each.committed().latest() > each.log().start().latest() && each.lastConsumedAgeMs() < INACTIVE_AFTER_MS;
+            recentlyConsumed.merge(topic, recent, Boolean::logicalOr);
         }
-        topicActiveMs.keySet().retainAll(recentlyRead.keySet());
-        retiredTopics.retainAll(recentlyRead.keySet());
-        recentlyRead.forEach((topic, recent) -> {
+        topicActiveMs.keySet().retainAll(recentlyConsumed.keySet());
+        retiredTopics.retainAll(recentlyConsumed.keySet());
+        recentlyConsumed.forEach((topic, recent) -> {
             if (recent) {
                 retiredTopics.remove(topic);
-            } else if (readsOthers) {
+            } else if (consumesOthers) {
                 retiredTopics.add(topic);
             }
         });
     }
 
     private boolean isInactiveForLong() {
-        if (activeMs > 0 || lastMs - firstMs >= DEAD_AFTER_MS) {
-            return lastMs - activeMs >= DEAD_AFTER_MS;
+        if (activeMs > 0 || lastMs - firstMs >= INACTIVE_AFTER_MS) {
+            return lastMs - activeMs >= INACTIVE_AFTER_MS;
         }
         // The Admin API does not say when a group last committed.
         return offsets.values().stream()
                         .filter(each -> each.log().end().latest() > 0)
-                        .mapToDouble(Offsets::readAgeMs)
+                        .mapToDouble(Offsets::lastConsumedAgeMs)
                         .min()
                         .orElse(0)
-                >= DEAD_AFTER_MS;
+                >= INACTIVE_AFTER_MS;
     }
 
-    /** Detects missed samples of a partition. Its consumers could not work either, so no trend or standstill may span that time. */
+    /**
+     * Detects missed samples of a partition. Its consumers could not work either, so that time must not count toward a
+     * trend or as time without progress.
+     */
     private boolean followsOutage(Series samples) {
         return samples.size() > 1
                 && lastMs - samples.timeMs(samples.size() - 1)
@@ -326,9 +339,10 @@ final class GroupHistory {
     }
 
     /**
-     * Joins the group with the instances that push its id, and remembers its application for when it is empty.
+     * Matches the group with the instances that push its id, and remembers its application in case the group becomes
+     * empty.
      *
-     * @param named finds the application of a name, if the group's principal is unknown
+     * @param named looks up an application by name, if the group's principal is unknown
      * @param droppedTopics the topics that a deployment has removed from the group, according to the doctor
      */
     Group join(
@@ -337,16 +351,16 @@ final class GroupHistory {
             boolean watched,
             Set<String> droppedTopics,
             long pushClockMs) {
-        List<Entry> speaking =
-                speakers.select(instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
-        if (speaking.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE)) {
+        List<Entry> trusted =
+                trustedPrincipals.select(instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
+        if (trusted.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE)) {
             activeMs = lastMs;
         }
         inactive = !watched && isInactiveForLong();
         MemberJoin join = new MemberJoin(
                 id,
-                speaking,
-                name -> speakers.principal()
+                trusted,
+                name -> trustedPrincipals.principal()
                         .map(principal -> new ApplicationId(name, principal))
                         .orElseGet(() -> named.apply(name)),
                 pushClockMs);
@@ -371,7 +385,7 @@ final class GroupHistory {
                 current,
                 inactive,
                 commitsDue,
-                speaking.stream().map(Entry::id).toList());
+                trusted.stream().map(Entry::id).toList());
     }
 
     private GroupPartition partition(Offsets each, @Nullable Member owner, Set<String> droppedTopics) {
@@ -391,7 +405,7 @@ final class GroupHistory {
     }
 
     boolean isVerified(String instanceId) {
-        return speakers.isVerified(instanceId);
+        return trustedPrincipals.isVerified(instanceId);
     }
 
     String id() {
@@ -404,7 +418,7 @@ final class GroupHistory {
 
     long bytes(SharedTimes times) {
         return 1024
-                + speakers.bytes()
+                + trustedPrincipals.bytes()
                 + 96L * (unknownPartitions.size() + topicActiveMs.size())
                 + Texts.bytes(id)
                 + Stream.concat(members.values().stream(), former.values().stream())
@@ -412,8 +426,8 @@ final class GroupHistory {
                         .sum()
                 + offsets.values().stream()
                         .mapToLong(each -> 128
-                                + each.committed().bytes(times::count)
-                                + each.lag().bytes(times::count))
+                                + each.committed().bytes(times)
+                                + each.lag().bytes(times))
                         .sum();
     }
 }

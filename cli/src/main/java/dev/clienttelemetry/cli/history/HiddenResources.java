@@ -36,7 +36,7 @@ final class HiddenResources {
             if (!instance.isActive() || instance.firstMs() >= sampleMs) {
                 continue;
             }
-            // A consumer that assigns partitions itself may name a group that does not exist.
+            // A consumer that uses assign() may name a group that does not exist.
             if (!instance.groupId().isEmpty()
                     && !groups.containsKey(instance.groupId())
                     && instance.latest(Signal.ASSIGNED_PARTITIONS) > 0
@@ -49,7 +49,7 @@ final class HiddenResources {
                 transactionalIds.add(instance.transactionalId());
             }
         }
-        // A cluster that has no API to list a kind of resource omits it whatever the permissions are.
+        // A cluster that has no API to list a kind of resource omits it regardless of permissions.
         if (has(sampleGaps, Gap.Kind.NO_GROUP_LISTING)) {
             groupIds.clear();
         }

@@ -9,9 +9,13 @@ import dev.clienttelemetry.cli.fleet.Snapshot;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Selects the inactive groups whose committed offsets need not be read in every sample. End offsets are always read. */
+/**
+ * Selects the inactive groups whose committed offsets need not be read in every sample. End offsets are always read.
+ */
 final class InactiveGroups {
-    /** A group that seems inactive at first sight has this long to show a commit. */
+    /**
+     * A group that looks inactive in its first sample is still read in every sample for this long, in case it commits.
+     */
     private static final long MIN_OBSERVED_MS = 60_000;
 
     private InactiveGroups() {}

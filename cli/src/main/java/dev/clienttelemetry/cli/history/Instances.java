@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps the push histories of all instances within a budget. For one thread. */
+/** Keeps the push histories of all instances within a memory budget. Not thread-safe. */
 final class Instances {
     private static final int RECENT_PUSHES = 4;
     private static final int STEPS = 10;
@@ -55,12 +55,13 @@ final class Instances {
         }
     }
 
-    /** Is told of each push that extends or starts a history. */
+    /** Is notified of each push that starts or extends a history. */
     interface Listener {
         /**
          * Receives the history that ends with the push.
          *
-         * @param newSinceMs no earlier push had a counter whose sequence started at or after this time
+         * @param newSinceMs a counter whose sequence started at or after this time cannot have been part of an earlier
+         *     push
          */
         void pushed(RetainedPushes history, long newSinceMs);
     }
@@ -72,7 +73,10 @@ final class Instances {
         this.retention = new Retention(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
     }
 
-    /** Returns the signals of a record, unless it is malformed. Several threads may call this while none changes the instances. */
+    /**
+     * Returns the signals of a record, or empty if it is malformed. Several threads may call this concurrently, as long
+     * as no thread modifies the instances.
+     */
     Optional<Reading> read(TelemetryRecord record) {
         try {
             return Optional.of(readers.get().read(record.value(), !entries.containsKey(record.key())));
@@ -138,7 +142,10 @@ final class Instances {
         }
     }
 
-    /** Returns the ended instances, then the silent ones, then the newest of the principals that hold the most. */
+    /**
+     * Returns the instances in eviction order: first those that were reported as terminated or expired, then those that
+     * have gone silent, and then the newest instances of the principals that use the most memory.
+     */
     private List<Entry> evictionOrder(long nowMs) {
         List<Entry> order = new ArrayList<>();
         List<Entry> active = new ArrayList<>();
@@ -157,7 +164,7 @@ final class Instances {
         return order;
     }
 
-    /** Forgets the instances that ended before the window. */
+    /** Forgets the instances that stopped before the window. */
     void expire(long nowMs) {
         entries.values().stream()
                 .filter(entry -> nowMs - entry.lastMs() > retention.windowMs() && entry.state(nowMs) != State.ACTIVE)

@@ -38,7 +38,7 @@ final class MemberJoin {
     /**
      * Prepares the join.
      *
-     * @param instances the instances that may speak for the group
+     * @param instances the instances whose pushes are trusted for the group
      * @param applicationNamed finds the application of a member whose principal is unknown
      */
     MemberJoin(String groupId, List<Entry> instances, Function<String, ApplicationId> applicationNamed, long nowMs) {
@@ -109,7 +109,10 @@ final class MemberJoin {
                 instance == null ? null : instance.id());
     }
 
-    /** Returns the application of most members, else that of the last push, else the previous one, else the group's name. */
+    /**
+     * Returns the application to which most members belong. Without members, falls back to the application of the last
+     * push, then to the previous application, and then to one that is named after the group.
+     */
     ApplicationId application(List<Member> members, @Nullable ApplicationId previous) {
         if (!members.isEmpty()) {
             Map<ApplicationId, Integer> counts = new TreeMap<>();

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
+import dev.clienttelemetry.cli.fleet.SharedTimes;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,7 +14,10 @@ import java.util.TreeMap;
 /** Adds samples to the offset history of a partition, and thins out the older entries. */
 final class PartitionHistory {
     private static final long COARSE_STEP_MS = 300_000;
-    /** The longest distance between two coarse end offsets, relative to their age. It bounds the error of an age. */
+    /**
+     * The maximum time between two coarse end offsets, relative to their age. It bounds the error of an estimated time
+     * lag.
+     */
     private static final double AGE_PRECISION = 0.2;
 
     private PartitionHistory() {}
@@ -36,7 +40,7 @@ final class PartitionHistory {
                     null);
         }
         Series ends =
-                retention.append(before.end(), timeMs, (double) sample.end()).compact(times::share);
+                retention.append(before.end(), timeMs, (double) sample.end()).compact(times);
         Series stable = retention.append(before.lastStable(), timeMs, (double) sample.lastStable());
         return new Partition(
                 before.id(),
@@ -47,11 +51,11 @@ final class PartitionHistory {
                 true,
                 retention
                         .append(before.start(), timeMs, (double) sample.start())
-                        .compact(times::share),
-                // They differ only if a sample has seen an open transaction.
-                stable.hasSameValues(ends) ? ends : stable.compact(times::share),
+                        .compact(times),
+                // The last stable offsets differ from the end offsets only if a sample has seen an open transaction.
+                stable.hasSameValues(ends) ? ends : stable.compact(times),
                 ends,
-                coarseEnds(before, timeMs, sample).compact(times::share),
+                coarseEnds(before, timeMs, sample).compact(times),
                 sample.producers());
     }
 
@@ -70,7 +74,10 @@ final class PartitionHistory {
         return ends.precededBy(estimates);
     }
 
-    /** Drops the end offsets that date only deleted records, that lie within an idle time, or that are more precise than needed. */
+    /**
+     * Drops the end offsets that are not needed to estimate the age of a record: those that cover only deleted records,
+     * those within an idle period, and those that add more precision than required.
+     */
     private static Series thinned(Series ends, long nowMs, long startOffset) {
         boolean[] kept = new boolean[ends.size()];
         int newer = ends.size() - 1;
@@ -89,11 +96,11 @@ final class PartitionHistory {
     /** Returns the estimated heap size of a partition. */
     static long bytes(Partition partition, SharedTimes times) {
         return 200
-                + partition.start().bytes(times::count)
+                + partition.start().bytes(times)
                 + (partition.lastStable() == partition.end()
                         ? 0
-                        : partition.lastStable().bytes(times::count))
-                + partition.end().bytes(times::count)
-                + partition.earlierEnds().bytes(times::count);
+                        : partition.lastStable().bytes(times))
+                + partition.end().bytes(times)
+                + partition.earlierEnds().bytes(times);
     }
 }

@@ -15,10 +15,13 @@ import dev.clienttelemetry.cli.history.SignalReader.Point;
 import dev.clienttelemetry.cli.history.SignalReader.Reading;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Adds a push to the retained pushes of an instance, and turns its counters into totals that continue across restarts. */
+/**
+ * Adds a push to the retained pushes of an instance, and turns its counters into totals that continue across restarts.
+ */
 final class PushHistory {
     private PushHistory() {}
 
@@ -33,7 +36,7 @@ final class PushHistory {
         Identity same =
                 previous != null && previous.identity().labels().equals(record.labels()) ? previous.identity() : null;
         Identity identity = new Identity(
-                same == null ? record.labels() : same.labels(),
+                same == null ? Collections.unmodifiableMap(record.labels()) : same.labels(),
                 same == null ? record.application() : same.application(),
                 reading.groupId().isEmpty() && previous != null
                         ? previous.identity().groupId()
@@ -64,18 +67,21 @@ final class PushHistory {
         return new RetainedPushes(identity, firstMs, pushes, payloads, pushedValues, startTimes);
     }
 
-    /** The first value of a counter is no increase, because it covers everything since the client created the metric. */
+    /**
+     * The first value of a counter does not count as an increase, because it covers everything since the client created
+     * the metric.
+     */
     private static PushSample first(long timeMs, Reading reading, SeriesKey[] keys) {
         double[] values = new double[keys.length];
         Arrays.setAll(
                 values,
                 i -> keys[i].signal().isCounter() ? 0 : reading.points().get(i).value());
-        return new PushSample(timeMs, reading.memberId(), false, keys, values);
+        return new PushSample(timeMs, reading.memberId(), false, List.of(keys), values);
     }
 
     private static PushSample next(RetainedPushes previous, long timeMs, Reading reading, SeriesKey[] keys) {
         PushSample last = previous.last();
-        boolean sameKeys = Arrays.compare(keys, last.keys()) == 0;
+        boolean sameKeys = Arrays.asList(keys).equals(last.keys());
         boolean restarted = false;
         double[] values = new double[keys.length];
         for (int i = 0; i < keys.length; i++) {
@@ -96,7 +102,7 @@ final class PushHistory {
             }
         }
         String memberId = reading.memberId().equals(last.memberId()) ? last.memberId() : reading.memberId();
-        return new PushSample(timeMs, memberId, restarted, sameKeys ? last.keys() : keys, values);
+        return new PushSample(timeMs, memberId, restarted, sameKeys ? last.keys() : List.of(keys), values);
     }
 
     private static boolean restarts(RetainedPushes previous, Point point, int before) {

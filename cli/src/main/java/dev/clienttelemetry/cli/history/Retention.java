@@ -12,8 +12,8 @@ import java.util.function.IntToLongFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * Thins out a history. It keeps the most recent entries, and the first entry of each step within the window. Histories
- * with the same times therefore keep the same times.
+ * Thins out a history. It keeps the {@code recent} newest entries, and the first entry of each {@code stepMs} within
+ * the window. Histories that receive the same timestamps therefore also retain the same timestamps.
  */
 record Retention(long windowMs, long stepMs, int recent) {
     Series append(Series series, long timeMs, double value) {

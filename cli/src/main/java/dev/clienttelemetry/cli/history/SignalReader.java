@@ -26,9 +26,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Extracts the signals from pushes. It knows the attribute names of both the Java client and librdkafka. For one thread. */
+/**
+ * Extracts the signals from pushes. It knows the attribute names of both the Java client and librdkafka. Not
+ * thread-safe.
+ */
 final class SignalReader {
-    /** Names end alike, mostly with {@code .total}, {@code .rate}, {@code .avg} or {@code .max}. They differ this far from the end. */
+    /**
+     * The position of the hashed byte, counted from the end of a name. The last bytes are of little use, because most
+     * names end in {@code .total}, {@code .rate}, {@code .avg} or {@code .max}.
+     */
     private static final int HASHED_BYTE = 7;
 
     private static final int SLOTS = 1 << 12;
@@ -87,7 +93,8 @@ final class SignalReader {
     /**
      * Reads a push.
      *
-     * @param first whether it is the first of its instance. In later pushes, skipped metrics are neither checked nor classified
+     * @param first whether this is the first push of its instance. In later pushes, metrics other than signals are
+     *     neither validated nor classified
      */
     Reading read(byte[] payload, boolean first) throws MalformedPushException {
         if (first) {
@@ -183,8 +190,8 @@ final class SignalReader {
     }
 
     /**
-     * Parses a partition or node id, which Java writes as {@code node-1}. The result is negative for a bootstrap connection, and for
-     * the connection to a group coordinator, which Kafka 4.4 calls {@code node-+1}.
+     * Parses a partition or node id, which Java writes as {@code node-1}. The result is negative for a bootstrap
+     * connection, and for the connection to a group coordinator, which Kafka 4.4 calls {@code node-+1}.
      */
     private static int number(String text) {
         if (text.startsWith(COORDINATOR_PREFIX)) {

@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Adds up the bytes of each push by application and route, within a budget. The sums are kept apart from the instances, so that they
- * do not fall when an instance ends. For one thread.
+ * Adds up the bytes of each push by application and route, within a memory budget. The sums are kept apart from the
+ * instances, so that they do not fall when an instance stops. Not thread-safe.
  */
 final class TrafficCounters {
     private static final long IDLE_MS = 3_600_000;
@@ -63,7 +63,10 @@ final class TrafficCounters {
         startMs = Math.min(startMs, nowMs);
     }
 
-    /** Counts only the pushes from this time on, because earlier ones are replayed after a step of the clock. The sums stay. */
+    /**
+     * Counts only the pushes from this time on, because earlier ones are replayed after a clock step. The sums are
+     * kept.
+     */
     void restart(long nowMs) {
         startMs = startMs == Long.MAX_VALUE ? startMs : nowMs;
         counters.values().forEach(counter -> counter.increasedMs = nowMs);
@@ -105,7 +108,10 @@ final class TrafficCounters {
         }
     }
 
-    /** Frees a tenth of the budget, so that sorting is rare. The newest counters of the largest owners go first. */
+    /**
+     * Frees a tenth of the budget, so that sorting is rare. The newest counters of the principals that use the most
+     * memory are evicted first.
+     */
     private void evict() {
         Map<String, Long> byOwner = new HashMap<>();
         Map<Key, Long> heldUpTo = new HashMap<>();

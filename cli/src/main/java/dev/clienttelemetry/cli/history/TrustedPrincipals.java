@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides whose pushes may speak for one group, because any client can push any group id. An instance is verified if the
- * Admin API has listed one of its member ids. For one thread.
+ * Decides which principals' pushes are trusted for one group. This is necessary because any client can push any group
+ * id. An instance is verified if the Admin API has listed one of its member ids. Not thread-safe.
  */
 final class TrustedPrincipals {
     private static final int MAX_PRINCIPALS = 16;
@@ -34,7 +34,7 @@ final class TrustedPrincipals {
     private boolean hasVerified;
 
     /**
-     * Returns the instances that may speak for the group.
+     * Returns the instances whose pushes are trusted for the group.
      *
      * @param instances the instances that pushed the group's id
      * @param isListed tests whether the Admin API has listed a member id within the window
@@ -86,7 +86,7 @@ final class TrustedPrincipals {
         return verifiedInstances.contains(instanceId);
     }
 
-    /** Returns the first principal that may speak for the group. */
+    /** Returns the first principal that is trusted for the group. */
     Optional<String> principal() {
         return principals.stream().findFirst();
     }

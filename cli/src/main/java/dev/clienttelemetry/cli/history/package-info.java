@@ -3,7 +3,8 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Builds the model of {@code fleet} from pushes and from samples of the Admin API. One thread updates the mutable histories in a
- * {@link dev.clienttelemetry.cli.history.Fleet} and publishes immutable snapshots. Only the commands may use this package.
+ * Builds the model of {@code fleet} from pushes and from samples of the Admin API. One thread updates the mutable
+ * histories in a {@link dev.clienttelemetry.cli.history.Fleet} and publishes immutable snapshots. Only the commands may
+ * use this package.
  */
 package dev.clienttelemetry.cli.history;

@@ -18,17 +18,17 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how far this machine's clock is ahead of the cluster's. Sources add that to the cluster's timestamps, so that all
- * times of observations are by one clock. The controller tells its time if the principal may describe the cluster. Otherwise
- * new records of the telemetry topic tell it after a while. Thread-safe.
+ * Measures how far this machine's clock is ahead of the cluster's. Sources add this skew to the cluster's timestamps,
+ * so that all observations use one clock. If the principal may describe the cluster, the skew is measured against the
+ * controller. Otherwise it is estimated from new records in the telemetry topic, which takes a while. Thread-safe.
  */
 final class ClusterClock {
     /** Smaller differences are ignored, because the measurement is not more precise. */
     private static final long TOLERANCE_MS = 10_000;
 
-    private static final int QUESTION_TIMEOUT_MS = 3_000;
-    private static final long QUESTION_PERIOD_MS = 300_000;
-    /** Long enough to contain a fresh record, also while a broker writes a backlog of old ones. */
+    private static final int QUERY_TIMEOUT_MS = 3_000;
+    private static final long QUERY_PERIOD_MS = 300_000;
+    /** Long enough to contain a fresh record, even while a broker is writing a backlog of old ones. */
     private static final long WATCH_PERIOD_MS = 30_000;
 
     private final Clock clock;
@@ -59,9 +59,12 @@ final class ClusterClock {
         maxDelayMs = Long.MIN_VALUE;
     }
 
-    /** Asks the controller, if that is due. The leader of the quorum reports its current time as its last fetch. */
+    /**
+     * Queries the controller's time if a measurement is due. The quorum leader reports its current time as its last
+     * fetch timestamp.
+     */
     synchronized void ask(Admin admin) {
-        if (Math.abs(millis() - askedMs) < QUESTION_PERIOD_MS) {
+        if (Math.abs(millis() - askedMs) < QUERY_PERIOD_MS) {
             return;
         }
         // Checking first keeps a denial out of the brokers' audit log.
@@ -73,7 +76,7 @@ final class ClusterClock {
         }
         try {
             QuorumInfo quorum = Connection.get(
-                    admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(QUESTION_TIMEOUT_MS))
+                    admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(QUERY_TIMEOUT_MS))
                             .quorumInfo());
             for (QuorumInfo.ReplicaState voter : quorum.voters()) {
                 if (voter.replicaId() == quorum.leaderId()
@@ -90,7 +93,10 @@ final class ClusterClock {
         }
     }
 
-    /** Returns null if the cluster does not report them. Such a cluster is too old to have a quorum, or is not Apache Kafka. */
+    /**
+     * Returns null if the cluster does not report authorized operations. Such a cluster is too old to have a quorum, or
+     * is not Apache Kafka.
+     */
     private static @Nullable Set<AclOperation> authorizedOperations(Admin admin) {
         try {
             return Connection.get(admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
@@ -101,7 +107,7 @@ final class ClusterClock {
     }
 
     /**
-     * Learns from a record of the telemetry topic.
+     * Updates the estimate from a new record in the telemetry topic.
      *
      * @param absentMs a time at which the topic did not have the record yet
      */
@@ -122,7 +128,7 @@ final class ClusterClock {
         }
     }
 
-    /** Changes the difference only if all evidence contradicts it. */
+    /** Changes the skew only if the whole measured range contradicts the current value. */
     private void adjust(long minMs, long maxMs) {
         if (minMs > aheadMs + TOLERANCE_MS || maxMs < aheadMs - TOLERANCE_MS) {
             long measuredMs = minMs > aheadMs ? minMs : maxMs;

@@ -14,17 +14,20 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the answers of the Admin API at one time. Kafka omits resources that the principal may not describe. Times are
- * in milliseconds since the epoch.
+ * Holds the responses of the Admin API at one time. Kafka omits resources that the principal may not describe. Times
+ * are in milliseconds since the epoch.
  *
- * @param groupIds all groups of consumers that are not known to be deleted
+ * @param groupIds all consumer, streams and share groups that are not known to be deleted
  * @param topicNames all topics that are not known to be deleted
  * @param gaps the parts that could not be read
  * @param failure why nothing could be read
  * @param clusterId empty if unknown
- * @param deferred what was not due this time. All other groups and topics without a sample could not be read
- * @param selection what the user selected. Excluded groups are missing. Excluded topics are only named, also by groups
- * @param brokers the brokers in the cluster's metadata, which omits stopped and fenced brokers; empty in older recordings
+ * @param deferred the groups and topics that were not due this time. All other groups and topics without a sample could
+ *     not be read
+ * @param selection what the user selected. Excluded groups are omitted. Excluded topics are not sampled, but their
+ *     names still appear, including in the groups
+ * @param brokers the brokers in the cluster's metadata, which omits stopped and fenced brokers; empty in older
+ *     recordings
  */
 public record ClusterSample(
         long timeMs,
@@ -90,7 +93,7 @@ public record ClusterSample(
                 newBrokers);
     }
 
-    /** Returns the sample of a cluster that did not answer. */
+    /** Returns the sample of a cluster that did not respond. */
     public static ClusterSample failed(long timeMs, Gap failure) {
         return new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(), failure);
     }
@@ -137,14 +140,22 @@ public record ClusterSample(
 
     /** A member of a group. {@code groupInstanceId} is empty unless the member is static. */
     public record MemberSample(
-            String id, String groupInstanceId, String clientId, String host, List<TopicPartition> assignment) {}
+            String id, String groupInstanceId, String clientId, String host, List<TopicPartition> assignment) {
+        public MemberSample {
+            assignment = List.copyOf(assignment);
+        }
+    }
 
     /**
      * A topic with all its partitions.
      *
      * @param configs retention, cleanup policy and message size limit; empty if they were not read this time
      */
-    public record TopicSample(String name, String id, List<PartitionSample> partitions, Map<String, String> configs) {}
+    public record TopicSample(String name, String id, List<PartitionSample> partitions, Map<String, String> configs) {
+        public TopicSample {
+            configs = Map.copyOf(configs);
+        }
+    }
 
     /**
      * The offsets of a partition. They are -1 if they could not be read.
@@ -152,7 +163,8 @@ public record ClusterSample(
      * @param leader -1 if the partition has none
      * @param earlierEnds estimates of earlier end offsets by time, from the timestamps of records; usually empty
      * @param producers present if the producers were described this time
-     * @param replicas the ids of the assigned brokers, of which the first is the preferred leader; empty in older recordings
+     * @param replicas the ids of the assigned brokers, of which the first is the preferred leader; empty in older
+     *     recordings
      * @param inSyncReplicas the ids of the brokers whose replica is in sync; empty in older recordings
      */
     public record PartitionSample(
@@ -167,10 +179,11 @@ public record ClusterSample(
             List<Integer> inSyncReplicas) {
         /** Accepts recordings without the last two fields. */
         public PartitionSample {
-            replicas = Objects.requireNonNullElse(replicas, List.of());
+            replicas = List.copyOf(Objects.requireNonNullElse(replicas, List.of()));
             // Most partitions are fully replicated, and then one list serves as both.
-            inSyncReplicas =
-                    replicas.equals(inSyncReplicas) ? replicas : Objects.requireNonNullElse(inSyncReplicas, List.of());
+            inSyncReplicas = replicas.equals(inSyncReplicas)
+                    ? replicas
+                    : List.copyOf(Objects.requireNonNullElse(inSyncReplicas, List.of()));
         }
 
         public PartitionSample(
@@ -184,7 +197,7 @@ public record ClusterSample(
             this(partition, leader, start, lastStable, end, earlierEnds, producers, List.of(), List.of());
         }
 
-        /** Returns a partition without a leader, or whose leader did not answer. */
+        /** Returns a partition without a leader, or whose leader did not respond. */
         public static PartitionSample unread(int partition, int leader, List<Integer> replicas) {
             return new PartitionSample(partition, leader, -1, -1, -1, Map.of(), null, replicas, List.of());
         }
@@ -201,7 +214,7 @@ public record ClusterSample(
     }
 
     /**
-     * Summarizes the producer ids that a partition remembers.
+     * Summarizes the producer ids for which a partition has state.
      *
      * @param recent the number of ids that wrote within the last ten minutes
      * @param recentWithOneRecord the number of those whose last sequence number is 0

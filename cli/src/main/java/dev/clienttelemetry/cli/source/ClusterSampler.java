@@ -45,8 +45,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples groups, offsets and transactions with batched, read-only requests of the Admin API. The first requests go to every
- * broker; a broker that does not answer them is left out of the later ones. For one thread.
+ * Samples groups, offsets and transactions with batched, read-only requests of the Admin API. The first requests go to
+ * every broker; a broker that does not respond to them counts as silent, and is left out of the later requests. Not
+ * thread-safe.
  */
 final class ClusterSampler implements AutoCloseable {
     private static final Set<TransactionState> OPEN = EnumSet.of(
@@ -75,10 +76,10 @@ final class ClusterSampler implements AutoCloseable {
     private long rareSampleMs;
 
     /**
-     * What the reader wants from a sample.
+     * Specifies what a sample must contain.
      *
      * @param focus the groups to sample, instead of all groups and topics
-     * @param inactiveGroups the groups that are sampled rarely while they have no members
+     * @param inactiveGroups the groups that are sampled only every five minutes while they have no members
      * @param internalTopics whether to sample Kafka's internal topics even if no group consumes them
      */
     record Request(
@@ -87,7 +88,7 @@ final class ClusterSampler implements AutoCloseable {
             boolean describeProducers,
             boolean internalTopics) {}
 
-    /** The groups that the brokers have listed. It is complete if all brokers have answered. */
+    /** The groups that the brokers have listed. The listing is complete if all brokers have responded. */
     private record Listing(Map<String, GroupState> states, boolean complete) {}
 
     ClusterSampler(Connection connection, Selection selection, ClusterClock clock) {
@@ -141,7 +142,8 @@ final class ClusterSampler implements AutoCloseable {
                                 + " s. Its groups, partitions and transactions are not checked.")));
         if (Connection.get(groupListing.valid()).isEmpty()
                 && !Connection.get(groupListing.errors()).isEmpty()) {
-            // Kafka's client first asks one broker for all brokers. It may choose a silent one if the others are busy.
+            // The Admin client first asks one broker for the list of brokers. It may choose a silent one if the others
+            // are busy.
             groupListing = admin.listGroups(new ListGroupsOptions().timeoutMs(timeoutMs));
         }
         Listing listing = listGroups(groupListing, !silent.isEmpty(), results);
@@ -160,9 +162,8 @@ final class ClusterSampler implements AutoCloseable {
                 dueGroups.put(id, type);
             }
         });
-        // The order of reads is log start, committed offset, end offset. Otherwise records that are consumed and
-        // deleted between
-        // two reads would look lost, and lag could be negative.
+        // The order of reads is log start, committed offset, end offset. Otherwise, records that are consumed and
+        // deleted between two reads would look lost, and lag could be negative.
         boolean onlyUsed = request.focus() != null && !request.describeProducers();
         topicListing.values().stream()
                 .filter(topic -> !topic.isInternal() || request.internalTopics())
@@ -182,7 +183,8 @@ final class ClusterSampler implements AutoCloseable {
         topicListing.values().stream()
                 .filter(topic -> topic.isInternal() && consumed.contains(topic.name()))
                 .forEach(topic -> knownTopics.add(topic.name()));
-        // Only a description tells whether an assigned topic that is not listed was deleted, or may not be described.
+        // If an assigned topic is not listed, only describing it shows whether it was deleted or the permission is
+        // missing.
         Set<String> unlisted = groups.stream()
                 .flatMap(group -> group.members().stream())
                 .flatMap(member -> member.assignment().stream())
@@ -225,7 +227,9 @@ final class ClusterSampler implements AutoCloseable {
                 brokers.stream().map(ClusterSampler::broker).toList());
     }
 
-    /** Returns the time of a sample. After a step of the clock, the fleet forgets its history, so everything is read again. */
+    /**
+     * Returns the time of a sample. After a clock step, the model discards its history, so everything is read again.
+     */
     private long sampleTimeMs() {
         long nowMs = clock.millis();
         if (steps.stepTo(nowMs) != 0) {
@@ -255,7 +259,7 @@ final class ClusterSampler implements AutoCloseable {
             boolean consumes = type != GroupType.CLASSIC
                     || group.protocol().isEmpty()
                     || group.protocol().equals("consumer");
-            // Kafka accepts a commit with an empty group id, but refuses to describe that group.
+            // Kafka accepts a commit with an empty group id, but rejects a request to describe that group.
             if (consumes && !group.groupId().isEmpty() && selection.groups().selects(group.groupId())) {
                 knownGroups.put(group.groupId(), type);
                 states.put(group.groupId(), group.groupState().orElse(GroupState.UNKNOWN));

@@ -56,8 +56,8 @@ public final class ClusterSource implements Source {
      *
      * @param topic the name of the telemetry topic
      * @param window how much of the topic is replayed
-     * @param samplePeriod the pause between two samples of the Admin API; at most a minute takes effect
-     * @param clock the clock by which all observations are dated
+     * @param samplePeriod the time between two samples of the Admin API, which is capped at one minute
+     * @param clock the clock that provides the timestamps of all observations
      */
     public static ClusterSource open(
             Connection connection,
@@ -76,7 +76,7 @@ public final class ClusterSource implements Source {
         return source;
     }
 
-    /** Starts to observe a cluster, and reports failures in the words of Kafka's client. */
+    /** Starts to observe a cluster, and reports failures with the error messages of Kafka's client. */
     public static ClusterSource open(Map<String, ?> settings, String topic, Duration window, Duration samplePeriod) {
         return open(
                 new Connection(settings, ExceptionText::text),

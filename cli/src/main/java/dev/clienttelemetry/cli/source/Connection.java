@@ -41,7 +41,7 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
     /** The first level of {@code metadata.version} that belongs to Kafka 3.7. */
     private static final int FIRST_METADATA_LEVEL = 15;
 
-    /** Short enough that a request which went to a silent broker can be repeated with another one. */
+    /** Short enough that a request to an unresponsive broker can be retried on another broker. */
     private static final int REQUEST_TIMEOUT_MS = 10_000;
 
     /** Returns how long a broker may take to answer. */
@@ -57,8 +57,9 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
     }
 
     /**
-     * Creates an Admin client. Kafka's client can spend all its time on one silent bootstrap server. With several servers,
-     * two clients therefore start, each with half of them, and the first that gets an answer stays.
+     * Creates an Admin client. Kafka's client can spend its whole timeout on one unresponsive bootstrap server. If
+     * there are several servers, this method therefore starts two clients with half of the servers each, and keeps the
+     * first client that gets a response.
      */
     Admin admin() {
         List<String> servers = List.of(String.valueOf(settings.get(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG))
@@ -66,7 +67,7 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
         if (servers.size() < 2 || !(settings.get(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG) instanceof String)) {
             return Admin.create(withPush(false));
         }
-        List<Admin> rivals = new ArrayList<>();
+        List<Admin> candidates = new ArrayList<>();
         try {
             CompletableFuture<Admin> first = new CompletableFuture<>();
             List<CompletableFuture<?>> answers = new ArrayList<>();
@@ -76,19 +77,19 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
                 Map<String, Object> all = withPush(false);
                 all.put(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, String.join(",", half));
                 try {
-                    Admin rival = Admin.create(all);
-                    rivals.add(rival);
-                    answers.add(rival.describeCluster()
+                    Admin candidate = Admin.create(all);
+                    candidates.add(candidate);
+                    answers.add(candidate.describeCluster()
                             .nodes()
                             .toCompletionStage()
                             .toCompletableFuture()
-                            .thenRun(() -> first.complete(rival)));
+                            .thenRun(() -> first.complete(candidate)));
                 } catch (KafkaException e) {
                     // For example, no name of this half resolves.
                     invalid = e;
                 }
             }
-            if (rivals.isEmpty()) {
+            if (candidates.isEmpty()) {
                 throw Objects.requireNonNull(invalid);
             }
             var unused = CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
@@ -97,14 +98,14 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
                         return null;
                     });
             Admin winner = get(first);
-            rivals.remove(winner);
+            candidates.remove(winner);
             return winner;
         } finally {
-            rivals.forEach(rival -> rival.close(Duration.ZERO));
+            candidates.forEach(candidate -> candidate.close(Duration.ZERO));
         }
     }
 
-    /** Creates a consumer that starts at brokers which are known to answer. */
+    /** Creates a consumer that bootstraps from brokers which are known to respond. */
     KafkaConsumer<byte[], byte[]> consumer(List<String> brokers) {
         Map<String, Object> all = withPush(false);
         all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
@@ -118,7 +119,9 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
         return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
-    /** Returns why there is no telemetry topic. A broker assigns a client instance id only if it has a telemetry plugin. */
+    /**
+     * Returns why there is no telemetry topic. A broker assigns a client instance id only if it has a telemetry plugin.
+     */
     Gap.Kind missingSetup() {
         Admin admin = Admin.create(withPush(true));
         try {
@@ -142,8 +145,9 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
     }
 
     /**
-     * Returns whether a client has ever failed to authenticate. It must then be replaced, because it reads its certificate only
-     * once. Its results do not tell: brokers that it is still connected to keep answering, and other requests may just time out.
+     * Returns whether a client has ever failed to authenticate. The client must then be replaced, because it reads its
+     * certificate only once. The results of its requests do not reveal the failure: brokers that are still connected
+     * keep responding, and other requests may just time out.
      */
     static boolean hasFailedAuthentication(Admin admin) {
         // With TLS 1.3, a broker rejects a certificate after the handshake, which Kafka counts as a re-authentication.
@@ -154,7 +158,9 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
                         && count > 0);
     }
 
-    /** Waits for a result, at most for the client's {@code default.api.timeout.ms}, and throws its failure unwrapped. */
+    /**
+     * Waits for a result, at most for the client's {@code default.api.timeout.ms}, and throws its failure unwrapped.
+     */
     static <T> T get(Future<T> future) {
         try {
             return future.get();

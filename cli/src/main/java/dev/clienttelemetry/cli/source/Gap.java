@@ -7,7 +7,7 @@ package dev.clienttelemetry.cli.source;
 import dev.clienttelemetry.core.message.ExceptionText;
 
 /**
- * Names something that could not be read.
+ * Describes something that could not be read.
  *
  * @param message what is missing and why, as a sentence for the operator
  */
@@ -30,7 +30,10 @@ public record Gap(Kind kind, String message) {
         NO_TRANSACTION_LISTING,
         /** Records were invalid, or did not fit into memory. */
         SKIPPED,
-        /** Only pushes name a resource. The principal may lack a permission, or the pushes may be wrong. */
+        /**
+         * A resource appears in pushes, but the Admin API does not list it. The principal may lack a permission, or the
+         * pushes may be wrong.
+         */
         HIDDEN,
         /** The clock of this machine differs from the cluster's. */
         CLOCK

@@ -51,7 +51,8 @@ final class GroupSampler {
     /**
      * Prepares one sample.
      *
-     * @param malformed the groups whose description could not be parsed the last time. This sample updates them
+     * @param malformed the groups whose description could not be parsed in the previous sample. This sample updates the
+     *     set
      */
     GroupSampler(Admin admin, PartialResults results, Set<String> malformed) {
         this.admin = admin;
@@ -90,8 +91,8 @@ final class GroupSampler {
     }
 
     /**
-     * Describes groups in batches. The leader of a classic group chooses the bytes of its assignments, and Kafka's client fails a
-     * whole batch if it cannot parse one. Such a batch is split until the malformed group is alone.
+     * Describes groups in batches. The leader of a classic group chooses the bytes of its assignments, and Kafka's
+     * client fails a whole batch if it cannot parse one. Such a batch is split until the malformed group is isolated.
      */
     private Map<String, ConsumerGroupDescription> describeConsumerGroups(List<String> ids) {
         List<List<String>> batches = new ArrayList<>();

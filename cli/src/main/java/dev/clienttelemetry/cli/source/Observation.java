@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.source;
 
-/** A fact that a source reports. Immutable. */
+/** A telemetry record, a status or a sample that a source reports. Immutable. */
 public sealed interface Observation permits TopicRecord, TopicStatus, ClusterSample {
-    /** Returns the time of the fact, in milliseconds since the epoch. */
+    /** Returns the time of the observation, in milliseconds since the epoch. */
     long timeMs();
 }

@@ -31,8 +31,8 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Keeps the deadline of one sample, and collects the successful parts of its batched requests, with one gap for each request
- * with failed parts. For one thread.
+ * Tracks the deadline of one sample and collects the successful parts of its batched requests. Each request with failed
+ * parts adds one gap. Not thread-safe.
  */
 final class PartialResults {
     private final Set<Gap> gaps = new LinkedHashSet<>();
@@ -42,7 +42,7 @@ final class PartialResults {
         deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
-    /** Allows a request half of the remaining time, so that the later ones have time too. */
+    /** Sets the timeout of a request to half of the remaining time, so that time is left for later requests. */
     <T extends AbstractOptions<T>> T timed(T options) {
         return options.timeoutMs(
                 (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime()) / 2));

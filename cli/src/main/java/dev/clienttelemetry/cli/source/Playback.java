@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/** Reads a {@link Recording} entry by entry. The file is not trusted. For one thread. */
+/** Reads a {@link Recording} entry by entry. The file is not trusted. Not thread-safe. */
 public final class Playback implements Closeable {
     private final DataInputStream in;
     private final Recording.Start start;
@@ -23,7 +23,7 @@ public final class Playback implements Closeable {
     /**
      * Reads the start of a recording. The caller closes the stream if this fails.
      *
-     * @throws IOException if the stream is no recording, or has another version
+     * @throws IOException if the stream is not a recording, or has an unsupported version
      */
     public Playback(InputStream file) throws IOException {
         if (!Arrays.equals(file.readNBytes(Recording.MAGIC.length), Recording.MAGIC)) {
@@ -62,7 +62,7 @@ public final class Playback implements Closeable {
                     snapshotTimes.accept(mark.timeMs());
                 }
             }
-            // Reading on verifies the checksum.
+            // Reading to the end of the stream verifies the checksum.
             return in.read() < 0;
         } catch (EOFException e) {
             return false;

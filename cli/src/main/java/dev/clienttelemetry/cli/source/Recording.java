@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Writes what a cluster reported to a file, and when the fleet was examined, so that a replay gives the same findings.
- * If the file is full or cannot be written, the recording stops with a message and its user continues. For one thread.
+ * Writes the observations of a cluster and the times of snapshots to a file, so that a replay gives the same findings.
+ * If the file reaches its size limit or cannot be written, the recording stops with a log message and the command
+ * continues. Not thread-safe.
  *
  * <p>The file starts with {@link #MAGIC} and the version. A zstd stream of entries follows: a type, a length and JSON.
  * The value of a topic record follows its JSON as bytes.
@@ -63,20 +64,20 @@ public final class Recording implements AutoCloseable {
     /**
      * The first entry.
      *
-     * @param windowMs the length of the fleet's history
-     * @param state what the doctor had learned; empty if nothing
+     * @param windowMs the length of the model's history
+     * @param state the doctor's saved state when the recording started; empty if it had none
      */
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Start(long windowMs, byte[] state) {}
 
-    /** Says that a snapshot was taken after the preceding observations. */
+    /** Records that a snapshot was taken after the preceding observations. */
     record Mark(long timeMs) {}
 
     /**
      * Creates or replaces a recording, which only its owner may read.
      *
-     * @param maxBytes the size at which it stops; the entries in the compressor's buffer are still added
-     * @param log receives the reason if it stops
+     * @param maxBytes the size at which the recording stops; the entries in the compressor's buffer are still added
+     * @param log receives the reason if the recording stops
      */
     public Recording(Path file, Start start, long maxBytes, Consumer<String> log) throws IOException {
         this.file = file;

@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.source;
 
 import java.util.Set;
 
-/** Names some groups and topics. */
+/** A set of group ids and a set of topic names. */
 public record Resources(Set<String> groupIds, Set<String> topicNames) {
     public static final Resources NONE = new Resources(Set.of(), Set.of());
 }

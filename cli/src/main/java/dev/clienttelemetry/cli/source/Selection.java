@@ -11,7 +11,10 @@ public record Selection(Patterns groups, Patterns topics) {
     public static final Selection ALL =
             new Selection(new Patterns(List.of(), List.of()), new Patterns(List.of(), List.of()));
 
-    /** Selects the names that match an included {@link Wildcard} pattern, if there is any, and no excluded one. */
+    /**
+     * Selects the names that match an included {@link Wildcard} pattern and no excluded pattern. If {@code included} is
+     * empty, every name is included.
+     */
     public record Patterns(List<String> included, List<String> excluded) {
         public boolean selects(String name) {
             return (included.isEmpty() || matches(included, name)) && (excluded.isEmpty() || !matches(excluded, name));

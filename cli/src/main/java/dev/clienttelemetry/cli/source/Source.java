@@ -8,21 +8,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Supplies observations. Failures are observations too: a source does not throw if the cluster is away. */
+/** Supplies observations. Failures are observations too: a source does not throw if the cluster is unreachable. */
 public interface Source extends AutoCloseable {
-    /** Returns the next observations in order, or none after the timeout. For one thread. */
+    /** Returns the next observations in order, or none after the timeout. Only one thread may call this method. */
     List<Observation> poll(Duration timeout) throws InterruptedException;
 
-    /** Restricts further samples to some groups and their topics. Thread-safe. */
+    /** Restricts later samples to some groups and their topics. Thread-safe. */
     default void focus(Set<String> groupIds) {}
 
-    /** Names the inactive groups, whose commits are read only every five minutes while they have no members. Thread-safe. */
+    /**
+     * Sets the inactive groups, whose commits are read only every five minutes while they have no members. Thread-safe.
+     */
     default void sampleRarely(Set<String> groupIds) {}
 
     /** Sets whether samples describe the producer ids of partitions, which is expensive. Thread-safe. */
     default void describeProducers(boolean enabled) {}
 
-    /** Adds Kafka's internal topics to further samples, even if no group consumes them. Thread-safe. */
+    /** Adds Kafka's internal topics to all later samples, even if no group consumes them. Thread-safe. */
     default void sampleInternalTopics() {}
 
     @Override

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 
 /**
- * Finds out when some offsets of one partition were written, by lookups of the first record at or after a time. It goes back in
- * growing steps until it has passed all offsets, and then bisects. Times are by the cluster's clock. For one thread.
+ * Estimates when some offsets of one partition were written, by looking up offsets by timestamp. The search goes back
+ * in growing steps until it has passed all offsets, and then bisects. All times use the cluster's clock. Not
+ * thread-safe.
  */
 final class TimeSearch {
     private static final long FIRST_AGE_MS = 15_000;
@@ -36,7 +37,7 @@ final class TimeSearch {
         this.nowMs = nowMs;
     }
 
-    /** Adds an offset to find. Earlier ones are bisected first. */
+    /** Adds an offset to find. Offsets that were added earlier are bisected first. */
     void find(long offset) {
         offsets.add(offset);
         lowest = Math.min(lowest, offset);
@@ -82,8 +83,8 @@ final class TimeSearch {
     }
 
     /**
-     * Returns end offsets by time. Returns none if a timestamp is in the future, because that record answers every lookup, or if
-     * no lookup found a record.
+     * Returns end offsets by time. The map is empty if no lookup found a record, or if a record has a future timestamp,
+     * because such a record matches every lookup.
      *
      * @param shiftMs is added to all times
      */

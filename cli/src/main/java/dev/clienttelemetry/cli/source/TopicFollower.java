@@ -37,14 +37,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replays a window of the telemetry topic and then follows it, without a consumer group. After a failure, or if the
- * topic is recreated or its partitions change, it seeks by time again; the fleet ignores the repeated records. For one thread.
+ * topic is recreated or its partitions change, it seeks by timestamp again, and the model ignores the repeated records.
+ * Not thread-safe.
  */
 final class TopicFollower implements AutoCloseable {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final long CHECK_PERIOD_MS = 5_000;
     private static final long PLUGIN_CHECK_PERIOD_MS = 60_000;
     private static final long STALL_TIMEOUT_MS = 30_000;
-    /** Covers pushes that waited in a broker, and differences between clocks. */
+    /** Covers pushes that were queued in a broker, and clock skew. */
     private static final long OVERLAP_MS = 60_000;
     /** How far the clock of a broker may be ahead of this machine's. */
     private static final long MAX_AHEAD_MS = 300_000;
@@ -80,7 +81,7 @@ final class TopicFollower implements AutoCloseable {
     /** Returns the next records, followed by a status. */
     List<Observation> poll() {
         if (steps.stepTo(clock.millis()) != 0) {
-            // The fleet forgets the pushes that it has dated by the old time, so the whole window is replayed.
+            // The model discards the pushes with timestamps from before the step, so the whole window is replayed.
             closeConsumer();
             clock.measureAgain();
             upToDateMs = 0;
@@ -95,7 +96,7 @@ final class TopicFollower implements AutoCloseable {
             throw e;
         } catch (RuntimeException e) {
             if (e instanceof UnknownTopicOrPartitionException) {
-                // A cluster without the plugin gives this answer forever, and the Admin client works.
+                // A cluster without the plugin returns this error indefinitely, so the working Admin client is kept.
                 closeConsumer();
             } else {
                 close();
@@ -113,7 +114,9 @@ final class TopicFollower implements AutoCloseable {
         return consumer != null;
     }
 
-    /** Asks for the partitions and their ends. A consumer alone would not notice that the cluster is away. */
+    /**
+     * Reads the partitions and their end offsets. A consumer alone would not notice that the cluster is unreachable.
+     */
     private TopicStatus check() {
         if (admin != null && Connection.hasFailedAuthentication(admin)) {
             close();
@@ -145,8 +148,8 @@ final class TopicFollower implements AutoCloseable {
                 .forEach(partition -> led.put(new TopicPartition(topic, partition.partition()), OffsetSpec.latest()));
         // The consumer would wait for all partitions, so it gets only those whose leader answers.
         List<TopicPartition> first = answering(admin, led);
-        // If the search for the leaders went to a silent broker, all partitions have failed. Another broker gets the
-        // next one.
+        // If the metadata request went to an unresponsive broker, all partitions have failed. The second attempt goes
+        // to another broker.
         List<TopicPartition> online = first.isEmpty() ? answering(admin, led) : first;
         answeringBrokers = description.partitions().stream()
                 .filter(partition -> online.contains(new TopicPartition(topic, partition.partition())))
@@ -177,24 +180,24 @@ final class TopicFollower implements AutoCloseable {
         return (broker.host().contains(":") ? "[" + broker.host() + "]" : broker.host()) + ":" + broker.port();
     }
 
-    private void seek(KafkaConsumer<byte[], byte[]> reader) {
+    private void seek(KafkaConsumer<byte[], byte[]> client) {
         oldestMs = Math.max(0, clock.millis() - windowMs);
         long fromMs = Math.max(oldestMs, upToDateMs - OVERLAP_MS);
-        reader.assign(layout.online());
-        reader.endOffsets(layout.online()).forEach(reader::seek);
+        client.assign(layout.online());
+        client.endOffsets(layout.online()).forEach(client::seek);
         Map<TopicPartition, Long> times = new HashMap<>();
         layout.online().forEach(partition -> times.put(partition, Math.max(0, fromMs - clock.aheadMs())));
-        reader.offsetsForTimes(times).forEach((partition, first) -> {
+        client.offsetsForTimes(times).forEach((partition, first) -> {
             if (first != null) {
-                reader.seek(partition, first.offset());
+                client.seek(partition, first.offset());
             }
         });
     }
 
-    private List<Observation> read(KafkaConsumer<byte[], byte[]> reader) {
+    private List<Observation> read(KafkaConsumer<byte[], byte[]> client) {
         List<Observation> observations = new ArrayList<>();
         long invalid = 0;
-        for (ConsumerRecord<byte[], byte[]> record : reader.poll(POLL)) {
+        for (ConsumerRecord<byte[], byte[]> record : client.poll(POLL)) {
             if (record.offset() >= ends.getOrDefault(new TopicPartition(topic, record.partition()), Long.MAX_VALUE)) {
                 clock.saw(record.timestamp(), checkedMs);
             }
@@ -209,15 +212,15 @@ final class TopicFollower implements AutoCloseable {
                 }
             }
         }
-        observations.add(status(reader, invalid));
+        observations.add(status(client, invalid));
         return observations;
     }
 
-    private TopicStatus status(KafkaConsumer<byte[], byte[]> reader, long invalid) {
+    private TopicStatus status(KafkaConsumer<byte[], byte[]> client, long invalid) {
         long nowMs = clock.millis();
         long before = remaining;
         remaining = 0;
-        ends.forEach((partition, end) -> remaining += Math.max(0, end - reader.position(partition)));
+        ends.forEach((partition, end) -> remaining += Math.max(0, end - client.position(partition)));
         if (remaining == 0 || remaining < before) {
             progressMs = nowMs;
         } else if (nowMs - progressMs > STALL_TIMEOUT_MS) {
@@ -275,7 +278,7 @@ final class TopicFollower implements AutoCloseable {
                 missingSetup = connection.missingSetup();
                 pluginCheckedMs = clock.millis();
             } catch (KafkaException e) {
-                // The previous answer stays; the next attempt reports why the cluster is away.
+                // The previous result is kept. The next attempt reports why the cluster is unreachable.
             }
         }
         return missingSetup;

@@ -13,12 +13,12 @@ public record TopicRecord(TelemetryRecord record) implements Observation {
         return record.receivedMs();
     }
 
-    /** Returns this record with another payload. */
+    /** Returns this record with a different payload. */
     public TopicRecord withValue(byte[] value) {
         return with(record.receivedMs(), value);
     }
 
-    /** Returns this record with a later time. */
+    /** Returns this record with its timestamp shifted by {@code shiftMs}, which may be negative. */
     TopicRecord later(long shiftMs) {
         return shiftMs == 0 ? this : with(record.receivedMs() + shiftMs, record.value());
     }

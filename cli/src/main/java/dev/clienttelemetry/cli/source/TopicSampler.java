@@ -41,11 +41,14 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /**
  * Reads the offsets of topics. Configurations and producer ids are read less often, and only if the principal is
- * authorized, so that no denial appears in the brokers' audit log. A cluster that does not report authorized operations is
- * asked anyway. For one thread.
+ * authorized, so that no denial appears in the brokers' audit log. A cluster that does not report authorized operations
+ * is queried anyway. Not thread-safe.
  */
 final class TopicSampler {
-    /** The most lookups by time for one partition. Each is one request to a broker, for all its partitions. */
+    /**
+     * The maximum number of timestamp lookups for one partition. Each round is one request per broker, for all of its
+     * partitions.
+     */
     private static final int MAX_LOOKUPS = 24;
 
     private static final String OFFSETS = "the offsets of the partition";
@@ -57,7 +60,7 @@ final class TopicSampler {
     private static final int MAX_PRODUCER_PARTITIONS = 500;
 
     private final ClusterClock clock;
-    /** The offset from which lookups and samples have told the times of records. */
+    /** For each partition, the lowest offset from which lookups and samples have established the times of records. */
     private final Map<TopicPartition, Long> datedFrom = new HashMap<>();
 
     private final Map<String, Long> configsReadMs = new HashMap<>();
@@ -78,7 +81,7 @@ final class TopicSampler {
     /**
      * The first part of a sample.
      *
-     * @param names the topics that were asked for, also those that could not be described
+     * @param names the topics that were requested, including those that could not be described
      */
     record Starts(
             Set<String> names,
@@ -139,7 +142,8 @@ final class TopicSampler {
         Map<TopicPartition, ListOffsetsResultInfo> starts = new HashMap<>(early.offsets());
         starts.keySet().removeIf(partition -> !names.contains(partition.topic()));
         starts.putAll(late.offsets());
-        // The ends come first. Otherwise a record that arrives between the two reads looks like an open transaction.
+        // The end offsets are read first. Otherwise a record that arrives between the two reads looks like an open
+        // transaction.
         var ends = offsets(admin, results, starts.keySet(), OffsetSpec.latest());
         var stables = lastStableOffsets(admin, results, ends);
         datedFrom.keySet().removeIf(partition -> !known.contains(partition.topic()));
@@ -196,7 +200,9 @@ final class TopicSampler {
                 OFFSETS, listOffsets(admin, specs(partitions, spec), results.timed(new ListOffsetsOptions())));
     }
 
-    /** Uses the end offset for a broker that has no isolation levels, because that broker has no transactions either. */
+    /**
+     * Uses the end offset for a broker that has no isolation levels, because that broker has no transactions either.
+     */
     private static Map<TopicPartition, ListOffsetsResultInfo> lastStableOffsets(
             Admin admin, PartialResults results, Map<TopicPartition, ListOffsetsResultInfo> ends) {
         ListOffsetsOptions options = results.timed(new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
@@ -222,8 +228,9 @@ final class TopicSampler {
     }
 
     /**
-     * Finds the offsets whose time is needed and not yet known: the next record of a group, for its lag in time, and the last record
-     * that it has read in a partition without an owner, to see how long ago that was. Groups with members come first.
+     * Finds the offsets whose timestamp is needed but not yet known. The next record of a group gives its time lag. In
+     * an unassigned partition, the last consumed record also shows how long ago the group was active. Groups with
+     * members come first.
      */
     private Map<TopicPartition, TimeSearch> searches(
             List<GroupSample> groups,
@@ -259,7 +266,10 @@ final class TopicSampler {
         return searches;
     }
 
-    /** Runs the searches side by side. A search whose lookup fails ends with what it has, and is dropped if that is nothing. */
+    /**
+     * Runs the searches together. If a lookup fails, its search ends with the results so far, and is dropped if there
+     * are none.
+     */
     private static void lookUp(Admin admin, PartialResults results, Map<TopicPartition, TimeSearch> searches) {
         Map<TopicPartition, TimeSearch> running = new HashMap<>(searches);
         for (int round = 0; round < MAX_LOOKUPS && !running.isEmpty(); round++) {

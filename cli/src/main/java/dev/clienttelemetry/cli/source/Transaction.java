@@ -22,6 +22,10 @@ public record Transaction(
         long startMs,
         long timeoutMs,
         List<TopicPartition> partitions) {
+    public Transaction {
+        partitions = List.copyOf(partitions);
+    }
+
     /** Returns whether a transaction has begun and is not yet complete. */
     public boolean open() {
         return startMs > 0;

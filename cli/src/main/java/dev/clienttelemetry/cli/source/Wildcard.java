@@ -4,7 +4,10 @@
  */
 package dev.clienttelemetry.cli.source;
 
-/** Matches patterns in which {@code *} stands for any text. It never backtracks, because clients choose the names. */
+/**
+ * Matches patterns in which {@code *} stands for any text. It never backtracks, because clients control the names and
+ * could otherwise make matching slow.
+ */
 public final class Wildcard {
     private Wildcard() {}
 

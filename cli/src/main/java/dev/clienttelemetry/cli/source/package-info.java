@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Reads the telemetry topic and samples the Admin API; a recording can take their place. Uses no other package of the
- * command line.
+ * Reads the telemetry topic and samples the Admin API, or replays a recording of both. This package uses no other
+ * package of the command line.
  */
 package dev.clienttelemetry.cli.source;

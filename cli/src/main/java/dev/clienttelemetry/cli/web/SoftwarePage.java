@@ -94,12 +94,12 @@ final class SoftwarePage {
                 "ul.notes",
                 row.defects().isEmpty() ? tag("li.muted", "No known defect") : null,
                 row.defects().stream()
-                        .map(harm -> tag(
+                        .map(defect -> tag(
                                 "li",
                                 tag("span.badge.warning", "harmful"),
                                 " ",
-                                "It " + harm.text() + ". ",
-                                tag("a", "Report").attr("href", harm.reference())))
+                                "It " + defect.text() + ". ",
+                                tag("a", "Report").attr("href", defect.reference())))
                         .toList(),
                 row.notPushingReason() == null
                         ? null

@@ -72,7 +72,7 @@ class ExportTest {
     private final List<LogRecord> records = new CopyOnWriteArrayList<>();
     private final List<Integer> requestSizes = new CopyOnWriteArrayList<>();
     private volatile Snapshot snapshot;
-    private volatile boolean refusesKey;
+    private volatile boolean rejectsKey;
     private long timeMs = 1_000_000;
     private HttpServer server;
     private String address;
@@ -95,7 +95,7 @@ class ExportTest {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readAllBytes();
             requestSizes.add(body.length);
-            if (refusesKey) {
+            if (rejectsKey) {
                 exchange.sendResponseHeaders(401, 0);
                 String key = exchange.getRequestHeaders().getFirst("Authorization");
                 exchange.getResponseBody().write(("no such key: " + key).getBytes(StandardCharsets.UTF_8));
@@ -506,7 +506,7 @@ class ExportTest {
     @Test
     @SuppressWarnings("try")
     void aRejectedKeyIsLoggedOnceAndHidden() {
-        refusesKey = true;
+        rejectsKey = true;
 
         try (OtlpExport export =
                 export(Map.of(ENDPOINT, address, "otel.exporter.otlp.headers", "Authorization=Bearer%20hunter%2B2"))) {

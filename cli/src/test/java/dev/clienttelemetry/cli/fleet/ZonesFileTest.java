@@ -65,7 +65,7 @@ class ZonesFileTest {
                 "10.1.0.1/16 az1 | not the first address",
                 "0.0.0.0/0 az2 | assigns the same range to 'az1'"
             })
-    void anErrorNamesItsLine(String line, String message) {
+    void anErrorIncludesTheLineNumber(String line, String message) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ZonesFile.parse("# comment\n0.0.0.0/0 az1\n\n" + line))
                 .withMessageStartingWith("line 4: ")

@@ -125,7 +125,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void samplesOfAWeekDateAnyOffsetWithinAFifth() {
+    void aWeekOfSamplesEstimatesTheAgeOfAnyOffsetWithinTwentyPercent() {
         Random random = new Random(1);
         long[] ends = new long[7 * 24 * 60];
         Snapshot snapshot = null;
@@ -144,7 +144,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void theRecordsOfAnAddedPartitionAreLag() {
+    void theRecordsOfAnAddedPartitionCountAsLag() {
         topic("t", log(0, 10), log(1, 500));
         group("g", Map.of(FIRST, 10L), FIRST);
 
@@ -155,7 +155,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void anUnreadMarkerIsNoLagInTime() {
+    void anUnconsumedTransactionMarkerCausesNoTimeLag() {
         topic("t", written(HOUR_MS, 100));
         group("g", Map.of(FIRST, 99L), FIRST);
 
@@ -174,7 +174,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void aTopicThatWasLastReadLongAgoIsInNoTotalEvenIfTheGroupEmpties() {
+    void aTopicThatWasLastConsumedLongAgoStaysOutOfTheTotalsEvenIfTheGroupBecomesEmpty() {
         topic("t", log(0, 10));
         topic("old", written(48 * HOUR_MS, 9000));
         group("g", Map.of(FIRST, 7L, OLD, 50L), FIRST);
@@ -192,7 +192,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void aTopicWhoseConsumerEndedRetiresAfterADay() {
+    void aTopicIsRetiredADayAfterItsConsumerHasStopped() {
         topic("t", log(0, 10));
         topic("old", log(0, 100));
         group("g", Map.of(FIRST, 10L, OLD, 50L), FIRST, OLD);
@@ -241,7 +241,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void aGroupDiesAnHourAfterItsLastCommitUnlessItIsWatched() {
+    void aGroupBecomesInactiveAnHourAfterItsLastCommitUnlessItIsWatched() {
         topic("t", log(0, 10));
         group("g", Map.of(FIRST, 4L));
         after(30);
@@ -255,7 +255,7 @@ class AgedClusterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 120})
-    void timestampsTellAtFirstSightWhetherAGroupIsDead(int minutesAgo) {
+    void recordTimestampsShowInTheFirstSampleWhetherAGroupIsInactive(int minutesAgo) {
         topic("t", written(minutesAgo * MINUTE_MS, 100));
         group("g", Map.of(FIRST, 100L));
 
@@ -263,7 +263,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void aDeadGroupIsSampledRarelyAndItsLagGoesOn() {
+    void anInactiveGroupIsSampledRarelyButItsLagIsStillUpdated() {
         topic("t", written(2 * HOUR_MS, 100));
         topic("old", written(2 * HOUR_MS, 100));
         group("g", Map.of(FIRST, 100L, OLD, 90L));
@@ -315,7 +315,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void aVerifiedPrincipalDisplacesAStrangerAndKeepsTheGroup() {
+    void aVerifiedPrincipalReplacesAnUnverifiedOneAndStaysTrusted() {
         topic("t", log(0, 10));
         group("g", Map.of(FIRST, 5L), FIRST);
         push(1, "stranger", "invented");
@@ -339,7 +339,7 @@ class AgedClusterTest {
     }
 
     @Test
-    void withoutMembersTheFirstPrincipalKeepsTheGroup() {
+    void theFirstPrincipalStaysTrustedForAGroupWithoutMembers() {
         topic("t", log(0, 10));
         group("g", Map.of(FIRST, 5L));
         push(1, "flink", "");

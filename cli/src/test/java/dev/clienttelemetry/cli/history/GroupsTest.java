@@ -54,7 +54,7 @@ class GroupsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"group_member_id", "member_id"})
-    void lagIsTheClustersAlthoughTheMemberPushesZero(String memberKey) {
+    void lagComesFromTheClusterEvenIfTheMemberPushesZero(String memberKey) {
         push("billing", memberKey, "a");
 
         Group group = sample(T, "id", 3900, 100, "a");
@@ -65,7 +65,7 @@ class GroupsTest {
     }
 
     @Test
-    void aMemberThatWorksOffOneLargeFetchHasARateAfterOneSample() {
+    void aMemberThatIsProcessingOneLargeFetchHasARateAfterOneSample() {
         for (int minute = 0; minute < 2; minute++) {
             long timeMs = T + 60_000L * (minute - 1);
             fleet.add(Records.of(1, "billing")
@@ -101,7 +101,7 @@ class GroupsTest {
     }
 
     @Test
-    void lagInTimeIsUnknownUntilTheSamplesCoverTheOffset() {
+    void timeLagIsUnknownUntilTheSamplesCoverTheOffset() {
         assertThat(sample(T, "id", 100, 50).lagSeconds()).isNaN();
         for (int second = 10; second < 1800; second += 10) {
             sample(T + second * 1000L, "id", 100 + second * 10L, 150);
@@ -135,7 +135,7 @@ class GroupsTest {
     }
 
     @Test
-    void aTopicThatCannotBeDescribedIsNoPartitionWithoutCommits() {
+    void aTopicThatCannotBeDescribedIsNotMistakenForOneWithoutCommits() {
         ClusterSample sample = new Samples().group("g", "secret", List.of("a")).at(T);
         fleet.add(new ClusterSample(
                 T, sample.groupIds(), sample.groups(), Set.of("secret"), List.of(), List.of(), List.of(), null));
@@ -145,7 +145,7 @@ class GroupsTest {
     }
 
     @Test
-    void emptyGroupsAreDroppedFirst() {
+    void emptyGroupsAreEvictedFirst() {
         Samples samples = new Samples().topic("t", "id", 1).group("live", "t", List.of("a"), 0);
         IntStream.range(0, 5_000).forEach(i -> samples.group("empty" + i, "t", List.of(), 0));
 
@@ -172,12 +172,12 @@ class GroupsTest {
         Coverage coverage = fleet.snapshot(T + 15_000 * 45).coverage();
 
         assertThat(coverage.evicted()).isZero();
-        // End, commit and lag each have at least 27 values.
+        // The end offset, the committed offset and the lag each have at least 27 values.
         assertThat(coverage.bytes()).isGreaterThan(partitions * 3L * 27 * Double.BYTES);
     }
 
     @Test
-    void underscoresAreMappedBackOnlyIfOneTopicFits() {
+    void underscoresAreMappedBackOnlyIfExactlyOneTopicMatches() {
         TopicNames names = new TopicNames(List.of("orders.v1", "a.b_c", "a_b.c", "x.y", "x_y"), Selection.ALL.topics());
 
         assertThat(Stream.of("orders_v1", "orders.v1", "a_b_c", "x_y", "gone_1").map(names::resolve))

@@ -20,7 +20,7 @@ class HiddenResourcesTest {
 
     @ParameterizedTest
     @CsvSource({"UNSUPPORTED, true, true", "NO_GROUP_LISTING, false, true", "NO_TRANSACTION_LISTING, true, false"})
-    void aResourceThatTheClusterCannotListIsNoMissingPermission(
+    void aMissingListingApiIsNotReportedAsAMissingPermission(
             Gap.Kind note, boolean groupReported, boolean transactionReported) {
         Fleet fleet = new Fleet(FleetSettings.of(Duration.ofMinutes(10)));
         PushBytes consumer = PushBytes.cumulative(1, T)

@@ -118,7 +118,7 @@ class InstancesTest {
     }
 
     @Test
-    void forgedFutureTimestampHidesNobody() {
+    void aForgedFutureTimestampHidesNoInstance() {
         at(T);
         fleet.add(Records.of(2, "other").at(T, sent(1, 1)));
         fleet.add(Records.of(1, "forged").with("terminating", "true").at(T + 240_000, sent(1, 1)));
@@ -134,17 +134,17 @@ class InstancesTest {
     void instancesExpireOnlyWhileTheTopicIsReadable() {
         fleet.add(client.at(T, sent(1, 1)));
         at(T);
-        fleet.add(new TopicStatus(T + 3_600_000, 0, 0, new Gap(Gap.Kind.UNAVAILABLE, "away")));
+        fleet.add(new TopicStatus(T + 3_600_000, 0, 0, new Gap(Gap.Kind.UNAVAILABLE, "unreachable")));
 
-        Snapshot away = fleet.snapshot(T + 3_600_000);
+        Snapshot unreachable = fleet.snapshot(T + 3_600_000);
         assertThat(at(T + 3_600_001).instances()).isEmpty();
-        assertThat(away.instances().values()).singleElement().matches(Instance::isActive);
-        assertThat(away.coverage().topic().lastSuccessMs()).isEqualTo(T);
+        assertThat(unreachable.instances().values()).singleElement().matches(Instance::isActive);
+        assertThat(unreachable.coverage().topic().lastSuccessMs()).isEqualTo(T);
     }
 
     @ParameterizedTest
     @CsvSource({"true,User:ANONYMOUS", "false,User:flood"})
-    void endedInstancesAndFloodsDoNotDisplaceLiveInstances(String terminating, String principal) {
+    void terminatedInstancesAndFloodsDoNotEvictActiveInstances(String terminating, String principal) {
         at(T);
         for (int i = 0; i < 20_000; i++) {
             Records records = i % 200 == 199
@@ -162,7 +162,7 @@ class InstancesTest {
     }
 
     @Test
-    void sizeIsFlatWhileInstancesComeAndGoAndApplicationsKeepAnHour() {
+    void sizeStaysConstantDuringInstanceChurnAndApplicationsKeepAnHourOfHistory() {
         List<Snapshot> hourly = new ArrayList<>();
         for (int step = 0; step <= 3 * 360; step++) {
             long timeMs = T + step * 10_000L;
@@ -187,7 +187,7 @@ class InstancesTest {
 
     @ParameterizedTest
     @CsvSource({"DENIED,PERMISSION", "NO_PLUGIN,PLUGIN", "NO_TOPIC,EXPORTER", "UNAVAILABLE,CONNECTION"})
-    void namesTheMissingStep(Gap.Kind failure, SetupStep step) {
+    void reportsTheMissingSetupStep(Gap.Kind failure, SetupStep step) {
         fleet.add(new TopicStatus(T, 0, 0, new Gap(failure, "")));
         assertThat(fleet.snapshot(T).coverage().missingStep()).isEqualTo(step);
 
@@ -220,7 +220,7 @@ class InstancesTest {
     }
 
     @Test
-    void aMalformedMetricThatIsNoSignalHidesOnlyTheListOfAllMetrics() {
+    void aMalformedMetricThatIsNotASignalHidesOnlyTheListOfAllMetrics() {
         Fleet keepingAll =
                 new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
         byte[] push = PushBytes.cumulative(1, 1000)

@@ -34,12 +34,12 @@ public final class PushBytes {
         this.delta = delta;
     }
 
-    /** Starts a push whose counters say what was added since a time. */
+    /** Starts a push with delta counters that cover the period from {@code sinceMs}. */
     public static PushBytes delta(long sinceMs, long timeMs) {
         return new PushBytes(sinceMs, timeMs, true);
     }
 
-    /** Starts a push whose counters began at a time. */
+    /** Starts a push with cumulative counters that started at {@code startMs}. */
     public static PushBytes cumulative(long startMs, long timeMs) {
         return new PushBytes(startMs, timeMs, false);
     }
@@ -105,7 +105,7 @@ public final class PushBytes {
                 .build();
     }
 
-    /** Returns the bytes. */
+    /** Returns the serialized push. */
     public byte[] bytes() {
         return MetricsData.newBuilder()
                 .addResourceMetrics(

@@ -28,7 +28,7 @@ public final class Records {
         this.key = key;
     }
 
-    /** Returns the id of an instance by a number. */
+    /** Returns the client instance id for a number. */
     public static String id(int number) {
         byte[] bytes = new byte[16];
         bytes[0] = 1;
@@ -79,7 +79,7 @@ public final class Records {
         }
     }
 
-    /** Returns the record for a producer. */
+    /** Returns the record in the form that a producer sends. */
     public ProducerRecord<byte[], byte[]> toTopic(String topic, long receivedMs, byte[] value) {
         return new ProducerRecord<>(topic, null, receivedMs, key.getBytes(StandardCharsets.UTF_8), value, headers());
     }

@@ -59,7 +59,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void countsOnAfterTheClockHasSteppedBack() {
+    void keepsCountingAfterTheClockHasSteppedBack() {
         fleet.idle(0);
         fleet.idle(-86_400_000);
         long steppedMs = fleet.nowMs();
@@ -140,7 +140,7 @@ class TrafficCountersTest {
     }
 
     @Test
-    void aForgedValueDoesNotSpoilTheCounterOfAnotherPrincipal() {
+    void aForgedValueDoesNotCorruptTheCounterOfAnotherPrincipal() {
         fleet.idle(0);
         fleet.producer("shop", 1);
         fleet.producer("shop", 1e307).label(Label.PRINCIPAL, "User:mallory");

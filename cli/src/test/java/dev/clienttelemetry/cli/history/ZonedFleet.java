@@ -86,7 +86,7 @@ public final class ZonedFleet {
         }
 
         private void push() {
-            // Each series has its own start time, so the pushes of the single series are concatenated.
+            // Each series has its own start time, so the pushes of the individual series are concatenated.
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             PushBytes push = PushBytes.cumulative(0, nowMs).gauge(signal.metric() + ".other", 0);
             resource.forEach(push::resource);

@@ -142,7 +142,7 @@ class ClientMetricsCliIT {
     @Test
     @Tag("extended")
     void saysWhyAListenerCannotBeUsed() throws Exception {
-        String login = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
+        String jaasConfig = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
                 + " password=\"%s-secret\";";
         Path keys = keyStore();
         KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
@@ -153,7 +153,7 @@ class ClientMetricsCliIT {
                 .property("listener.name.secure.sasl.enabled.mechanisms", "PLAIN")
                 .property(
                         "listener.name.secure.plain.sasl.jaas.config",
-                        String.format(login, "admin", "admin").replace(";", " user_guest=\"guest-secret\";"))
+                        String.format(jaasConfig, "admin", "admin").replace(";", " user_guest=\"guest-secret\";"))
                 .property("listener.name.tls.ssl.keystore.location", keys.toString())
                 .property("listener.name.tls.ssl.keystore.password", "secret")
                 .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
@@ -163,7 +163,7 @@ class ClientMetricsCliIT {
             String sasl = cluster.bootstrapServers("SECURE");
             String tls = cluster.bootstrapServers("TLS");
             String guest = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
-                    + String.format(login, "guest", "guest");
+                    + String.format(jaasConfig, "guest", "guest");
 
             assertThat(failure(tls, "")).contains(tls + " speaks TLS, and the security protocol is PLAINTEXT. Set ");
             assertThat(failure(plain, "security.protocol=SSL"))

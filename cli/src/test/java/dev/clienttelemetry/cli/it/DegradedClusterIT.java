@@ -337,7 +337,9 @@ class DegradedClusterIT {
             JsonNode top = top();
 
             assertThat(doctor.exitCode()).isEqualTo(3);
-            assertThat(doctor.out() + doctor.err()).contains("Broker 3 (").doesNotContain("login");
+            assertThat(doctor.out() + doctor.err())
+                    .contains("Broker 3 (")
+                    .doesNotContain("Cannot connect or authenticate");
             assertThat(byApplication(top, "lag").keySet())
                     .containsAll(readable)
                     .noneMatch(name -> name.startsWith("far"));
@@ -349,7 +351,10 @@ class DegradedClusterIT {
         }
     }
 
-    /** The sampler detects a silent broker when ListTransactions times out, but that request is never sent to this cluster. */
+    /**
+     * The sampler detects a silent broker when ListTransactions times out, but that request is never sent to this
+     * cluster.
+     */
     @Test
     @Order(6)
     @Tag("extended")

@@ -75,7 +75,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LiveIT {
     private static final String TELEMETRY = "client-telemetry";
     private static final String ORDERS = "orders.v1";
-    private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
+    private static final String LOGIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final Map<String, Predicate<AclBinding>> USERS = Map.of(
             "operator", acl -> true,
             "reader", acl -> acl.entry().operation() == AclOperation.READ,
@@ -107,7 +107,7 @@ class LiveIT {
                         "listener.name.secure.plain.sasl.jaas.config",
                         USERS.keySet().stream()
                                 .map(user -> "user_" + user + "=secret")
-                                .collect(Collectors.joining(" ", LOGIN, ";")))
+                                .collect(Collectors.joining(" ", LOGIN_MODULE, ";")))
                 .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .property("group.streams.heartbeat.interval.ms", "500")
                 .property("group.streams.min.heartbeat.interval.ms", "500")
@@ -190,7 +190,7 @@ class LiveIT {
                 "default.api.timeout.ms", "60000",
                 "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "PLAIN",
-                "sasl.jaas.config", LOGIN + "username=" + user + " password=secret;");
+                "sasl.jaas.config", LOGIN_MODULE + "username=" + user + " password=secret;");
     }
 
     /** Writes one order for each of the last 1,000 seconds, and leaves a transaction open. */

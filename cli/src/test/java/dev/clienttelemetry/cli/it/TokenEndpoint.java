@@ -26,7 +26,7 @@ final class TokenEndpoint implements AutoCloseable {
 
     TokenEndpoint(String secret) throws IOException, GeneralSecurityException {
         keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
-        String login = "Basic " + Base64.getEncoder().encodeToString(("ops:" + secret).getBytes(UTF_8));
+        String credentials = "Basic " + Base64.getEncoder().encodeToString(("ops:" + secret).getBytes(UTF_8));
         byte[] body = ("{\"access_token\":\"" + token() + "\"}").getBytes(UTF_8);
         server.createContext("/token", exchange -> {
             if (!available) {
@@ -34,7 +34,7 @@ final class TokenEndpoint implements AutoCloseable {
                 exchange.close();
                 return;
             }
-            boolean known = login.equals(exchange.getRequestHeaders().getFirst("Authorization"));
+            boolean known = credentials.equals(exchange.getRequestHeaders().getFirst("Authorization"));
             exchange.sendResponseHeaders(known ? 200 : 401, 0);
             exchange.getResponseBody().write(known ? body : new byte[0]);
             exchange.close();

@@ -28,7 +28,7 @@ class ClusterClockTest {
 
     @ParameterizedTest
     @ValueSource(longs = {240_000, -420_000})
-    void newRecordsTellTheDifferenceAndItsEnd(long aheadMs) {
+    void newRecordsRevealClockSkewAndItsCorrection(long aheadMs) {
         watchAMinute(second -> aheadMs + 100 * (second % 5));
 
         assertThat(clock.aheadMs()).isBetween(aheadMs, aheadMs + 500);

@@ -41,7 +41,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the sources on one broker, with an Admin client and a clock that force what other tests meet only by chance. */
+/**
+ * Tests the sources on one broker, with an Admin client and a clock that force the races and failures which other tests
+ * hit only by chance.
+ */
 @Tag("extended")
 class ClusterSamplerIT {
     private static final ClusterSampler.Request ALL = new ClusterSampler.Request(null, Set.of(), false, false);
@@ -135,7 +138,7 @@ class ClusterSamplerIT {
     }
 
     @Test
-    void aTopicThatWasDeletedBeforeTheFirstSampleIsNoGap() throws Exception {
+    void aTopicThatWasDeletedBeforeTheFirstSampleIsNotAFailedRead() throws Exception {
         create("returns");
         Map<String, Object> settings = new HashMap<>(settings());
         settings.putAll(Map.of("group.id", "returns", "allow.auto.create.topics", false, "enable.auto.commit", false));

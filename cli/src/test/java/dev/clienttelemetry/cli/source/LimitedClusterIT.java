@@ -67,8 +67,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Reads one broker through a proxy that hides APIs, or their newer versions. The build tries each API without any version and with
- * its oldest one, and {@code -Pmatrix} tries all versions.
+ * Reads one broker through a proxy that hides APIs, or their newer versions. By default, each API is tested once as
+ * missing and once limited to its oldest version. {@code -Pmatrix} tests all versions.
  */
 @Tag("extended")
 class LimitedClusterIT {
@@ -125,7 +125,7 @@ class LimitedClusterIT {
     private static KafkaCluster cluster;
     private static KafkaProducer<byte[], byte[]> transactional;
 
-    /** What a snapshot shows of the test's cluster. */
+    /** A feature whose result a snapshot of the test cluster can show. */
     private enum Feature {
         CONSUMER_LAG,
         STREAMS_LAG,

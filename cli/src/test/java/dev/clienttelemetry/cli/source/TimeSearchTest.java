@@ -42,7 +42,7 @@ class TimeSearchTest {
     }
 
     @Test
-    void bracketsAnyOffsetOfABurstyMonthWithinAFifthOfItsAge() {
+    void estimatesTheAgeOfAnyOffsetInABurstyMonthWithinTwentyPercent() {
         long nowMs = 1_800_000_000_000L;
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);

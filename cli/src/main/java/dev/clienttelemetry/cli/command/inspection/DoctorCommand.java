@@ -166,8 +166,8 @@ public final class DoctorCommand implements Callable<Integer> {
                     && diagnosis.findings().stream()
                             .anyMatch(finding ->
                                     finding.rule().equals(Rule.PRODUCER_CHURN.toString()) && finding.topic() == null)) {
-                // The reader describes producers only after it has seen their rate. The finding needs that to name the
-                // topic.
+                // The source describes producers only after it has seen a high rate of new producer ids. The finding
+                // needs that description to name the topic.
                 snapshot = reader.nextSample();
                 diagnosis = examine(snapshot, doctor, reader);
             }

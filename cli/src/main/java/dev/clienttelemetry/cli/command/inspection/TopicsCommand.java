@@ -81,7 +81,7 @@ public final class TopicsCommand implements Callable<Integer> {
     private boolean needsSecondSample(Snapshot snapshot) {
         return rows(snapshot).stream()
                 .flatMap(row -> row.activeConsumers().stream())
-                .anyMatch(reader -> Double.isNaN(reader.recordsPerSecond()) && !Double.isNaN(reader.lag()));
+                .anyMatch(each -> Double.isNaN(each.recordsPerSecond()) && !Double.isNaN(each.lag()));
     }
 
     private List<TopicRow> rows(Snapshot snapshot) {

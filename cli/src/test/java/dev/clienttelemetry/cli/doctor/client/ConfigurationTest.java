@@ -65,7 +65,7 @@ class ConfigurationTest {
 
     @Test
     void aHarmfulVersionDependsOnTheKindOfClient() {
-        scene.client("reader").label(Label.CLIENT_SOFTWARE_VERSION, "4.1.1").pushes(1, "LAST_POLL=0");
+        scene.client("consumer").label(Label.CLIENT_SOFTWARE_VERSION, "4.1.1").pushes(1, "LAST_POLL=0");
         scene.client("writer").label(Label.CLIENT_SOFTWARE_VERSION, "4.1.1").pushes(1, "RECORDS_SENT=0");
 
         Finding finding = scene.only(0);

@@ -2,11 +2,10 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.history;
+package dev.clienttelemetry.cli.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.fleet.Series;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -44,22 +43,22 @@ class SeriesTest {
                 each -> entries(series(20, 1, 2).precededBy(each)));
 
         for (Series original : List.of(series(10, 7, 7, 7, 7), series(10, 7, 8, 7, 7))) {
-            Series compact = original.compact(times::share);
+            Series compact = original.compact(times);
             assertThat(operations)
                     .allSatisfy(each -> assertThat(each.apply(compact)).isEqualTo(each.apply(original)));
         }
     }
 
     @Test
-    void timesAreFreeOnlyIfTheyAreSharedWithACountedSeries() {
-        Series first = series(0, 1, 2, 3).compact(times::share);
-        Series shared = series(0, 4, 5, 6).compact(times::share);
+    void timestampsAreLeftOutOfTheSizeOnlyIfACountedSeriesSharesThem() {
+        Series first = series(0, 1, 2, 3).compact(times);
+        Series shared = series(0, 4, 5, 6).compact(times);
         Series copy = series(0, 4, 5, 6);
-        Series later = series(1, 4, 5, 6).compact(times::share);
+        Series later = series(1, 4, 5, 6).compact(times);
 
-        assertThat(first.bytes(times::count)).isGreaterThanOrEqualTo(first.bytes());
-        assertThat(shared.bytes(times::count)).isLessThan(shared.bytes());
-        assertThat(copy.bytes(times::count)).isGreaterThanOrEqualTo(copy.bytes());
-        assertThat(later.bytes(times::count)).isGreaterThanOrEqualTo(later.bytes());
+        assertThat(first.bytes(times)).isGreaterThanOrEqualTo(first.bytes());
+        assertThat(shared.bytes(times)).isLessThan(shared.bytes());
+        assertThat(copy.bytes(times)).isGreaterThanOrEqualTo(copy.bytes());
+        assertThat(later.bytes(times)).isGreaterThanOrEqualTo(later.bytes());
     }
 }

@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.history;
+package dev.clienttelemetry.cli.fleet;
 
 import java.nio.LongBuffer;
 import java.util.Collections;
@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Lets series with equal times share one array, and counts each array once. Nearly all offsets of a cluster are read
- * at the same times. For one sample and one thread.
+ * Lets series with equal timestamps share one array, and counts the size of each array only once. This saves memory
+ * because nearly all offsets of a cluster are read at the same times.
+ *
+ * <p>The code that builds the model uses a new instance for each sample. No snapshot refers to one, and the arrays
+ * never leave this package. Not thread-safe.
  */
-final class SharedTimes {
+public final class SharedTimes {
     private final Map<LongBuffer, long[]> byContent = new HashMap<>();
     private final Set<long[]> counted = Collections.newSetFromMap(new IdentityHashMap<>());
 
