@@ -35,7 +35,7 @@ class ClockStepTest {
         "600, 600, 900, false",
         "600, 600, 900, true"
     })
-    void aStopAfterAStepPagesAsUsual(long ahead, long from, long to, boolean restart) throws IOException {
+    void aConsumerThatStopsAfterAClockStepStillPages(long ahead, long from, long to, boolean restart) throws IOException {
         story.clockAhead(second -> second >= from && second <= to ? ahead : 0);
         story.group("billing", until(1200)).leavesAt(1200);
         story.group("slow-commits", every(300, NEVER));
@@ -82,7 +82,7 @@ class ClockStepTest {
     }
 
     @Test
-    void aStepIsNoTimeLag() {
+    void aClockStepDoesNotCountAsTimeLag() {
         story.rules("overrides: [{group: billing, max-lag: 5m}]").clockAhead(second -> second == 900 ? DAY : 0);
         story.group("billing", second -> 10 * Math.max(0, second - 20));
 

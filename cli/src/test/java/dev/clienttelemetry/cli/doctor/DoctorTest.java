@@ -31,7 +31,7 @@ class DoctorTest {
     private final Story story = new Story();
 
     @Test
-    void savedStateKeepsOpenFindingsAndUsualPauses() throws IOException {
+    void savedStateKeepsOpenFindingsAndBaselines() throws IOException {
         story.group("stuck", until(900)).leavesAt(900);
         story.group("flink", every(300, 2400)).members(second -> "");
 
@@ -59,7 +59,7 @@ class DoctorTest {
     }
 
     @Test
-    void aDamagedStateIsRefused() {
+    void aCorruptStateIsRejected() {
         Doctor doctor = new Doctor(RuleSettings.defaults());
         byte[] state = doctor.save();
         state[state.length - 6] ^= 1;
@@ -92,7 +92,7 @@ class DoctorTest {
     }
 
     @Test
-    void switchingACauseOffKeepsTheHarm() {
+    void disablingACauseStillReportsTheImpact() {
         story.group("billing", until(900));
         story.member("billing").hangsAt(900);
         story.to(1200).rules("rules: {consumer-hung: off, partition-stuck: off}");
@@ -102,7 +102,7 @@ class DoctorTest {
     }
 
     @Test
-    void switchingAWarningOffResolvesIt() {
+    void disablingAWarningResolvesIt() {
         story.group("billing", second -> -1);
         story.to(600).rules("rules: {no-commits: off}");
 
@@ -131,7 +131,7 @@ class DoctorTest {
     }
 
     @Test
-    void aDeletedTopicThatIsStillAssignedIsNoMissingPermission() {
+    void aDeletedTopicThatIsStillAssignedIsNotReportedAsAMissingPermission() {
         story.log("returns", 0).deletedAt(60);
         story.group("billing", until(NEVER)).commits("returns", 0, until(60));
 
@@ -152,7 +152,7 @@ class DoctorTest {
     }
 
     @Test
-    void anInternalErrorCostsOneSubject() {
+    void anInternalErrorAffectsOnlyOneSubject() {
         Examination examination = new Examination(
                 new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)).snapshot(0), RuleSettings.defaults());
 
@@ -175,7 +175,7 @@ class DoctorTest {
     }
 
     @Test
-    void watchesOnlyGroupsWithAnOpenFindingOrKnownHabits() {
+    void watchesOnlyGroupsThatHaveAnOpenFindingOrAreExpectedToContinue() {
         story.group("steady", until(NEVER));
         story.group("new", until(NEVER)).exists(second -> second >= 600);
         story.group("warned", second -> -1);
@@ -222,7 +222,7 @@ class DoctorTest {
     }
 
     @Test
-    void aStallStaysOpenDuringAnOutageAlsoIfItsRuleIsOff() {
+    void aStallStaysOpenDuringAnOutageEvenIfItsRuleIsDisabled() {
         story.rules("rules: {partition-stuck: off}")
                 .away(second -> second > 240)
                 .group("billing", until(60));
@@ -231,7 +231,7 @@ class DoctorTest {
     }
 
     @Test
-    void aDeadGroupAddsNothingToTheSavedState() {
+    void anInactiveGroupAddsNothingToTheSavedState() {
         story.group("old", until(10)).members(second -> "");
 
         assertThat(story.startAt(7200).to(7200).savedState()).isEqualTo(new Doctor(RuleSettings.defaults()).save());

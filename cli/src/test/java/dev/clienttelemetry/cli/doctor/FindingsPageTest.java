@@ -60,8 +60,9 @@ class FindingsPageTest {
     }
 
     /**
-     * MirrorMaker 2 commits translated offsets once a minute. They trail the mirrored topic, further and further while it is
-     * busy, and stay behind when it goes quiet. After a failover, the group gets a member that never commits.
+     * Simulates MirrorMaker 2, which commits translated offsets once a minute. They fall further and further behind the
+     * mirrored topic while it is busy, and stay behind when it goes quiet. After a failover, the group gets a member
+     * that never commits.
      */
     private static Story mirrored(Story story, long failover) {
         story.log("primary.orders", 0).end(Story.until(3600));

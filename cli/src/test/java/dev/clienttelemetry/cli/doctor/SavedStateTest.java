@@ -91,7 +91,7 @@ class SavedStateTest {
                     clientIds  | [null]
                     partition  | {}
                     """)
-    void aFindingThatCannotBeUnderstoodIsDroppedAlone(String name, String value) throws IOException {
+    void onlyTheFindingThatCannotBeParsedIsDropped(String name, String value) throws IOException {
         JsonNode invalid = JSON.readTree(value);
         byte[] state = editedState(root -> root.get("findings").findParents("rule").stream()
                 .filter(finding -> finding.get("subject").asText().matches("group (rewound|repaired)"))
@@ -128,7 +128,7 @@ class SavedStateTest {
                     /topics               | orders     | null
                     ''                    | topics     | 7
                     """)
-    void aConsumerThatCannotBeUnderstoodIsDroppedAlone(String path, String name, String value) throws IOException {
+    void onlyTheConsumerThatCannotBeParsedIsDropped(String path, String name, String value) throws IOException {
         JsonNode invalid = JSON.readTree(value);
 
         doctor.restore(editedState(root -> ((ObjectNode) root.at("/readers/group nightly" + path)).set(name, invalid)));
@@ -167,7 +167,7 @@ class SavedStateTest {
     }
 
     @Test
-    void aStateThatIsTooLargeIsCutSoThatItCanBeRead() throws IOException {
+    void aStateThatIsTooLargeIsTruncatedSoThatItCanBeRead() throws IOException {
         Story story = new Story();
         story.group("stuck", until(60));
         story.to(300);

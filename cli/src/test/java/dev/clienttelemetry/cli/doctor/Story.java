@@ -46,8 +46,8 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Plays a cluster to the real model and doctor, with a sample every 15 s. Everything is a function of the second. By default the
- * partition {@code orders-0} receives ten records a second.
+ * Simulates a cluster for the real model and doctor, with a sample every 15 s. Every input is a function of the
+ * simulated time in seconds. By default, the partition {@code orders-0} receives ten records per second.
  */
 public final class Story {
     public static final long NEVER = Long.MAX_VALUE / 1000;
@@ -83,12 +83,12 @@ public final class Story {
         return START_MS + 1000 * second;
     }
 
-    /** Returns the offsets of a reader that keeps up until a second. */
+    /** Returns the offsets of a consumer that keeps up until the given second. */
     public static LongUnaryOperator until(long lastSecond) {
         return second -> 10 * Math.min(second, lastSecond);
     }
 
-    /** Returns the offsets of a reader that keeps up, except between two seconds. */
+    /** Returns the offsets of a consumer that keeps up, except between each given pair of seconds. */
     public static LongUnaryOperator pausing(long... fromAndTo) {
         return second -> {
             for (int i = 0; i < fromAndTo.length; i += 2) {
@@ -100,7 +100,7 @@ public final class Story {
         };
     }
 
-    /** Returns the offsets of a reader that catches up once in each period, until a second. */
+    /** Returns the offsets of a consumer that catches up once in each period, until the given second. */
     public static LongUnaryOperator every(long period, long lastSecond) {
         return second -> 10 * (Math.min(second, lastSecond) / period * period);
     }
@@ -113,20 +113,20 @@ public final class Story {
         return log("orders", 0);
     }
 
-    /** Adds a group with one member, {@code m}, which has all partitions in which the group commits. */
+    /** Adds a group with one member, {@code m}, which is assigned all partitions in which the group commits. */
     public Consumers group(String id, LongUnaryOperator committed) {
         Consumers group = new Consumers(id).commits("orders", 0, committed);
         groups.add(group);
         return group;
     }
 
-    /** Adds a consumer that pushes each minute, from the second 30 on. */
+    /** Adds a consumer that pushes once a minute, starting at second 30. */
     public Client client(String clientId) {
         clients.add(new Client(clientId));
         return clients.get(clients.size() - 1);
     }
 
-    /** Adds the consumer behind the member {@code m}. */
+    /** Adds the client instance of the member {@code m}. */
     public Client member(String group) {
         return client(group).group(group, second -> "m");
     }
@@ -147,6 +147,7 @@ public final class Story {
         return this;
     }
 
+    /** Makes the Admin API unavailable, so that samples of the cluster fail. */
     public Story away(LongPredicate when) {
         away = when;
         return this;
@@ -189,7 +190,7 @@ public final class Story {
         return this;
     }
 
-    /** Starts a new process at a second, without any state. It replays the pushes, and looks the age of records up. */
+    /** Starts a new process without any state. The process replays the pushes and looks up the age of records. */
     public Story startAt(long second) {
         fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         doctor = new Doctor(settings, logged::add);
@@ -210,6 +211,7 @@ public final class Story {
         return this;
     }
 
+    /** Advances the simulation to the given second, and examines the fleet at each step. */
     public Story to(long last) {
         for (; next <= last; next += stepSeconds) {
             long second = next;
@@ -296,7 +298,7 @@ public final class Story {
         return logged;
     }
 
-    /** Returns the findings about readers. */
+    /** Returns the findings about consumer groups and standalone consumers. */
     public List<Finding> findings() {
         return diagnosis.findings().stream()
                 .filter(each -> each.subject().matches("group .*|consumers of .*"))
@@ -393,7 +395,7 @@ public final class Story {
             this.clientIds = member -> id;
         }
 
-        /** A negative offset is no commit. */
+        /** Sets the committed offsets in a partition. A negative offset means that nothing is committed. */
         public Consumers commits(String topic, int partition, LongUnaryOperator offsets) {
             log(topic, partition);
             committed.put(new TopicPartition(topic, partition), offsets);

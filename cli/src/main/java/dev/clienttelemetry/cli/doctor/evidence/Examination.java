@@ -33,7 +33,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the reports about one snapshot. For one thread. */
+/**
+ * Gives the doctor's checks access to one snapshot and the rule settings, and collects their reports. Not thread-safe.
+ */
 public final class Examination {
     private static final Comparator<FindingBuilder> WORST_FIRST =
             Comparator.comparing(FindingBuilder::severity).thenComparing(FindingBuilder::rule);
@@ -59,13 +61,16 @@ public final class Examination {
         return settings;
     }
 
+    /** Returns the snapshot's client instances of one kind, including those that have stopped pushing. */
     public List<Instance> instances(ClientKind kind) {
         return instances.computeIfAbsent(kind, key -> snapshot.instances().values().stream()
                 .filter(instance -> instance.is(kind))
                 .toList());
     }
 
-    /** Returns the groups that read a topic, without dead groups and those that stopped reading it long ago. */
+    /**
+     * Returns the groups that consume a topic, excluding inactive groups and those that stopped consuming it long ago.
+     */
     public List<Group> activeGroups(String topic) {
         if (activeGroups == null) {
             activeGroups = new HashMap<>();
@@ -82,16 +87,19 @@ public final class Examination {
         return activeGroups.getOrDefault(topic, List.of());
     }
 
+    /** Returns the value of a threshold in a scope, in the threshold's own unit. */
     public double limit(Threshold threshold, Scope scope) {
         return settings.of(threshold, scope);
     }
 
-    /** Returns a threshold that is given in seconds. */
+    /** Returns the value of a threshold that is configured in seconds, converted to milliseconds. */
     public long limitMs(Threshold threshold, Scope scope) {
         return (long) (Limits.SECOND_MS * limit(threshold, scope));
     }
 
-    /** Examines one subject. An internal error costs only this subject. */
+    /**
+     * Runs one step for a subject. An exception is recorded in {@link #errors()}, and does not affect other subjects.
+     */
     public void guard(String subject, Runnable step) {
         try {
             step.run();
@@ -100,54 +108,64 @@ public final class Examination {
         }
     }
 
-    /** Examines clients one by one, as {@link #guard} does. */
+    /** Runs a step for each client, and isolates exceptions as {@link #guard} does. */
     public void guardEach(Collection<Instance> clients, Consumer<Instance> step) {
         clients.forEach(client -> guard(subject(client), () -> step.accept(client)));
     }
 
-    /** Returns whether a rule is neither off nor silenced. */
+    /** Returns whether a rule is neither disabled nor silenced in a scope. */
     public boolean shows(Rule rule, Scope scope) {
         return settings.isOn(rule, scope) && !settings.silences(rule, scope);
     }
 
-    /** Starts a finding. Reports with the same id become one finding, with the texts of the worst. */
+    /**
+     * Starts a report. Reports with the same id are merged into one finding, which has the texts of the most severe
+     * one.
+     */
     public FindingBuilder report(Rule rule, Severity severity, String subject) {
         return report(new FindingBuilder(rule, severity, subject));
     }
 
+    /** Adds a report that the caller has started, and returns it. */
     public FindingBuilder report(FindingBuilder report) {
         reports.add(report);
         return report;
     }
 
-    /** Starts a finding about a client that rests on its pushes. */
+    /** Starts a report about a client, based on its pushed metrics. */
     public FindingBuilder report(Rule rule, Severity severity, Instance instance) {
         return report(rule, severity, subject(instance)).cause(instance).pushedBy(instance.application());
     }
 
     private static String subject(Instance instance) {
-        // Default client ids are equal in unrelated applications.
+        // Unrelated applications share the same default client ids.
         String application = instance.application().name();
         return "client " + instance.clientId()
                 + (instance.clientId().contains(application) ? "" : " of " + application);
     }
 
-    /** Anyone can push any group id, so the model decides whose pushes speak for a group that exists. */
-    private boolean speaksForItsGroup(Instance instance) {
+    /**
+     * Returns whether an instance's claimed group id is accepted. Any client can push any group id, so for an existing
+     * group the model must have attributed the instance to that group.
+     */
+    private boolean belongsToClaimedGroup(Instance instance) {
         Group group = snapshot.groups().get(instance.groupId());
         return group == null
                 ? !snapshot.groupIds().contains(instance.groupId())
                 : group.instanceIds().contains(instance.id());
     }
 
-    /** Starts a finding about an application that rests on the pushes of one of its instances. */
+    /** Starts a report about an application, based on the pushed metrics of one of its instances. */
     public FindingBuilder reportApplication(Rule rule, Severity severity, Instance instance) {
         return report(rule, severity, "application " + instance.application().name())
                 .cause(instance)
                 .pushedBy(instance.application());
     }
 
-    /** Returns the harm of a group, if it has been reported with at least this severity, under another rule than this one. */
+    /**
+     * Returns the report of the impact on a group, if it has at least the given severity and a rule other than
+     * {@code except}.
+     */
     public Optional<FindingBuilder> impactReport(String groupId, Severity least, Rule except) {
         return reports.stream()
                 .filter(each -> each.isImpact()
@@ -157,11 +175,12 @@ public final class Examination {
                 .findFirst();
     }
 
-    /** Asks for further samples of a group. */
+    /** Requests further samples of a group, because this snapshot is not enough to judge it. */
     public void suspect(Group group) {
         suspects.add(group.id());
     }
 
+    /** Returns the ids of the groups for which further samples were requested. */
     public Set<String> suspects() {
         return Collections.unmodifiableSet(suspects);
     }
@@ -173,7 +192,7 @@ public final class Examination {
 
     /** Returns one report for each id, without those that the rules file hides. */
     public List<Report> reports() {
-        reports.forEach(report -> report.addPushedGroups(this::speaksForItsGroup));
+        reports.forEach(report -> report.addPushedGroups(this::belongsToClaimedGroup));
         Map<String, FindingBuilder> merged = new LinkedHashMap<>();
         reports.stream()
                 .filter(report -> (settings.isOn(report.rule(), report.scope())

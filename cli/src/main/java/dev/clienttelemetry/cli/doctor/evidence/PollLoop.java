@@ -9,17 +9,18 @@ import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Signal;
 
-/** Reads from a consumer's pushes when it has last polled. */
+/** Determines from a consumer's pushed metrics when it last called {@code poll()}. */
 public final class PollLoop {
-    public static final String HUNG_REMEDY = "Take a thread dump to see what the polling thread waits for, then "
-            + "restart the process. Add a timeout to the blocking call. If the thread is only "
-            + "busy, process fewer records between two polls.";
+    /** The remedy for a consumer that has stopped polling. */
+    public static final String HUNG_REMEDY = "Take a thread dump to see where the polling thread is blocked, then "
+            + "restart the process and add a timeout to the blocking call. If the thread is busy rather than "
+            + "blocked, process fewer records per poll.";
 
     private PollLoop() {}
 
     /**
-     * Returns the time from the last poll to the last push, or NaN. librdkafka does not push it, so its pushes without
-     * any poll or commit give a lower bound.
+     * Returns the seconds between the last poll and the last push, or NaN if they are unknown. librdkafka does not push
+     * this metric, so a lower bound is derived from its consecutive pushes that show neither a poll nor a commit.
      */
     public static double secondsSincePoll(Instance instance) {
         double pushed = instance.latest(instance.is(ClientKind.SHARE) ? Signal.SHARE_LAST_POLL : Signal.LAST_POLL);
@@ -34,12 +35,12 @@ public final class PollLoop {
         return (double) (instance.lastMs() - sinceMs + instance.pushIntervalMs()) / Limits.SECOND_MS;
     }
 
-    /** Returns whether the last poll is much longer ago than is usual for this consumer. */
+    /** Returns whether the time since the last poll is much longer than this consumer's normal poll interval. */
     public static boolean isOverdue(Instance instance) {
         double seconds = secondsSincePoll(instance);
-        double usualMs = instance.series(
+        double normalMs = instance.series(
                         instance.is(ClientKind.SHARE) ? Signal.SHARE_POLL_INTERVAL_MAX : Signal.POLL_INTERVAL_MAX)
                 .max();
-        return seconds >= Limits.OVERDUE_SECONDS && !(Limits.SECOND_MS * seconds < Limits.OVERDUE_FACTOR * usualMs);
+        return seconds >= Limits.OVERDUE_SECONDS && !(Limits.SECOND_MS * seconds < Limits.OVERDUE_FACTOR * normalMs);
     }
 }

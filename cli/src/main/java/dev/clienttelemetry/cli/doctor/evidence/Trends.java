@@ -11,17 +11,21 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** Reads series in ways that do not depend on the push interval. Like {@link Series}, returns NaN if values are missing. */
+/**
+ * Evaluates series in ways that do not depend on the push interval. Like {@link Series}, these methods return NaN if
+ * values are missing.
+ */
 public final class Trends {
     private Trends() {}
 
-    /** Returns the fewest last values that cover a period, or all values. */
+    /** Returns the shortest tail of a series that covers a period, or the whole series if it is shorter. */
     public static Series tail(Series series, long periodMs) {
         return series.isEmpty()
                 ? series
                 : series.last(series.since(lastMs(series) - periodMs + 1).size() + 1);
     }
 
+    /** Returns the tail of an instance's metric that covers {@link Limits#RECENT_MS}. */
     public static Series recent(Instance instance, Signal signal) {
         return tail(instance.series(signal), Limits.RECENT_MS);
     }
@@ -31,7 +35,7 @@ public final class Trends {
         return series.timeMs(series.size() - 1);
     }
 
-    /** Returns the last value at or before a time, or the first value. */
+    /** Returns the last value at or before a time, or the first value if the series starts later. */
     public static double valueAt(Series series, long timeMs) {
         for (int i = series.size() - 1; i > 0; i--) {
             if (series.timeMs(i) <= timeMs) {
@@ -52,17 +56,20 @@ public final class Trends {
         return rises;
     }
 
-    /** Returns whether a counter has risen for {@link Limits#LASTING_MS} up to now, without a pause of {@link Limits#RECENT_MS}. */
+    /**
+     * Returns whether a counter has been rising for the last {@link Limits#LASTING_MS}, without staying flat for
+     * {@link Limits#RECENT_MS}.
+     */
     public static boolean keepsRising(Series counter) {
         Series rises = rises(counter);
-        int pauseEnd = counter.size() - 1;
-        for (int i = pauseEnd; i > 0; i--) {
+        int flatEnd = counter.size() - 1;
+        for (int i = flatEnd; i > 0; i--) {
             if (counter.value(i) > counter.value(i - 1)) {
                 if (lastMs(rises) - counter.timeMs(i) >= Limits.LASTING_MS) {
                     return true;
                 }
-                pauseEnd = i - 1;
-            } else if (counter.timeMs(pauseEnd) - counter.timeMs(i - 1) >= Limits.RECENT_MS) {
+                flatEnd = i - 1;
+            } else if (counter.timeMs(flatEnd) - counter.timeMs(i - 1) >= Limits.RECENT_MS) {
                 return false;
             }
         }
@@ -75,12 +82,12 @@ public final class Trends {
         return pushed > 0 && pushed < instance.firstMs() ? (long) pushed : instance.firstMs();
     }
 
-    /** Returns the time from which all series have values. None may be empty. */
+    /** Returns the time from which all the series have values. The series must not be empty. */
     public static long commonStartMs(Collection<Series> parts) {
         return parts.stream().mapToLong(part -> part.timeMs(0)).max().orElse(0);
     }
 
-    /** Adds series up at the times of the longest one. */
+    /** Returns the sum of several series, at the timestamps of the longest one. */
     public static Series sum(Collection<Series> parts) {
         Series longest =
                 parts.stream().max(Comparator.comparingInt(Series::size)).orElse(Series.EMPTY);

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Holds one examination, and the readings of pushes that several steps of the doctor share. Uses {@code finding} and
- * {@code fleet}.
+ * Contains the examination of one snapshot, and the interpretations of pushed metrics that several steps of the doctor
+ * share. This package uses {@code finding} and {@code fleet}.
  */
 package dev.clienttelemetry.cli.doctor.evidence;

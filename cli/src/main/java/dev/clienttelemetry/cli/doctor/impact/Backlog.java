@@ -8,8 +8,9 @@ import dev.clienttelemetry.cli.doctor.state.SavedLag;
 import dev.clienttelemetry.cli.finding.Limits;
 
 /**
- * Follows a consumer's lag in one partition from the commit at which its time lag exceeds its level until it is back there.
- * The trend is read from the highs of the lag in records, because bursts and batches make it rise and fall in between.
+ * Tracks a consumer's lag in one partition, from the commit at which its time lag exceeds the baseline level until it
+ * returns to that level. The trend is derived from the highs of the lag in records, because bursts and batches make the
+ * lag rise and fall in between.
  */
 final class Backlog {
     private final LagAtCommit first;
@@ -17,13 +18,13 @@ final class Backlog {
     private LagAtCommit previous;
     private LagAtCommit last;
 
-    /** The commits with the most records in the current period and in the one before it. */
+    /** The commits with the highest lag in records in the current period and in the previous period. */
     private LagAtCommit currentHigh;
 
     private LagAtCommit earlierHigh;
     private long periodStartMs;
 
-    /** Whether both lags were at a high at the previous commit, and at the last one. */
+    /** Whether the lag in records and the time lag were both at a high, at the previous and at the last commit. */
     private boolean wasAtHigh;
 
     private boolean atHigh;
@@ -70,7 +71,7 @@ final class Backlog {
         }
     }
 
-    /** Returns the commit with the most records in the last one or two periods. */
+    /** Returns the commit with the highest lag in records in the last one or two periods. */
     private LagAtCommit high() {
         return currentHigh.records() > earlierHigh.records() ? currentHigh : earlierHigh;
     }
@@ -81,11 +82,13 @@ final class Backlog {
     }
 
     /**
-     * Returns whether both lags were at a high at the previous commit, and the last commit confirms that. The first commit of a
-     * periodic job is often a high too. The time lag of a partition also falls during its turn in a slow consumer.
+     * Returns whether the lag in records and the time lag were both at a high at the previous commit, and the last
+     * commit confirms the trend. One high is not enough, because the first commit of a periodic job is often a high
+     * too. A falling time lag is not proof of recovery, because it also falls while a slow consumer works on this
+     * partition and neglects its others.
      */
     boolean isNotCatchingUp(Pace pace) {
-        return wasAtHigh && (isTimeLagFalling() ? pace.losing() : !pace.isGaining());
+        return wasAtHigh && (isTimeLagFalling() ? pace.fallingBehind() : !pace.isFasterThanInput());
     }
 
     private boolean isTimeLagFalling() {
@@ -94,9 +97,9 @@ final class Backlog {
 
     /** Returns whether the lag in records has fallen from its high, and is still falling. */
     boolean isCatchingUp(Pace pace) {
-        return !pace.losing()
+        return !pace.fallingBehind()
                 && last.records() < high().records()
-                && (last.records() < previous.records() || pace.isGaining())
+                && (last.records() < previous.records() || pace.isFasterThanInput())
                 && (isTimeLagFalling() || hasPeaked());
     }
 
@@ -111,7 +114,9 @@ final class Backlog {
                 && last.records() <= (1 - share) * high().records();
     }
 
-    /** Returns whether the last high is a period ago, or as long ago as it took the lag to grow to it. */
+    /**
+     * Returns whether the last high is at least one period old, or as old as the time that the lag took to reach it.
+     */
     private boolean hasPeaked() {
         return msSinceHigh() >= Math.min(periodMs(), high().timeMs() - first.timeMs());
     }

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a consumer that is not stalled is falling behind, is recovering or is losing data, in one snapshot. */
+/** Decides for one snapshot whether a consumer that is not stalled is falling behind, recovering or losing data. */
 final class Backlogs {
     private final Examination examination;
     private final List<ConsumedPartition> partitions;
@@ -25,9 +25,9 @@ final class Backlogs {
     private @Nullable Pace pace;
 
     /**
-     * Prepares to judge one consumer.
+     * Prepares to judge the partitions of one consumer.
      *
-     * @param open the open finding of its group, if there is one
+     * @param open the open finding of the consumer's group, if there is one
      */
     Backlogs(Examination examination, List<ConsumedPartition> partitions, Optional<Finding> open) {
         this.examination = examination;
@@ -39,7 +39,7 @@ final class Backlogs {
     void noteCommits() {
         for (ConsumedPartition partition : partitions) {
             if (partition.isCurrent()
-                    && partition.pause().movedMs() == partition.sampleMs()
+                    && partition.gap().movedMs() == partition.sampleMs()
                     && LagAtCommit.isMeasurable(partition.offsets())) {
                 partition
                         .lagMemory()
@@ -54,7 +54,7 @@ final class Backlogs {
 
     /** Judges the partitions that are not stalled. */
     void judge() {
-        // A partition can wait long for its turn in a slow consumer.
+        // A slow consumer can take a long time to get to a partition, so progress anywhere in the topic counts.
         Set<String> consumedTopics = partitions.stream()
                 .filter(each -> each.movedWithin(Limits.LONG_GAP_MS))
                 .map(each -> each.id().topic())
@@ -83,7 +83,7 @@ final class Backlogs {
         }
         boolean overdue = partition.verdict().overdue();
         Optional<Verdict> nearRetention = risk.filter(each ->
-                        !pace().isGaining() && (pace().isKnown() || partition.gapMs() >= Limits.STANDSTILL_MS))
+                        !pace().isFasterThanInput() && (pace().isKnown() || partition.gapMs() >= Limits.STANDSTILL_MS))
                 .map(each ->
                         new Verdict(Impact.BEHIND, Severity.WARNING, Rule.RETENTION_RISK, overdue, each.evidence()));
         if (examination.settings().maxLag(partition.scope()).isPresent()) {
@@ -104,9 +104,9 @@ final class Backlogs {
     private Verdict byTimeLag(ConsumedPartition partition, Backlog backlog) {
         Severity severity = severity(partition, backlog);
         String evidence = describeTimeLag(partition, backlog.last().timeLagMs());
-        Impact harm = Impact.RECOVERING;
+        Impact impact = Impact.RECOVERING;
         if (backlog.isCatchingUp(pace())) {
-            double seconds = pace().isGaining()
+            double seconds = pace().isFasterThanInput()
                     ? pace().lag() / (pace().read() - pace().written())
                     : backlog.last().records() / backlog.drainRate();
             evidence += " The consumer is recovering, and will have caught up in about "
@@ -114,10 +114,10 @@ final class Backlogs {
         } else if (backlog.last().equals(backlog.first()) && severity == Severity.CRITICAL) {
             evidence += " The consumer is making progress again, and may be recovering.";
         } else {
-            harm = Impact.BEHIND;
+            impact = Impact.BEHIND;
             evidence += pace().isKnown() ? " " + pace().describe() : "";
         }
-        return new Verdict(harm, severity, Rule.LAG_GROWS, partition.verdict().overdue(), evidence);
+        return new Verdict(impact, severity, Rule.LAG_GROWS, partition.verdict().overdue(), evidence);
     }
 
     private Severity severity(ConsumedPartition partition, Backlog backlog) {
@@ -127,14 +127,14 @@ final class Backlogs {
         if (overLimit && backlog.isNotCatchingUp(pace()) && (baseline.isKnown() || baseline.hasGrown(last))) {
             return Severity.CRITICAL;
         }
-        // An open finding does not fade while the lag gets worse, whichever rule has opened it.
+        // A critical finding stays critical while the lag is getting worse, regardless of the rule that opened it.
         if (openSeverity(partition) == Severity.CRITICAL
                 && !backlog.isClearlyCatchingUp(pace())
-                && (overLimit || pace().losing() || backlog.msSinceHigh() < Limits.TREND_MS)) {
+                && (overLimit || pace().fallingBehind() || backlog.msSinceHigh() < Limits.TREND_MS)) {
             return Severity.CRITICAL;
         }
-        // The pace cannot show a consumer that is only slightly too slow.
-        boolean creeping = backlog.isNotCatchingUp(pace())
+        // The measured rates are too imprecise to reveal a consumer that is only slightly too slow.
+        boolean growingSlowly = backlog.isNotCatchingUp(pace())
                 && last.hasGrownSince(backlog.first(), Limits.CLEAR_GROWTH_MS)
                 && (baseline.isKnown() || baseline.hasGrown(last));
         // A delay that may turn out to be normal does not prolong the warning of another rule.
@@ -142,7 +142,7 @@ final class Backlogs {
                 && (openSeverity(partition) == Severity.CRITICAL
                         || open.orElseThrow().rule().equals(Rule.LAG_GROWS.toString())
                         || baseline.isExceededBy(last.timeLagMs()));
-        return creeping || staysOpen ? Severity.WARNING : Severity.ADVICE;
+        return growingSlowly || staysOpen ? Severity.WARNING : Severity.ADVICE;
     }
 
     /** Gives an early warning from the recent rates, which is all that a single run of the doctor can measure. */
@@ -158,10 +158,12 @@ final class Backlogs {
             return Optional.empty();
         }
         boolean overdue = partition.verdict().overdue();
-        // With more time to watch, the time lag must grow too. A burst in a retry topic only raises the lag in records.
+        // After a longer observation, the time lag must have grown too, because a burst in a retry topic raises only
+        // the lag in records.
         boolean confirmed = partition.log().end().spanMs() < Limits.BRIEF_WATCH_MS || baseline.isExceededBy(delayMs);
-        // A partition that waits for its turn is later than its consumer, so the whole backlog must be long too.
-        if (confirmed && pace().losing() && pace().backlogMs() >= lagMs) {
+        // A partition that is queued behind others overstates the consumer's delay, so the time needed for the whole
+        // backlog must exceed the threshold too.
+        if (confirmed && pace().fallingBehind() && pace().backlogMs() >= lagMs) {
             return Optional.of(new Verdict(
                     Impact.BEHIND,
                     Severity.WARNING,
@@ -169,7 +171,7 @@ final class Backlogs {
                     overdue,
                     describeTimeLag(partition, delayMs) + " " + pace().describe()));
         }
-        if (pace().isGaining() || partition.isAdvancingWithoutCommits()) {
+        if (pace().isFasterThanInput() || partition.isAdvancingWithoutCommits()) {
             return Optional.empty();
         }
         return Optional.of(new Verdict(
@@ -177,7 +179,7 @@ final class Backlogs {
                 Severity.ADVICE,
                 Rule.LAG_GROWS,
                 overdue,
-                pace().isKnown() ? pace().describe() : "Too few commits were sampled to tell whether it catches up."));
+                pace().isKnown() ? pace().describe() : "Too few commits were sampled to tell whether the consumer is catching up."));
     }
 
     private String describeTimeLag(ConsumedPartition partition, long timeLagMs) {

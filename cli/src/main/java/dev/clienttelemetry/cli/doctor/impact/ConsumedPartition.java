@@ -13,18 +13,21 @@ import dev.clienttelemetry.cli.fleet.Series;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/** Joins the offsets of a reader in one partition with its pushes and its pause, for one snapshot. */
+/**
+ * Combines a consumer's offsets in one partition with its pushed metrics and its learned state. An instance is valid
+ * only until the next snapshot is assessed, and is not thread-safe. Times are in milliseconds since the epoch.
+ */
 public final class ConsumedPartition {
     private final ConsumerOffsets offsets;
     private final TopicMemory memory;
-    private final ProgressGap pause;
+    private final ProgressGap gap;
     private final Scope scope;
     private Verdict verdict = Verdict.OK;
 
     ConsumedPartition(ConsumerOffsets offsets, TopicMemory memory, Scope scope) {
         this.offsets = offsets;
         this.memory = memory;
-        this.pause = memory.pauses().computeIfAbsent(offsets.log().id().partition(), number -> new ProgressGap());
+        this.gap = memory.gaps().computeIfAbsent(offsets.log().id().partition(), number -> new ProgressGap());
         this.scope = scope;
     }
 
@@ -32,27 +35,32 @@ public final class ConsumedPartition {
         return log().id();
     }
 
+    /** Returns the partition's log start offsets, end offsets and leader. */
     public Partition log() {
         return offsets.log();
     }
 
+    /** Returns the scope in which thresholds and silences are looked up for this partition. */
     public Scope scope() {
         return scope;
     }
 
+    /** Returns whether the offsets come from the latest sample of the cluster. */
     public boolean isCurrent() {
         return offsets.current();
     }
 
+    /** Returns the time at which the end offset was last sampled. */
     public long sampleMs() {
         return offsets.sampleMs();
     }
 
+    /** Returns the group member to which the partition is assigned, if there is one. */
     public Optional<Member> owner() {
         return offsets.owner();
     }
 
-    /** Returns the id of the owner; empty for all partitions without one. */
+    /** Returns the member id of the owner, or an empty string if the partition is not assigned. */
     public String consumerId() {
         return offsets.consumerId();
     }
@@ -62,66 +70,82 @@ public final class ConsumedPartition {
         return offsets.pushed();
     }
 
-    /** Returns the committed offsets; empty if there are none. */
+    /** Returns the history of the committed offset, which is empty if the consumer has never committed. */
     public Series committed() {
         return offsets.committed();
     }
 
-    /** Returns the consumer's position at its last push, or NaN. Too high if retention has deleted records since then. */
+    /**
+     * Returns the consumer's position at its last push, or NaN if it is unknown. The value is too high if retention has
+     * deleted records since that push.
+     */
     public double position() {
         return offsets.position();
     }
 
-    /** Returns the offset of the first record that the reader is not known to have processed. */
+    /** Returns the offset of the first record that the consumer is not known to have processed. */
     public double offset() {
-        return pause.offset();
+        return gap.offset();
     }
 
+    /** Returns the lag in records. */
     public double lag() {
         return offsets.lag(offset());
     }
 
-    /** Returns the estimated age of the record at an offset. One before the known history is at least as old as that. */
+    /**
+     * Returns the estimated age of the record at an offset. For a record that is older than the known history of end
+     * offsets, the result is the length of that history, which is a lower bound.
+     */
     public long ageMs(double offset) {
         return offsets.ageMs(offset);
     }
 
-    /** Returns whether the oldest waiting record is at least this old, or of an unknown age. */
+    /** Returns whether the oldest unconsumed record is at least this old, or its age is unknown. */
     public boolean mayBeAsOldAs(long ms) {
         return ageMs() >= ms || Double.isNaN(log().ageSeconds(offset()));
     }
 
-    /** Returns the estimated age of the oldest waiting record. */
+    /** Returns the time lag, which is the estimated age of the oldest unconsumed record. */
     public long ageMs() {
-        return Math.max(ageMs(offset()), pause.lengthMs());
+        return Math.max(ageMs(offset()), gap.lengthMs());
     }
 
-    /** Returns the estimated age of the oldest waiting record when the reader was last seen to move, or was first seen. */
+    /**
+     * Returns the time lag at the consumer's last observed progress. If no progress has been observed, returns the time
+     * lag at the first sample.
+     */
     public long delayMs() {
         if (isAdvancingWithoutCommits()) {
             return ageMs(position())
                     - (sampleMs() - pushed().orElseThrow().instance().lastMs());
         }
-        return ageMs() - (pause.startMs() == 0 ? 0 : sampleMs() - pause.startMs());
+        return ageMs() - (gap.startMs() == 0 ? 0 : sampleMs() - gap.startMs());
     }
 
-    /** Returns whether records wait. After a consumer has come to rest at the end, none waits until the end moves. */
+    /**
+     * Returns whether there are unconsumed records. Once a push has shown the consumer idle at the end of the
+     * partition, there are none until the end offset advances.
+     */
     public boolean hasLag() {
-        return pause.hasLag(offsets);
+        return gap.hasLag(offsets);
     }
 
     /** Returns whether verified pushes show progress that the commits do not. */
     public boolean isAdvancingWithoutCommits() {
         return offsets.verified().isPresent()
-                && pause.standstillMs() < Math.min(pause.lengthMs(), Limits.STANDSTILL_MS)
-                && pause.msSincePushedProgress(offsets) != Long.MAX_VALUE;
+                && gap.standstillMs() < Math.min(gap.lengthMs(), Limits.STANDSTILL_MS)
+                && gap.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }
 
-    /** Returns for how long samples have shown waiting records and no move. */
+    /**
+     * Returns the time without progress: how long samples have shown lag while the consumer's offset did not change.
+     */
     public long gapMs() {
-        return pause.lengthMs();
+        return gap.lengthMs();
     }
 
+    /** Returns a sentence for a finding that says how long the offset has not changed. */
     public String describeGap() {
         return describeGap(gapMs());
     }
@@ -131,45 +155,52 @@ public final class ConsumedPartition {
                 + Words.duration(durationMs / Limits.SECOND_MS * Limits.SECOND_MS) + ".";
     }
 
-    /** Returns the first sample of the pause; 0 if there is none. */
+    /** Returns the time of the first sample that showed lag without progress, or 0 if there is no such lag. */
     public long gapStartMs() {
-        return pause.startMs();
+        return gap.startMs();
     }
 
+    /** Returns whether the consumer's offset changed less than {@code periodMs} before the last sample. */
     public boolean movedWithin(long periodMs) {
-        return sampleMs() - pause.movedMs() < periodMs;
+        return sampleMs() - gap.movedMs() < periodMs;
     }
 
-    /** Returns whether a consumer is there for the partition's topic. */
+    /** Returns whether the partition's topic had an active consumer in the last sample outside a rebalance. */
     public boolean hasActiveConsumer() {
         return memory.hasActiveConsumer();
     }
 
     /** Returns whether the consumer is expected to continue in this topic, even after its members have left. */
     public boolean isEstablished() {
-        return memory.usual().isEstablished();
+        return memory.baseline().isEstablished();
     }
 
     /** Returns whether the consumer is expected to continue in this topic, and has committed often enough to have a baseline. */
     public boolean hasBaseline() {
-        return memory.usual().hasBaseline();
+        return memory.baseline().hasBaseline();
     }
 
-    /** Returns whether the reader was seen to move in this topic. */
+    /** Returns whether the consumer has ever been seen to make progress in this topic. */
     public boolean wasActive() {
-        return memory.usual().firstMoveMs() != 0;
+        return memory.baseline().firstMoveMs() != 0;
     }
 
-    /** Returns the longest usual pause. */
+    /**
+     * Returns the longest time without progress that is normal for the consumer in this topic, or 0 if none is known.
+     */
     public long baselineGapMs() {
-        return memory.usual().longestMs();
+        return memory.baseline().longestMs();
     }
 
-    /** Returns the number of records that were deleted before the group had committed them; 0 without a recent loss. */
+    /**
+     * Returns the number of records that were deleted before the group had committed them, or 0 if there was no recent
+     * loss.
+     */
     public double lostRecords() {
         return memory.lostRecords().count(offsets);
     }
 
+    /** Returns the verdict that {@link Impacts#assess} has reached for this partition. */
     public Verdict verdict() {
         return verdict;
     }
@@ -182,8 +213,8 @@ public final class ConsumedPartition {
         return offsets;
     }
 
-    ProgressGap pause() {
-        return pause;
+    ProgressGap gap() {
+        return gap;
     }
 
     LagMemory lagMemory() {

@@ -14,14 +14,14 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Holds what is remembered about one reader. */
+/** Holds the state that is kept between snapshots for one {@link ObservedConsumer}. */
 final class ConsumerMemory {
     private final Map<String, TopicMemory> topics = new TreeMap<>();
 
     /** Whether the last members were console consumers, which people start and stop at will. */
     private boolean interactive;
 
-    /** The application of a reader that only pushes show; absent for a group. */
+    /** The application of standalone consumers, or null for a consumer group. */
     private @Nullable ApplicationId application;
 
     private long lastPushMs;
@@ -62,31 +62,31 @@ final class ConsumerMemory {
     }
 
     boolean has(TopicPartition id) {
-        return topics.containsKey(id.topic()) && topic(id.topic()).pauses().containsKey(id.partition());
+        return topics.containsKey(id.topic()) && topic(id.topic()).gaps().containsKey(id.partition());
     }
 
     boolean isStalled(TopicPartition id) {
         TopicMemory topic = topics.get(id.topic());
-        ProgressGap pause = topic == null ? null : topic.pauses().get(id.partition());
-        return pause != null && pause.isStalled();
+        ProgressGap gap = topic == null ? null : topic.gaps().get(id.partition());
+        return gap != null && gap.isStalled();
     }
 
     /** Returns whether the consumer is expected to continue in any topic. */
     boolean isEstablished() {
-        return topics.values().stream().anyMatch(topic -> topic.usual().isEstablished());
+        return topics.values().stream().anyMatch(topic -> topic.baseline().isEstablished());
     }
 
     List<TopicPartition> partitions() {
         List<TopicPartition> all = new ArrayList<>();
         topics.forEach(
-                (name, topic) -> topic.pauses().keySet().forEach(number -> all.add(new TopicPartition(name, number))));
+                (name, topic) -> topic.gaps().keySet().forEach(number -> all.add(new TopicPartition(name, number))));
         return all;
     }
 
-    /** Forgets some partitions, and the topics without any. */
+    /** Removes the partitions that match, and the topics that have no partitions left. */
     void forget(Predicate<TopicPartition> isGone) {
         topics.forEach((name, topic) -> topic.forget(number -> isGone.test(new TopicPartition(name, number))));
-        topics.values().removeIf(topic -> topic.pauses().isEmpty());
+        topics.values().removeIf(topic -> topic.gaps().isEmpty());
     }
 
     boolean isInteractive() {

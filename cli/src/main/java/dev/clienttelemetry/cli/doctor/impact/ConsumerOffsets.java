@@ -14,13 +14,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what one snapshot shows about a consumer in one partition. It knows nothing that was learned from earlier snapshots.
+ * Holds what one snapshot shows about a consumer in one partition, without anything that was learned from earlier
+ * snapshots.
  *
- * @param ofGroup absent if only pushes show the consumer
+ * @param ofGroup the group's offsets, or null for standalone consumers
  * @param current whether the offsets come from the latest sample
  */
 record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional<Position> pushed, boolean current) {
-    /** The mark of a group that has no commit in the partition. */
+    /** The value of {@link #mark()} for a group that has no committed offset in the partition. */
     static final double NO_COMMIT = -1;
 
     long sampleMs() {
@@ -54,7 +55,10 @@ record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional
         return positions;
     }
 
-    /** Returns a value that changes when the consumer makes progress, or NaN if its pushes have left the window. */
+    /**
+     * Returns a value that changes when the consumer makes progress, or NaN if the pushes of a standalone consumer are
+     * no longer in the window.
+     */
     double mark() {
         if (ofGroup == null) {
             return pushed.map(each -> each.lead().latest()).orElse(Double.NaN);
@@ -72,7 +76,7 @@ record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional
                 : (ofGroup.lag().isEmpty() ? log.end() : log.start()).latest();
     }
 
-    /** Returns the group's lag or, if the group has none, the lag behind the given offset. */
+    /** Returns the group's lag if it is known, and otherwise the distance from the given offset to the end offset. */
     double lag(double offset) {
         return ofGroup != null && !ofGroup.lag().isEmpty()
                 ? Math.min(

@@ -4,17 +4,20 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-/** The state of a reader in a partition. The natural order is worst first. */
+/** The state of a consumer in one partition. The natural order is worst first. */
 public enum Impact {
-    /** Records wait, and the reader has made no progress for much longer than is usual for it. */
+    /** The consumer has lag, and has made no progress for much longer than its baseline. */
     STALLED,
-    /** Retention deletes records before the reader gets them. */
+    /** Retention is deleting records before the consumer has consumed them. */
     LOSING_DATA,
-    /** The reader makes progress, but its lag grows, nears the retention, or exceeds the operator's objective. */
+    /**
+     * The consumer is making progress, but its lag is growing, is approaching the retention limit, or exceeds
+     * {@code max-lag}.
+     */
     BEHIND,
     /** The consumer is catching up after a finding, but its time lag is not back to normal yet. */
     RECOVERING,
-    /** The offsets are not current, or records wait for a reader from which no progress is expected yet. */
+    /** The offsets are out of date, or the consumer has lag but is not yet expected to make progress. */
     UNKNOWN,
     OK
 }

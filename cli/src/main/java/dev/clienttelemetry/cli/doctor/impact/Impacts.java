@@ -25,104 +25,112 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Follows the pauses of all readers through successive snapshots, and judges each partition. For one thread. */
+/**
+ * Tracks the progress of all consumers across successive snapshots, and judges each of their partitions. Not
+ * thread-safe.
+ */
 public final class Impacts {
-    private final ObservedConsumers readers;
+    private final ObservedConsumers consumers;
     private Map<String, ObservedConsumer> current = Map.of();
 
-    /** Starts with the result of an earlier {@link #save()}, or with none. */
+    /** Continues from the result of an earlier {@link #save()}, or starts without any state if the map is empty. */
     public Impacts(Map<String, SavedConsumer> saved) {
-        readers = new ObservedConsumers(saved);
+        consumers = new ObservedConsumers(saved);
     }
 
-    /** Returns the state to save. An inactive group has nothing to remember. */
+    /**
+     * Returns the state to save, by consumer id. Inactive groups are omitted unless something was learned about them.
+     */
     public Map<String, SavedConsumer> save() {
         Map<String, SavedConsumer> memories = new TreeMap<>();
-        readers.memories().forEach((id, memory) -> memories.put(id, memory.save()));
+        consumers.memories().forEach((id, memory) -> memories.put(id, memory.save()));
         current.values().stream()
-                .filter(reader -> reader.isDead()
-                        && reader.partitions().stream().noneMatch(each -> each.wasActive() || each.isEstablished()))
-                .forEach(reader -> memories.remove(reader.id()));
+                .filter(consumer -> consumer.isInactive()
+                        && consumer.partitions().stream().noneMatch(each -> each.wasActive() || each.isEstablished()))
+                .forEach(consumer -> memories.remove(consumer.id()));
         return memories;
     }
 
     /**
-     * Returns the consumers of a snapshot, with a verdict for each partition.
+     * Learns from a snapshot and returns its consumers, with a verdict for each partition.
      *
-     * @param open returns the open finding with an id
+     * @param open looks up an open finding by its id
      */
     public Collection<ObservedConsumer> assess(Examination examination, Function<String, Optional<Finding>> open) {
-        List<ObservedConsumer> all = readers.of(examination);
+        List<ObservedConsumer> all = consumers.of(examination);
         Coverage.SourceState admin = examination.snapshot().coverage().admin();
-        // A sample that is only late shows no outage, so it must not interrupt the time without progress.
+        // A sample that is merely late does not indicate an outage, so it must not interrupt the time without progress.
         if (admin.current() || admin.failure() != null) {
-            all.forEach(reader -> examination.guard(reader.subject(), () -> update(examination.snapshot(), reader)));
+            all.forEach(consumer -> examination.guard(consumer.subject(), () -> update(examination.snapshot(), consumer)));
         }
         Stalls stalls = new Stalls(examination);
         Takeovers takeovers = new Takeovers(all);
-        all.forEach(reader -> examination.guard(reader.subject(), () -> reader.partitions().stream()
+        all.forEach(consumer -> examination.guard(consumer.subject(), () -> consumer.partitions().stream()
                 .filter(stalls::isAbandoned)
-                .forEach(partition -> takeovers.examine(reader, partition))));
+                .forEach(partition -> takeovers.examine(consumer, partition))));
         current = new LinkedHashMap<>();
-        for (ObservedConsumer reader : all) {
-            examination.guard(reader.subject(), () -> {
-                reader.partitions().forEach(partition -> partition.judge(stalls.judge(reader, partition)));
-                reader.partitions().forEach(stalls::remember);
-                for (List<ConsumedPartition> partitions : reader.byConsumer()) {
-                    Backlogs backlogs = new Backlogs(examination, partitions, open.apply(reader.id()));
+        for (ObservedConsumer consumer : all) {
+            examination.guard(consumer.subject(), () -> {
+                consumer.partitions().forEach(partition -> partition.judge(stalls.judge(consumer, partition)));
+                consumer.partitions().forEach(stalls::remember);
+                for (List<ConsumedPartition> partitions : consumer.byConsumer()) {
+                    Backlogs backlogs = new Backlogs(examination, partitions, open.apply(consumer.id()));
                     backlogs.noteCommits();
                     backlogs.judge();
                 }
-                current.put(reader.id(), reader);
+                current.put(consumer.id(), consumer);
             });
         }
         return current.values();
     }
 
-    private static void update(Snapshot snapshot, ObservedConsumer reader) {
+    private static void update(Snapshot snapshot, ObservedConsumer consumer) {
         Map<String, Long> oldestReadMs = new HashMap<>();
-        reader.byTopic().forEach((topic, partitions) -> {
+        consumer.byTopic().forEach((topic, partitions) -> {
             List<ConsumerOffsets> offsets =
                     partitions.stream().map(ConsumedPartition::offsets).toList();
-            for (ConsumerOffsets moved : partitions.get(0).memory().update(offsets, reader.membership(topic))) {
+            for (ConsumerOffsets moved : partitions.get(0).memory().update(offsets, consumer.membership(topic))) {
                 oldestReadMs.merge(moved.consumerId(), moved.ageMs(moved.sampledOffset() - 1), Math::max);
             }
         });
-        for (ConsumedPartition each : reader.partitions()) {
-            each.pause().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L));
+        for (ConsumedPartition each : consumer.partitions()) {
+            each.gap().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L));
             if (each.isCurrent() && RetentionRisk.appliesTo(snapshot, each)) {
                 each.memory().lostRecords().update(each.offsets());
             }
         }
     }
 
-    /** Returns whether a finding reports the harm of a reader. */
+    /** Returns whether a finding reports the impact on a consumer, and therefore has that consumer's id. */
     public static boolean isAboutConsumer(Finding finding) {
         return finding.id().startsWith(ObservedConsumers.GROUP)
                 || finding.id().startsWith(ObservedConsumers.APPLICATION);
     }
 
-    /** Returns whether the reader of a finding is remembered, so neither deleted nor expired. */
+    /**
+     * Returns whether the consumer of a finding is still tracked, which means that it has neither been deleted nor
+     * expired.
+     */
     public boolean remembers(Finding finding) {
-        return readers.memories().containsKey(finding.id());
+        return consumers.memories().containsKey(finding.id());
     }
 
-    /** Returns whether the last snapshot shows that the reader of a finding has got past it. */
+    /** Returns whether the last snapshot shows that the consumer of a finding has recovered. */
     public boolean showsRecovery(Finding finding) {
-        ObservedConsumer reader = current.get(finding.id());
-        if (reader == null) {
-            return Optional.ofNullable(readers.memories().get(finding.id()))
+        ObservedConsumer consumer = current.get(finding.id());
+        if (consumer == null) {
+            return Optional.ofNullable(consumers.memories().get(finding.id()))
                     .filter(ConsumerMemory::isInteractive)
                     .isPresent();
         }
-        ConsumerMemory memory = readers.memories().get(finding.id());
-        if (!reader.group().map(Group::current).orElse(true)
-                || reader.unreadable()
+        ConsumerMemory memory = consumers.memories().get(finding.id());
+        if (!consumer.group().map(Group::current).orElse(true)
+                || consumer.unreadable()
                         .anyMatch(id -> isAbout(finding, id) || (memory != null && memory.isStalled(id)))) {
             return false;
         }
-        // A partition that is neither unreadable nor present has been deleted or given up.
-        return reader.partitions().stream()
+        // A partition that is neither unreadable nor present has been deleted, or the consumer has stopped using it.
+        return consumer.partitions().stream()
                 .filter(each -> isAbout(finding, each.id()))
                 .allMatch(each -> !each.hasLag()
                         || each.isAdvancingWithoutCommits()
@@ -134,7 +142,10 @@ public final class Impacts {
         return id.topic().equals(finding.topic()) && Objects.equals(id.partition(), finding.partition());
     }
 
-    /** A warning ends only if the trend of the lag is known again, for example after a restart. */
+    /**
+     * Returns whether the offset has changed since the finding. For a warning, the trend of the lag must also be known,
+     * which it is not immediately after a restart.
+     */
     private static boolean hasProgressed(ConsumedPartition partition, Finding finding) {
         return !Objects.equals((long) partition.offset(), finding.offset())
                 && (finding.severity() == Severity.CRITICAL
@@ -144,7 +155,7 @@ public final class Impacts {
     /** Returns the topics that a deployment has removed from a group which still has other topics, by group id. */
     public Map<String, Set<String>> droppedTopics() {
         Map<String, Set<String>> byGroup = new HashMap<>();
-        readers.memories().forEach((id, memory) -> {
+        consumers.memories().forEach((id, memory) -> {
             Set<String> dropped = new HashSet<>();
             memory.topics().forEach((name, topic) -> {
                 if (topic.isHandedOver() && !topic.hasActiveConsumer()) {
@@ -160,9 +171,9 @@ public final class Impacts {
         return byGroup;
     }
 
-    /** Returns the groups from which further progress is expected, however long they rest. */
+    /** Returns the ids of the groups that are expected to make further progress, however long they have been idle. */
     public Stream<String> establishedGroups() {
-        return readers.memories().entrySet().stream()
+        return consumers.memories().entrySet().stream()
                 .filter(entry -> entry.getValue().application() == null
                         && !entry.getValue().isInteractive()
                         && entry.getValue().isEstablished())

@@ -10,14 +10,19 @@ import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 
 /**
- * Holds a consumer's lag in one partition at a commit. Lag is a sawtooth between commits, so only these values are compared.
+ * Holds a consumer's lag in one partition at a commit. Lag follows a sawtooth pattern between commits, so only the
+ * values at commits are compared.
  *
  * @param records the lag in records
  * @param timeLagMs the age of the oldest unconsumed record
- * @param delayMs the age of the last consumed record. Unlike the time lag, it shows a fixed delay even if records are rare
+ * @param delayMs the age of the last consumed record. Unlike the time lag, it reveals a fixed delay even if records are
+ *     rare
  */
 record LagAtCommit(long timeMs, double endOffset, double records, long timeLagMs, long delayMs) {
-    /** Returns false if the history is too short to estimate the time lag, as just after a start without record timestamps. */
+    /**
+     * Returns whether the history is long enough to estimate the time lag. It is too short just after startup if no
+     * record timestamps are available.
+     */
     static boolean isMeasurable(ConsumerOffsets offsets) {
         double offset = offsets.sampledOffset();
         return offsets.lag(offset) <= Limits.MARKER_LAG
@@ -61,7 +66,10 @@ record LagAtCommit(long timeMs, double endOffset, double records, long timeLagMs
         return timeMs < earlier.timeMs;
     }
 
-    /** Returns whether both lags have grown over at least {@link Limits#TREND_MS}, by more than random arrivals explain. */
+    /**
+     * Returns whether the lag in records and the delay have both grown over at least {@link Limits#TREND_MS}, by more
+     * than random arrivals can explain.
+     */
     boolean hasGrownSince(LagAtCommit earlier, double minGrowthMs) {
         return timeMs - earlier.timeMs >= Limits.TREND_MS
                 && delayMs - earlier.delayMs > minGrowthMs

@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Learns the time lag that is normal for a consumer in one partition: the level that it held when it was first seen, and the
- * peaks from which it has recovered twice.
+ * Learns the time lag that is normal for a consumer in one partition. The baseline consists of the steady level that
+ * the consumer held when it was first observed, and of peaks from which it has recovered at least twice.
  */
 final class LagBaseline {
     private static final long UNKNOWN = -1;
@@ -62,7 +62,10 @@ final class LagBaseline {
         }
     }
 
-    /** A change of the time lag is more likely an error of its estimate if the lag in records does not follow it. */
+    /**
+     * Returns whether the delay has stayed level. The tolerance is wider if the lag in records did not change in the
+     * same direction, because the change is then probably an estimation error.
+     */
     private static boolean isSteady(LagAtCommit from, LagAtCommit to) {
         long changeMs = to.delayMs() - from.delayMs();
         boolean confirmed = changeMs * (to.records() - from.records()) > 0;
@@ -81,7 +84,10 @@ final class LagBaseline {
         return levelMs != UNKNOWN;
     }
 
-    /** Returns whether the level is unknown, and both lags have grown by more than the error of their estimates. */
+    /**
+     * Returns whether the level is still unknown, and the lag in records and the delay have both grown by more than
+     * their estimation error.
+     */
     boolean hasGrown(LagAtCommit commit) {
         if (lowest == null) {
             return false;

@@ -9,17 +9,18 @@ import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 
 /**
- * Learns whether a lag of 1 in one partition is an unconsumed record. It may instead be a transaction marker, which many
- * consumers never commit, so it counts only for a group that has repeatedly reached a lag of 0 and has never rested at 1.
+ * Learns whether a lag of 1 in one partition is an unconsumed record. It may instead be a transaction marker, which
+ * many consumers never commit past. A lag of 1 therefore counts only for a group that has repeatedly reached a lag of 0
+ * and has never stayed idle at a lag of 1.
  */
 final class LagOfOne {
     private int timesAtEnd;
-    private boolean hasRested;
+    private boolean wasIdleAtOne;
 
     /** Whether the lag was 1 in the last sample. */
     private boolean present;
 
-    /** For how long the lag has been 1 since the last commit. */
+    /** How long the lag has been 1 since the last commit. */
     private long durationMs;
 
     /** The longest time that the group has needed for a single record. */
@@ -29,14 +30,14 @@ final class LagOfOne {
 
     LagOfOne(SavedConsumer.LagOfOne saved) {
         timesAtEnd = saved.timesAtEnd();
-        hasRested = saved.hasRested();
+        wasIdleAtOne = saved.wasIdleAtOne();
         present = saved.present();
         durationMs = saved.durationMs();
         normalMs = saved.normalMs();
     }
 
     SavedConsumer.LagOfOne save() {
-        return new SavedConsumer.LagOfOne(timesAtEnd, hasRested, present, durationMs, normalMs);
+        return new SavedConsumer.LagOfOne(timesAtEnd, wasIdleAtOne, present, durationMs, normalMs);
     }
 
     /**
@@ -50,7 +51,7 @@ final class LagOfOne {
             // Once the group has a history, a very long time for one record is an outage, and must not become normal.
             normalMs = isKnown() && durationMs > Limits.LONG_GAP_MS ? normalMs : Math.max(normalMs, durationMs);
         } else {
-            hasRested |= durationMs >= Limits.STANDSTILL_MS && !wasStalled;
+            wasIdleAtOne |= durationMs >= Limits.STANDSTILL_MS && !wasStalled;
         }
         // Within an open transaction, the marker is still to come.
         double end = partition.log().end().latest();
@@ -69,14 +70,17 @@ final class LagOfOne {
 
     /** Returns whether the lag is 1, and the evidence says that this offset is a record. */
     boolean isRecord(ConsumerOffsets partition) {
-        return present && isKnown() && !hasRested && !hasPolledPast(partition);
+        return present && isKnown() && !wasIdleAtOne && !hasPolledPast(partition);
     }
 
     private boolean isKnown() {
         return timesAtEnd >= Limits.MIN_ADVANCES;
     }
 
-    /** The position is also at the end while a consumer hangs on the last record, so the consumer must still be polling. */
+    /**
+     * Returns whether the consumer has polled past the last offset. A consumer that hangs on the last record also has
+     * its position at the end, so the consumer must still be polling.
+     */
     private static boolean hasPolledPast(ConsumerOffsets partition) {
         return partition.isAtEnd()
                 && partition

@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the records of one topic that were deleted before a group had committed them. The count is a lower bound, because a
- * consumer that is overtaken and resets its offset between two samples leaves no trace.
+ * Counts the records of one topic that were deleted before a group had committed them. The count is a lower bound,
+ * because no loss is visible if retention overtakes a consumer and the consumer resets its offset between two samples.
  *
- * <p>An application that deletes the records it has processed also moves the log start past its committed offset, until its
- * next auto-commit. A sample is therefore judged only when a later one shows how fast the group was consuming.
+ * <p>An application that deletes the records it has processed also moves the log start offset past its committed
+ * offset, until its next auto-commit. A sample is therefore judged only after a later sample has shown how fast the
+ * group was consuming.
  */
 final class LostRecords {
     /** Two auto-commit intervals, so that the later sample has a commit that was made after the earlier one. */
@@ -32,7 +33,9 @@ final class LostRecords {
         return losses;
     }
 
-    /** Returns the number of records that a partition has lost since its losses began; 0 if it has no recent loss. */
+    /**
+     * Returns the number of records that a partition has lost since the losses began, or 0 if there was no recent loss.
+     */
     double count(ConsumerOffsets partition) {
         Loss loss = losses.get(partition.log().id().partition());
         return loss == null || isOver(loss.seenMs(), partition) ? 0 : loss.records();
@@ -42,7 +45,7 @@ final class LostRecords {
         return partition.sampleMs() - timeMs > Limits.LOSS_MS;
     }
 
-    /** Takes the current samples of a partition in which the group has a committed offset. */
+    /** Processes the latest samples of a partition in which the group has a committed offset. */
     void update(ConsumerOffsets partition) {
         losses.values().removeIf(loss -> isOver(loss.seenMs(), partition));
         Series committed = partition.committed();
@@ -50,7 +53,7 @@ final class LostRecords {
             return;
         }
         int number = partition.log().id().partition();
-        // Older samples have been judged already, and the history around them may have been thinned out since.
+        // Older samples have already been judged, and the history around them may have been downsampled since.
         int recent = committed.since(partition.sampleMs() - CONFIRMATION_MS + 1).size() + 2;
         for (int i = Math.max(0, committed.size() - recent); i < committed.size(); i++) {
             long timeMs = committed.timeMs(i);
@@ -81,22 +84,27 @@ final class LostRecords {
                         != Trends.valueAt(start, committed.timeMs(sample - 1));
     }
 
-    /** Returns how many records beyond its commit the group may have processed at a sample; infinite if that is not known yet. */
+    /**
+     * Returns how many records beyond its committed offset the group may have processed at the time of a sample, or
+     * infinity if that is not known yet.
+     */
     private static double mayBeProcessed(ConsumerOffsets partition, int sample) {
         Series committed = partition.committed();
         long timeMs = committed.timeMs(sample);
         Series later = committed.since(timeMs + CONFIRMATION_MS);
         if (later.isEmpty()) {
-            return committed.spanMs() < CONFIRMATION_MS ? atFirstSight(partition) : Double.POSITIVE_INFINITY;
+            return committed.spanMs() < CONFIRMATION_MS ? mayBeProcessedWithoutRate(partition) : Double.POSITIVE_INFINITY;
         }
         long laterMs = later.timeMs(0);
         double end = Trends.valueAt(partition.log().end(), timeMs);
         boolean caughtUp = later.first() >= end;
-        // Retention does not delete new records within seconds, but an application that has worked off a burst does.
+        // Retention does not delete new records within seconds, but an application that has just processed a burst
+        // does.
         if (caughtUp && Trends.valueAt(partition.log().start(), laterMs) >= end) {
             return Double.POSITIVE_INFINITY;
         }
-        // An overtaken consumer may have reset its offset to the end, which says nothing about its speed.
+        // A consumer that retention has overtaken may have reset its offset to the end, which says nothing about its
+        // consume rate.
         double perMs = (later.first() - (caughtUp ? end : committed.value(sample))) / (laterMs - timeMs);
         for (int i = 0; i < sample; i++) {
             perMs = Math.max(perMs, (committed.value(sample) - committed.value(i)) / (timeMs - committed.timeMs(i)));
@@ -104,8 +112,11 @@ final class LostRecords {
         return Math.max(0, Math.round(perMs * Limits.AUTO_COMMIT_MS));
     }
 
-    /** Without a rate, a member is allowed the records of a minute, so that a single sample still shows a large loss. */
-    private static double atFirstSight(ConsumerOffsets partition) {
+    /**
+     * Assumes that a member whose rate is not known yet has processed one minute's worth of records, so that a single
+     * sample can still reveal a large loss.
+     */
+    private static double mayBeProcessedWithoutRate(ConsumerOffsets partition) {
         if (partition.owner().isEmpty()) {
             return 0;
         }

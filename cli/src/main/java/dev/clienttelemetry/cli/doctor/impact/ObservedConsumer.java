@@ -21,13 +21,19 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A group, or the consumers of one application that commit no offsets, in one snapshot.
+ * Represents, in one snapshot, the unit whose progress the doctor judges. This is either a consumer group, or all
+ * standalone consumers of one application. Consumers count as standalone if they have no committed offsets, usually
+ * because they use {@code assign()}, so that only their pushed positions show their progress. Where the doctor's
+ * classes say "consumer" without qualification, they cover both cases.
  *
- * @param id the id of the finding that reports its harm
- * @param group absent if only pushes show the reader
- * @param instances the instances whose pushes may speak for it, also ended ones
- * @param partitions its partitions, without retired and silenced topics
- * @param unknownPartitions its further partitions, whose offsets this process has never been able to read
+ * <p>An instance is valid only until the next snapshot is assessed, and is not thread-safe.
+ *
+ * @param id the id of the finding that reports the impact on this consumer, and its key in the state file
+ * @param subject the name of this consumer in findings
+ * @param group the consumer group, or empty for standalone consumers
+ * @param instances the client instances whose pushes are attributed to this consumer, including terminated ones
+ * @param partitions the partitions with known offsets, excluding those of retired and silenced topics
+ * @param unknownPartitions the remaining partitions, whose offsets this process has never been able to read
  */
 public record ObservedConsumer(
         String id,
@@ -38,10 +44,12 @@ public record ObservedConsumer(
         List<ConsumedPartition> partitions,
         Set<TopicPartition> unknownPartitions) {
 
+    /** Returns the scope in which thresholds and silences are looked up for this consumer. */
     public Scope scope() {
         return new Scope(application.name(), group.map(Group::id).orElse(null), null, subject);
     }
 
+    /** Returns the members of the group, or an empty list for standalone consumers. */
     public List<Member> members() {
         return group.map(Group::members).orElse(List.of());
     }
@@ -58,19 +66,22 @@ public record ObservedConsumer(
     }
 
     Membership membership(String topic) {
-        return new Membership(isDead(), hasMembers(), attends(topic));
+        return new Membership(isInactive(), hasMembers(), hasActiveConsumer(topic));
     }
 
-    boolean isDead() {
+    boolean isInactive() {
         return group.filter(Group::inactive).isPresent();
     }
 
-    /** Returns whether a push of this instance proves something about the reader, and does not only claim it. */
+    /**
+     * Returns whether the pushes of an instance count as proof. For a group, the instance must be a verified member,
+     * because any client can claim a group id.
+     */
     public boolean trusts(Instance instance) {
         return group.isEmpty() || instance.isVerified();
     }
 
-    /** Returns the instance that reads a partition, if it pushes. */
+    /** Returns the client instance that consumes a partition, if that instance pushes metrics. */
     public Optional<Instance> instance(ConsumedPartition partition) {
         return partition.pushed().map(Position::instance).or(() -> partition
                 .owner()
@@ -79,8 +90,11 @@ public record ObservedConsumer(
                         .findFirst()));
     }
 
-    /** Returns whether a consumer is there for a topic. Absent during a rebalance, when no member has a partition. */
-    private Optional<Boolean> attends(String topic) {
+    /**
+     * Returns whether a topic has an active consumer. The result is empty during a rebalance, when no member has an
+     * assignment.
+     */
+    private Optional<Boolean> hasActiveConsumer(String topic) {
         if (group.isEmpty()) {
             return Optional.of(instances.stream()
                     .anyMatch(each -> each.isPushing() && !each.memberIds().isEmpty()));
@@ -95,7 +109,7 @@ public record ObservedConsumer(
         return assigned || settled ? Optional.of(assigned) : Optional.empty();
     }
 
-    /** Returns the pace of the consumer that owns a partition. */
+    /** Returns the consume and produce rates over all partitions that have the same owner as the given partition. */
     public Pace pace(ConsumedPartition partition) {
         return Pace.of(partitions.stream()
                 .filter(each -> each.consumerId().equals(partition.consumerId()))
@@ -103,7 +117,7 @@ public record ObservedConsumer(
                 .toList());
     }
 
-    /** Returns the partitions of each consumer. Those without an owner count as one consumer's. */
+    /** Returns the partitions grouped by the member that owns them. All unassigned partitions form one list. */
     public Collection<List<ConsumedPartition>> byConsumer() {
         return partitions.stream()
                 .collect(Collectors.groupingBy(ConsumedPartition::consumerId, LinkedHashMap::new, Collectors.toList()))

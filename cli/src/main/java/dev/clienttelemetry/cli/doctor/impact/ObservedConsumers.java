@@ -31,11 +31,17 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the readers of each snapshot, and remembers them until they are deleted or expire. For one thread. */
+/**
+ * Finds the {@link ObservedConsumer}s in each snapshot, and keeps their state until they are deleted or expire. Not
+ * thread-safe.
+ */
 final class ObservedConsumers {
     private static final List<String> CONSOLE_CONSUMERS = List.of("console-consumer", "console-share-consumer");
 
-    /** Kafka Streams reads changelogs only while it restores state or keeps standby tasks. Its group shows whether it runs. */
+    /**
+     * Kafka Streams consumes changelogs only while it restores state or maintains standby tasks, so its restore
+     * consumer is ignored. The application's group shows whether it is running.
+     */
     private static final String RESTORE_CONSUMER = "-restore-consumer";
 
     /** These two prefixes start the ids of consumers and their findings in state files, so they must not change. */
@@ -62,31 +68,31 @@ final class ObservedConsumers {
         Snapshot snapshot = examination.snapshot();
         memories.entrySet().removeIf(entry -> isGone(entry.getKey(), entry.getValue(), snapshot));
         listedGroups = snapshot.groupIds();
-        List<ObservedConsumer> readers = new ArrayList<>();
+        List<ObservedConsumer> observed = new ArrayList<>();
         snapshot.groups()
                 .values()
-                .forEach(group -> examination.guard(GROUP + group.id(), () -> addGroup(examination, group, readers)));
+                .forEach(group -> examination.guard(GROUP + group.id(), () -> addGroup(examination, group, observed)));
         Map<ApplicationId, List<Instance>> consumers = examination.instances(ClientKind.CONSUMER).stream()
                 .filter(instance -> !isConsoleConsumer(instance.clientId())
                         && !instance.clientId().endsWith(RESTORE_CONSUMER))
                 .collect(Collectors.groupingBy(Instance::application, TreeMap::new, Collectors.toList()));
-        Map<String, Integer> followed = new HashMap<>();
+        Map<String, Integer> trackedPartitions = new HashMap<>();
         for (ConsumerMemory memory : memories.values()) {
             ApplicationId id = memory.application();
             if (id != null) {
                 consumers.putIfAbsent(id, List.of());
-                followed.merge(id.principal(), memory.partitions().size(), Integer::sum);
+                trackedPartitions.merge(id.principal(), memory.partitions().size(), Integer::sum);
             }
         }
-        Set<ApplicationId> withGroups = readers.stream()
-                .filter(reader ->
-                        reader.hasOffsets() && reader.partitions().stream().anyMatch(ConsumedPartition::isEstablished))
+        Set<ApplicationId> withGroups = observed.stream()
+                .filter(consumer ->
+                        consumer.hasOffsets() && consumer.partitions().stream().anyMatch(ConsumedPartition::isEstablished))
                 .map(ObservedConsumer::application)
                 .collect(Collectors.toSet());
         consumers.forEach((id, instances) -> examination.guard(
                 subject(id),
-                () -> addApplication(examination, id, instances, withGroups.contains(id), followed, readers)));
-        return readers;
+                () -> addApplication(examination, id, instances, withGroups.contains(id), trackedPartitions, observed)));
+        return observed;
     }
 
     private boolean isGone(String id, ConsumerMemory memory, Snapshot snapshot) {
@@ -106,7 +112,7 @@ final class ObservedConsumers {
         return CONSOLE_CONSUMERS.stream().anyMatch(name::startsWith);
     }
 
-    private void addGroup(Examination examination, Group group, List<ObservedConsumer> readers) {
+    private void addGroup(Examination examination, Group group, List<ObservedConsumer> observed) {
         String subject = GROUP + group.id();
         ConsumerMemory memory = memories.computeIfAbsent(subject, id -> new ConsumerMemory());
         if (!group.members().isEmpty()) {
@@ -123,7 +129,7 @@ final class ObservedConsumers {
         instances.forEach(instance -> byInstance.put(instance.id(), Position.of(instance)));
         Map<TopicPartition, Position> unassigned = Position.latest(
                 instances.stream().filter(each -> each.partitions().isEmpty()).toList());
-        ObservedConsumer reader = new ObservedConsumer(
+        ObservedConsumer consumer = new ObservedConsumer(
                 subject,
                 subject,
                 group.application(),
@@ -137,7 +143,7 @@ final class ObservedConsumers {
             Member owner = offsets.owner();
             Map<TopicPartition, Position> positions =
                     owner == null ? unassigned : byInstance.getOrDefault(owner.instanceId(), Map.of());
-            // A dropped topic keeps its advice until its offsets are deleted.
+            // The advice about a dropped topic remains until the topic's offsets are deleted.
             boolean dropped = memory.has(offsets.id())
                     && memory.topic(offsets.id().topic()).isHandedOver();
             // A topic with an open stall is not retired, although a new process has never seen its consumer.
@@ -147,7 +153,7 @@ final class ObservedConsumers {
                             && memory.topic(offsets.id().topic()).expectsProgress())) {
                 add(
                         examination,
-                        reader,
+                        consumer,
                         memory,
                         offsets.log(),
                         offsets,
@@ -158,20 +164,20 @@ final class ObservedConsumers {
         if (group.current()) {
             memory.forget(id -> !existing.contains(id));
         }
-        readers.add(reader);
+        observed.add(consumer);
     }
 
     private static void add(
             Examination examination,
-            ObservedConsumer reader,
+            ObservedConsumer consumer,
             ConsumerMemory memory,
             Partition log,
             @Nullable GroupPartition offsets,
             @Nullable Position position,
             boolean current) {
-        Scope scope = reader.scope().withTopic(log.id().topic());
+        Scope scope = consumer.scope().withTopic(log.id().topic());
         if (!examination.settings().silences(null, scope)) {
-            reader.partitions()
+            consumer.partitions()
                     .add(new ConsumedPartition(
                             new ConsumerOffsets(log, offsets, Optional.ofNullable(position), current),
                             memory.topic(log.id().topic()),
@@ -184,7 +190,7 @@ final class ObservedConsumers {
     }
 
     /**
-     * Adds the consumers of an application that have no committed offsets, as one reader.
+     * Adds the consumers of an application that have no committed offsets, as one {@link ObservedConsumer}.
      *
      * @param hasGroup whether the application also has a group that pages if it stops
      */
@@ -193,8 +199,8 @@ final class ObservedConsumers {
             ApplicationId application,
             List<Instance> consumers,
             boolean hasGroup,
-            Map<String, Integer> followed,
-            List<ObservedConsumer> readers) {
+            Map<String, Integer> trackedPartitions,
+            List<ObservedConsumer> observed) {
         Snapshot snapshot = examination.snapshot();
         String id = subject(application) + " as " + application.principal();
         List<Instance> instances = consumers.stream()
@@ -206,18 +212,19 @@ final class ObservedConsumers {
         }
         ConsumerMemory memory = memories.computeIfAbsent(id, key -> ConsumerMemory.of(application));
         instances.forEach(instance -> memory.pushed(instance.lastMs()));
-        // An application that lives on without a partition has given it up, or has begun to commit it.
-        boolean livesOn = consumers.stream().anyMatch(Instance::isPushing);
+        // If an application still pushes but no longer reports a partition, it has stopped consuming that partition or
+        // has started to commit offsets for it.
+        boolean isStillReporting = consumers.stream().anyMatch(Instance::isPushing);
         positions
                 .values()
-                .removeIf(each -> livesOn
+                .removeIf(each -> isStillReporting
                         && each.instance().state() == Instance.State.TERMINATED
                         && !hasOnlyJustEnded(each.instance(), snapshot));
-        memory.forget(partition -> (livesOn && !positions.containsKey(partition))
+        memory.forget(partition -> (isStillReporting && !positions.containsKey(partition))
                 || (isComplete(snapshot) && !snapshot.topicNames().contains(partition.topic())));
         // If the whole application is down, its group reports that, and a second finding would page twice.
-        boolean judged = snapshot.coverage().topic().current() && (livesOn || !hasGroup);
-        ObservedConsumer reader = new ObservedConsumer(
+        boolean judged = snapshot.coverage().topic().current() && (isStillReporting || !hasGroup);
+        ObservedConsumer consumer = new ObservedConsumer(
                 id, subject(application), application, Optional.empty(), instances, new ArrayList<>(), new HashSet<>());
         Set<TopicPartition> partitions = new LinkedHashSet<>(memory.partitions());
         partitions.addAll(positions.keySet());
@@ -225,20 +232,20 @@ final class ObservedConsumers {
             Topic topic = snapshot.topics().get(partition.topic());
             Partition log = topic == null ? null : topic.partitions().get(partition.partition());
             if (log == null || log.end().isEmpty()) {
-                reader.unknownPartitions().add(partition);
+                consumer.unknownPartitions().add(partition);
             } else if (memory.has(partition)
-                    || followed.merge(application.principal(), 1, Integer::sum) <= Limits.MAX_PUSHED_PARTITIONS) {
-                add(examination, reader, memory, log, null, positions.get(partition), log.current() && judged);
+                    || trackedPartitions.merge(application.principal(), 1, Integer::sum) <= Limits.MAX_PUSHED_PARTITIONS) {
+                add(examination, consumer, memory, log, null, positions.get(partition), log.current() && judged);
             }
         }
         if (memory.topics().isEmpty()) {
             memories.remove(id);
         } else {
-            readers.add(reader);
+            observed.add(consumer);
         }
     }
 
-    /** Returns whether the successor of an instance may not have pushed yet. */
+    /** Returns whether an instance terminated so recently that its replacement may not have pushed yet. */
     private static boolean hasOnlyJustEnded(Instance instance, Snapshot snapshot) {
         return snapshot.timeMs() - instance.lastMs() < Limits.FIRST_PUSH_INTERVALS * instance.pushIntervalMs();
     }

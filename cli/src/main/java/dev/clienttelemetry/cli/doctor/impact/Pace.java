@@ -12,17 +12,21 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Compares how fast a consumer's partitions are written and read, in records per second. Lag is a sawtooth, so rates are
- * measured from one commit to another.
+ * Compares a consumer's consume rate with the produce rate of its partitions. Lag follows a sawtooth pattern, so both
+ * rates are measured from one commit to another. Immutable.
  *
- * @param read NaN if there are too few commits
- * @param lag the records that waited at the last commit
- * @param losing whether the lag has grown and still grows
+ * @param written the produce rate in records per second, or NaN if there are too few commits
+ * @param read the consume rate in records per second, or NaN if there are too few commits
+ * @param lag the lag in records at the last commit
+ * @param fallingBehind whether the lag has grown and is still growing
  */
-public record Pace(double written, double read, double lag, boolean losing) {
+public record Pace(double written, double read, double lag, boolean fallingBehind) {
     private static final Pace UNKNOWN = new Pace(Double.NaN, Double.NaN, Double.NaN, false);
 
-    /** Measures the partitions of one consumer together, because it drains one after the other. Positions replace rare commits. */
+    /**
+     * Measures the partitions of one consumer together, because it drains them one after the other. If commits are too
+     * rare, pushed positions are used instead.
+     */
     static Pace of(List<ConsumerOffsets> partitions) {
         Pace byCommits = of(partitions, ConsumerOffsets::committed);
         return byCommits.isKnown() ? byCommits : of(partitions, ConsumerOffsets::positions);
@@ -53,12 +57,12 @@ public record Pace(double written, double read, double lag, boolean losing) {
         double written = read + lag.rate();
         // A burst or an outage raises the lag in one step, so it must have grown in both halves of the period.
         double middle = lag.value(lag.size() / 2);
-        boolean losing = read < Limits.PACE_TOLERANCE * written
+        boolean fallingBehind = read < Limits.PACE_TOLERANCE * written
                 && lag.first() < middle
                 && middle < lag.latest()
                 && lag.increase() > Limits.LAG_NOISE * Math.sqrt(lag.increase() + 2 * commits.increase())
                 && Trends.tail(lag, Limits.MIN_PACE_MS).increase() > 0;
-        return new Pace(written, read, lag.latest(), losing);
+        return new Pace(written, read, lag.latest(), fallingBehind);
     }
 
     private static long lastCaughtUpMs(Series progress, Series end, int partitions) {
@@ -70,16 +74,18 @@ public record Pace(double written, double read, double lag, boolean losing) {
         return 0;
     }
 
+    /** Returns whether there were enough commits or pushed positions to measure the rates. */
     public boolean isKnown() {
         return !Double.isNaN(read);
     }
 
-    /** Returns how long the consumer needs to read its lag. */
+    /** Returns how long the consumer needs to consume its current lag. */
     double backlogMs() {
         return Limits.SECOND_MS * lag / read;
     }
 
-    public boolean isGaining() {
+    /** Returns whether the consume rate is clearly higher than the produce rate, or false if the rates are unknown. */
+    public boolean isFasterThanInput() {
         return Limits.PACE_TOLERANCE * read > written;
     }
 
@@ -88,8 +94,9 @@ public record Pace(double written, double read, double lag, boolean losing) {
         return read < written;
     }
 
+    /** Returns a sentence for a finding that states both rates, which must be known. */
     public String describe() {
-        return "The consumer reads " + Words.number(read) + " records/s, and its partitions receive "
-                + Words.number(written) + ".";
+        return "The consumer is consuming " + Words.number(read) + " records/s, and its partitions receive "
+                + Words.number(written) + " records/s.";
     }
 }

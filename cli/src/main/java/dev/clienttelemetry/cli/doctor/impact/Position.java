@@ -15,10 +15,11 @@ import java.util.function.BinaryOperator;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Holds what one consumer pushes about one partition.
+ * Holds the metrics that one consumer instance pushes for one partition.
  *
- * @param lead its position minus the log start offset. Unlike the count of consumed records, it shows progress
- * @param lag the lag at its last fetch; it freezes if the consumer stops fetching
+ * @param lead the position minus the log start offset. Unlike the count of consumed records, it does not rise when the
+ *     same records are fetched repeatedly
+ * @param lag the lag at the last fetch, which stops changing if the consumer stops fetching
  */
 public record Position(Instance instance, Series lead, Series lag) {
     private static final Comparator<Position> MOST_RECENT = Comparator.<Position, Boolean>comparing(
@@ -36,7 +37,10 @@ public record Position(Instance instance, Series lead, Series lag) {
         return positions;
     }
 
-    /** Returns for each partition the furthest consumer that pushes, or else the one that pushed last. */
+    /**
+     * Returns, for each partition, the most advanced position among the instances that are still pushing. If none is,
+     * returns the position that was pushed last.
+     */
     static Map<TopicPartition, Position> latest(List<Instance> instances) {
         Map<TopicPartition, Position> positions = new HashMap<>();
         instances.forEach(instance -> of(instance)

@@ -19,15 +19,18 @@ import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import java.util.Arrays;
 
-/** Learns for how long one reader usually leaves the records of one topic waiting. */
+/** Learns the time without progress that is normal for one consumer in one topic, from its {@link ProgressGap}s. */
 final class ProgressBaseline {
     private static final int DAYS_PER_WEEK = 7;
     private static final long MEMORY_MS = MEMORY_WEEKS * DAYS_PER_WEEK * DAY_MS;
 
-    /** The longest pause of each week, up to {@link Limits#LONG_GAP_MS}. The current week replaces the oldest. */
+    /** The longest gap of each week, up to {@link Limits#LONG_GAP_MS}. The current week replaces the oldest. */
     private long[] shortMs = new long[MEMORY_WEEKS + 1];
 
-    /** The same for longer pauses. They are kept apart, so that a reader that runs all day can forget them. */
+    /**
+     * The same for longer gaps. They are kept separately, so that they can be discarded for a consumer that runs all
+     * day.
+     */
     private long[] longMs = new long[MEMORY_WEEKS + 1];
 
     private int activeDays;
@@ -43,14 +46,14 @@ final class ProgressBaseline {
     /** The last time that the consumer committed, or was a member without lag. */
     private long keptUpMs;
 
-    /** Whether the topic has been without a consumer since the last commit, and its lag has not waited for long. */
+    /** Whether the topic has been without an active consumer since the last commit, but has not had lag for long. */
     private boolean scaledToZero;
 
     private int restarts;
     private Ended lastCycle = new Ended(0, 0);
     private Ended lastOutage = new Ended(0, 0);
 
-    /** A pause that was longer than those of a steady reader. Pauses of several partitions at one time are one. */
+    /** A gap that was too long for a steady consumer. Overlapping gaps in several partitions count as one. */
     record Ended(long lengthMs, long endMs) {
         boolean isRepeatedBy(long otherMs, long otherStartMs) {
             return otherStartMs >= endMs
@@ -104,7 +107,9 @@ final class ProgressBaseline {
                 restarts);
     }
 
-    /** Notes that the reader has moved in at least one partition, after the pauses that this has ended. */
+    /**
+     * Records progress in at least one partition. Call {@link #ended} first for the gaps that this progress has ended.
+     */
     void moved(long nowMs) {
         if (moves == 0) {
             firstMoveMs = nowMs;
@@ -156,12 +161,14 @@ final class ProgressBaseline {
         established |= predecessor.established;
     }
 
-    /** Notes that a pause exceeds its limit. It and all pauses at the same time belong to an outage. */
+    /** Notes that a gap has exceeded its limit. That gap and all gaps that overlap it belong to an outage. */
     void overdue(long nowMs) {
         overdueMs = nowMs;
     }
 
-    /** Learns from a pause that has ended. An outage becomes usual only if a similar one came before it. */
+    /**
+     * Learns from a gap that has ended. An outage becomes part of the baseline only if a similar outage preceded it.
+     */
     void ended(long lengthMs, long startMs, long nowMs) {
         boolean outage = startMs <= overdueMs;
         scaledToZero &= lengthMs <= PROMPT_START_MS;
@@ -181,7 +188,10 @@ final class ProgressBaseline {
         }
     }
 
-    /** Notes the estimated length of a pause whose start was not observed. It becomes usual if a similar one follows. */
+    /**
+     * Notes the estimated length of a gap whose start was not observed. It becomes part of the baseline only if a
+     * similar gap follows.
+     */
     void estimated(long lengthMs, long startMs, long nowMs) {
         lastCycle = lastCycle.followedBy(lengthMs, startMs, nowMs);
         lastOutage = lastOutage.followedBy(lengthMs, startMs, nowMs);
@@ -199,7 +209,7 @@ final class ProgressBaseline {
         return longestMs;
     }
 
-    /** Returns whether the reader has moved often enough for its pauses to say something. */
+    /** Returns whether the consumer has made progress often enough for the baseline to be meaningful. */
     boolean isKnown() {
         return moves >= MIN_ADVANCES;
     }
@@ -209,12 +219,15 @@ final class ProgressBaseline {
         return established;
     }
 
-    /** An idle member is established without any commit, but its baseline needs at least the time between two. */
+    /**
+     * Returns whether the consumer is established and has committed at least twice. An idle member becomes established
+     * without any commit, but a baseline needs the time between two commits.
+     */
     boolean hasBaseline() {
         return established && moves > 1;
     }
 
-    /** Returns when the reader was first seen to move; 0 if it never was. */
+    /** Returns when the consumer was first seen to make progress, or 0 if it never was. */
     long firstMoveMs() {
         return firstMoveMs;
     }

@@ -10,11 +10,11 @@ import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.source.ClockSteps;
 
 /**
- * Measures for how long records have waited in one partition while its reader's offset did not move. Only the time
- * between two current samples counts.
+ * Measures the time without progress in one partition: how long the partition has had lag while the consumer's offset
+ * did not change. One such period is called a gap. Only the time between two successful samples counts.
  */
 final class ProgressGap {
-    /** The value that changes if the reader moves: the committed offset, or the pushed lead. */
+    /** The value that changes when the consumer makes progress: the committed offset, or the pushed lead. */
     private double mark;
 
     private double offset;
@@ -23,27 +23,28 @@ final class ProgressGap {
     private boolean hadLongStep;
     private long movedMs;
 
-    /** The first sample of this pause; 0 if no record waits. */
+    /** The time of the first sample of this gap, or 0 if there is no lag. */
     private long startMs;
 
+    /** The observed time with unconsumed records since {@code startMs}. */
     private long waitedMs;
 
     /** The part of {@code waitedMs} in which the same consumer worked through older records of another partition. */
     private long queuedMs;
 
-    /** The part of {@code waitedMs} that ended with progress which only a push shows. */
+    /** The part of {@code waitedMs} up to the last progress that is visible only in pushed positions. */
     private long readMs;
 
-    /** The pause that a reader needs to keep the delay with which it read its last record. */
+    /** The gap that is expected if the consumer keeps the delay with which it consumed its last record. */
     private long expectedMs;
 
-    /** The end offset at which a push has shown the consumer to rest in this pause; 0 if none has. */
-    private double restingEnd;
+    /** The end offset at which a push showed the consumer to be idle during this gap, or 0 if no push has. */
+    private double idleEndOffset;
 
-    /** Whether the pause was under way at first sight. */
-    private boolean inherited;
+    /** Whether the gap had already begun when the partition was first sampled. */
+    private boolean startUnobserved;
 
-    private boolean inheritedWithMembers;
+    private boolean startUnobservedWithMembers;
     private boolean stalled;
 
     private final LagOfOne lagOfOne;
@@ -64,9 +65,9 @@ final class ProgressGap {
         queuedMs = saved.queuedMs();
         readMs = saved.readMs();
         expectedMs = saved.expectedMs();
-        restingEnd = saved.restingEnd();
-        inherited = saved.inherited();
-        inheritedWithMembers = saved.inheritedWithMembers();
+        idleEndOffset = saved.idleEndOffset();
+        startUnobserved = saved.startUnobserved();
+        startUnobservedWithMembers = saved.startUnobservedWithMembers();
         stalled = saved.stalled();
         SavedConsumer.LagOfOne single = saved.lagOfOne();
         lagOfOne = single == null ? new LagOfOne() : new LagOfOne(single);
@@ -85,15 +86,15 @@ final class ProgressGap {
                 queuedMs,
                 readMs,
                 expectedMs,
-                restingEnd,
-                inherited,
-                inheritedWithMembers,
+                idleEndOffset,
+                startUnobserved,
+                startUnobservedWithMembers,
                 stalled,
                 lagOfOne.save());
     }
 
-    /** Takes a sample, and returns whether the reader has moved. */
-    boolean update(ConsumerOffsets partition, ProgressBaseline usual, Membership members) {
+    /** Processes a sample, and returns whether the consumer has made progress. */
+    boolean update(ConsumerOffsets partition, ProgressBaseline baseline, Membership members) {
         long nowMs = partition.sampleMs();
         if (!partition.current() || nowMs <= sampledMs) {
             interrupted |= !partition.current();
@@ -106,7 +107,7 @@ final class ProgressGap {
         boolean moved = !first && partition.mark() != mark && !Double.isNaN(partition.mark());
         if (moved) {
             lagOfOne.committed(partition, partition.sampledOffset() - offset, stalled);
-            end(partition, usual, stepMs);
+            end(partition, baseline, stepMs);
         }
         if (first || moved) {
             mark = partition.mark();
@@ -117,14 +118,14 @@ final class ProgressGap {
             clear();
         } else if (startMs == 0) {
             startMs = nowMs;
-            inherited = first;
-            inheritedWithMembers = first && members.hasMembers();
+            startUnobserved = first;
+            startUnobservedWithMembers = first && members.hasMembers();
         } else {
             waitedMs += hasLag(partition) ? stepMs : 0;
             readMs = Math.max(readMs, waitedMs - msSincePushedProgress(partition));
         }
-        if (startMs != 0 && rests(partition)) {
-            restingEnd = partition.log().end().latest();
+        if (startMs != 0 && isIdleAtEnd(partition)) {
+            idleEndOffset = partition.log().end().latest();
         }
         return moved;
     }
@@ -142,14 +143,14 @@ final class ProgressGap {
         return counts ? stepMs : 0;
     }
 
-    private void end(ConsumerOffsets partition, ProgressBaseline usual, long stepMs) {
-        // The pause ended somewhere within the last step.
+    private void end(ConsumerOffsets partition, ProgressBaseline baseline, long stepMs) {
+        // The gap ended at some point between the last two samples.
         long lengthMs = waitedMs - queuedMs + stepMs / 2;
-        if (startMs != 0 && !inheritedWithMembers) {
-            usual.ended(lengthMs, startMs, sampledMs);
+        if (startMs != 0 && !startUnobservedWithMembers) {
+            baseline.ended(lengthMs, startMs, sampledMs);
         }
-        if (startMs != 0 && inherited) {
-            usual.estimated(partition.ageMs(offset), startMs, sampledMs);
+        if (startMs != 0 && startUnobserved) {
+            baseline.estimated(partition.ageMs(offset), startMs, sampledMs);
         }
         clear();
         movedMs = sampledMs;
@@ -162,32 +163,36 @@ final class ProgressGap {
         waitedMs = 0;
         queuedMs = 0;
         readMs = 0;
-        restingEnd = 0;
+        idleEndOffset = 0;
         hadLongStep = false;
         stalled = false;
     }
 
     /**
-     * Notes that the same consumer has just read a record of this age in another partition. A consumer drains its fetches
-     * in order, so up to this age a partition only waits for its turn.
+     * Notes that the same consumer has just consumed a record of this age in another partition. A consumer drains its
+     * fetches in order, so up to this age the partition is only queued behind the other one.
      */
     void queueBehind(long ageMs) {
         queuedMs = Math.max(queuedMs, Math.min(waitedMs, ageMs));
     }
 
-    /** Returns whether there are unconsumed records. After a consumer has come to rest at the end, there are none until the end moves. */
+    /**
+     * Returns whether there are unconsumed records. Once a push has shown the consumer idle at the end of the
+     * partition, there are none until the end offset advances.
+     */
     boolean hasLag(ConsumerOffsets partition) {
         return startMs != 0
-                && !rests(partition)
-                && restingEnd != partition.log().end().latest();
+                && !isIdleAtEnd(partition)
+                && idleEndOffset != partition.log().end().latest();
     }
 
     /**
-     * Returns whether a verified consumer is at the end, and has read nothing since the push before. The uncommitted offsets may
-     * then be markers or aborted records. A commit since that push is enough only if the lag is small, because a consumer that
-     * seeks back also pushes a position at the end.
+     * Returns whether a verified consumer is at the end of the partition, and has consumed nothing between its last two
+     * pushes. The uncommitted offsets may then be transaction markers or aborted records. A commit since the earlier
+     * push also qualifies, but only if the lag is small, because a consumer that seeks back also pushes a position at
+     * the end.
      */
-    private boolean rests(ConsumerOffsets partition) {
+    private boolean isIdleAtEnd(ConsumerOffsets partition) {
         if (!partition.isAtEnd()) {
             return false;
         }
@@ -195,7 +200,10 @@ final class ProgressGap {
         return !(lead.increase() > 0) || (movedMs > lead.timeMs(0) && partition.lag(offset) <= Limits.RESTING_LAG);
     }
 
-    /** Returns how long ago the push was due that would continue the progress which pushes have shown since the last commit. */
+    /**
+     * Returns the time since the next push was due, if pushes have shown progress since the last commit. The result is
+     * negative until that push is due, and {@link Long#MAX_VALUE} if pushes show no progress.
+     */
     long msSincePushedProgress(ConsumerOffsets partition) {
         boolean atEnd = partition.isAtEnd();
         return partition
@@ -220,12 +228,15 @@ final class ProgressGap {
         return queuedMs;
     }
 
-    /** Gives a reader that has just appeared time to start, if it is not already stalled. */
+    /** Gives a consumer that has just joined time to start, unless the partition is already stalled. */
     void restartLimit() {
         readMs = stalled ? readMs : waitedMs;
     }
 
-    /** Keeps the reader stalled until it moves, whatever happens to its members and pushes. */
+    /**
+     * Marks the partition as stalled. It stays stalled until there is progress, even if the members change or stop
+     * pushing.
+     */
     void setStalled(boolean value) {
         stalled = value;
     }
@@ -250,12 +261,15 @@ final class ProgressGap {
         return expectedMs;
     }
 
-    /** Returns for how long the offset has not moved although it could have. */
+    /** Returns how long the offset has not changed, excluding the time that the partition was queued behind others. */
     long lengthMs() {
         return waitedMs - queuedMs;
     }
 
-    /** Returns for how long the reader has made no progress of any kind; negative until its next push is due. */
+    /**
+     * Returns how long neither commits nor pushes have shown progress. The result is negative until the next push is
+     * due.
+     */
     long standstillMs() {
         return waitedMs - Math.max(queuedMs, readMs);
     }

@@ -12,12 +12,13 @@ import dev.clienttelemetry.cli.fleet.Topic;
 import java.util.Optional;
 
 /**
- * Says that retention is close behind a reader in one partition.
+ * Indicates that retention is deleting, or is about to delete, unconsumed records of one partition. Immutable.
  *
- * @param lost whether retention has already passed the reader
+ * @param lost whether retention has already deleted records that the group had not committed
+ * @param evidence a sentence for the finding
  */
 public record RetentionRisk(boolean lost, String evidence) {
-    /** Returns the risk of a partition in which records wait. */
+    /** Returns the risk for a partition that has lag or has recently lost records, or empty if there is no risk. */
     public static Optional<RetentionRisk> of(Snapshot snapshot, ConsumedPartition partition) {
         if (!appliesTo(snapshot, partition)) {
             return Optional.empty();
@@ -34,7 +35,7 @@ public record RetentionRisk(boolean lost, String evidence) {
         if (isPeriod(retention) && partition.ageMs() >= Limits.RETENTION_SHARE * Double.parseDouble(retention)) {
             return Optional.of(new RetentionRisk(
                     false,
-                    "The oldest unread record of " + partition.id() + " is about " + Words.duration(partition.ageMs())
+                    "The oldest unconsumed record of " + partition.id() + " is about " + Words.duration(partition.ageMs())
                             + " old, and retention.ms is " + retention + "."));
         }
         double headroom = committed.latest() - start.latest();
@@ -43,8 +44,8 @@ public record RetentionRisk(boolean lost, String evidence) {
                 && partition.lag() >= Limits.RETENTION_SHARE * (partition.lag() + headroom)) {
             return Optional.of(new RetentionRisk(
                     false,
-                    "The group is only " + Words.count(headroom, "offset") + " ahead of the records that retention"
-                            + " deletes in " + partition.id() + "."));
+                    "The group is only " + Words.count(headroom, "offset") + " ahead of the log start offset of "
+                            + partition.id() + ", which retention is advancing."));
         }
         return Optional.empty();
     }

@@ -14,7 +14,9 @@ import dev.clienttelemetry.cli.fleet.Instance;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Decides whether a pause is a stall: records wait, and the reader has made no progress for twice its longest usual pause. */
+/**
+ * Decides whether a consumer is stalled, which means that it has lag and has made no progress for twice its baseline.
+ */
 final class Stalls {
     private final Examination examination;
 
@@ -23,52 +25,56 @@ final class Stalls {
     }
 
     /** Returns the verdict for a partition, without changing anything that has been learned. */
-    Verdict judge(ObservedConsumer reader, ConsumedPartition partition) {
-        ProgressGap pause = partition.pause();
+    Verdict judge(ObservedConsumer consumer, ConsumedPartition partition) {
+        ProgressGap gap = partition.gap();
         if (!partition.isCurrent() || !partition.hasLag()) {
-            return partition.isCurrent() ? bySingleRecord(partition) : Verdict.harmless(Impact.UNKNOWN, false);
+            return partition.isCurrent() ? bySingleRecord(partition) : Verdict.withoutImpact(Impact.UNKNOWN, false);
         }
-        Optional<Duration> objective = examination.settings().maxLag(partition.scope());
-        if (objective.isPresent()) {
-            return byObjective(partition, objective.get().toMillis());
+        Optional<Duration> maxLag = examination.settings().maxLag(partition.scope());
+        if (maxLag.isPresent()) {
+            return byMaxLag(partition, maxLag.get().toMillis());
         }
         long limitMs = limitMs(partition);
-        if (pause.lengthMs() <= limitMs && !pause.isStalled()) {
+        if (gap.lengthMs() <= limitMs && !gap.isStalled()) {
             return Verdict.OK;
         }
-        if (!pause.isStalled() && !partition.hasActiveConsumer() && !partition.isEstablished()) {
-            return Verdict.harmless(Impact.UNKNOWN, false);
+        if (!gap.isStalled() && !partition.hasActiveConsumer() && !partition.isEstablished()) {
+            return Verdict.withoutImpact(Impact.UNKNOWN, false);
         }
-        // Pushes show a standstill late, so one usual pause without their progress is enough.
-        if (pause.standstillMs() <= Math.max(leastMs(partition), limitMs / Limits.GAP_FACTOR)
-                && (!pause.isStalled() || partition.isAdvancingWithoutCommits())) {
-            return Verdict.harmless(Impact.OK, true);
+        // Pushes reveal a stop only after a delay, so the pushed position needs to be unchanged for only half the
+        // limit.
+        if (gap.standstillMs() <= Math.max(minStallMs(partition), limitMs / Limits.GAP_FACTOR)
+                && (!gap.isStalled() || partition.isAdvancingWithoutCommits())) {
+            return Verdict.withoutImpact(Impact.OK, true);
         }
-        if (!pause.isStalled() && !isProven(reader, partition, limitMs)) {
-            return Verdict.harmless(Impact.UNKNOWN, true);
+        if (!gap.isStalled() && !isProgressObservable(consumer, partition, limitMs)) {
+            return Verdict.withoutImpact(Impact.UNKNOWN, true);
         }
         return stalled(
                 partition,
-                partition.memory().usual().isKnown()
-                        ? "Its longest usual pause is "
+                partition.memory().baseline().isKnown()
+                        ? "The longest normal time without progress for this consumer is "
                                 + (partition.baselineGapMs() == 0
                                         ? "too short to measure"
                                         : Words.duration(partition.baselineGapMs()))
                                 + "."
-                        : "Its usual pauses are not known yet.");
+                        : "The normal time without progress for this consumer is not known yet.");
     }
 
     /** Stores what the verdict of {@link #judge} means for later snapshots. */
     void remember(ConsumedPartition partition) {
         if (usesBaseline(partition)) {
-            partition.pause().setStalled(partition.verdict().impact() == Impact.STALLED);
+            partition.gap().setStalled(partition.verdict().impact() == Impact.STALLED);
             if (partition.verdict().overdue()) {
-                partition.memory().usual().overdue(partition.sampleMs());
+                partition.memory().baseline().overdue(partition.sampleMs());
             }
         }
     }
 
-    /** Returns whether a group that is expected to continue has left a partition for longer than its baseline allows. */
+    /**
+     * Returns whether a group that is expected to continue has had no active consumer and no progress in a partition
+     * for longer than its baseline allows.
+     */
     boolean isAbandoned(ConsumedPartition partition) {
         if (!partition.isCurrent()
                 || partition.hasActiveConsumer()
@@ -77,7 +83,7 @@ final class Stalls {
             return false;
         }
         return partition.hasLag()
-                ? partition.gapMs() > limitMs(partition) || partition.pause().isStalled()
+                ? partition.gapMs() > limitMs(partition) || partition.gap().isStalled()
                 : hasOverdueRecord(partition);
     }
 
@@ -88,55 +94,61 @@ final class Stalls {
     }
 
     private long limitMs(ConsumedPartition partition) {
-        ProgressBaseline usual = partition.memory().usual();
-        long usualMs = Math.max(usual.longestMs(), partition.pause().expectedMs());
-        // A delay that all partitions share is both a usual pause and a queue, and must not count twice.
+        ProgressBaseline baseline = partition.memory().baseline();
+        long baselineMs = Math.max(baseline.longestMs(), partition.gap().expectedMs());
+        // A delay that all partitions share is part of both the baseline and the queued time, and must not count twice.
         long limitMs = Math.max(
-                leastMs(partition),
-                Limits.GAP_FACTOR * usualMs - partition.pause().queuedMs());
+                minStallMs(partition),
+                Limits.GAP_FACTOR * baselineMs - partition.gap().queuedMs());
         // Consumers notice an added partition only after metadata.max.age.ms.
-        boolean known = usual.isKnown() && partition.offsets().mark() != ConsumerOffsets.NO_COMMIT;
+        boolean known = baseline.isKnown() && partition.offsets().mark() != ConsumerOffsets.NO_COMMIT;
         return known ? limitMs : Math.max(limitMs, Limits.LONG_GAP_MS);
     }
 
-    private long leastMs(ConsumedPartition partition) {
+    private long minStallMs(ConsumedPartition partition) {
         return examination.limitMs(Threshold.STALL_SECONDS, partition.scope());
     }
 
-    /** Returns whether the reader could have shown progress. A group without commits cannot, nor can a silent client. */
-    private boolean isProven(ObservedConsumer reader, ConsumedPartition partition, long limitMs) {
-        if (reader.group().isPresent()) {
-            return reader.hasOffsets();
+    /**
+     * Returns whether progress would have been visible. It is not visible for a group without committed offsets, or for
+     * a client that is not pushing.
+     */
+    private boolean isProgressObservable(ObservedConsumer consumer, ConsumedPartition partition, long limitMs) {
+        if (consumer.group().isPresent()) {
+            return consumer.hasOffsets();
         }
-        return reader.instance(partition)
+        return consumer.instance(partition)
                 .filter(instance -> instance.state() == Instance.State.TERMINATED
                         ? partition.gapMs()
-                                > leastMs(partition) + Limits.FIRST_PUSH_INTERVALS * instance.pushIntervalMs()
+                                > minStallMs(partition) + Limits.FIRST_PUSH_INTERVALS * instance.pushIntervalMs()
                         : instance.lastMs() - partition.gapStartMs() > limitMs / Limits.GAP_FACTOR)
                 .isPresent();
     }
 
-    /** A single record pages only by an objective, because the group's history cannot rule out a first transaction marker. */
+    /**
+     * Judges a lag of 1. It is critical only if {@code max-lag} is set, because the group's history cannot rule out
+     * that the offset is the topic's first transaction marker.
+     */
     private Verdict bySingleRecord(ConsumedPartition partition) {
         if (!hasOverdueRecord(partition)) {
             return Verdict.OK;
         }
-        Optional<Duration> objective = examination.settings().maxLag(partition.scope());
+        Optional<Duration> maxLag = examination.settings().maxLag(partition.scope());
         return new Verdict(
                 Impact.STALLED,
-                objective.isPresent() ? Severity.CRITICAL : Severity.WARNING,
+                maxLag.isPresent() ? Severity.CRITICAL : Severity.WARNING,
                 rule(partition),
                 true,
-                partition.describeGap(partition.pause().lagOfOne().durationMs())
+                partition.describeGap(partition.gap().lagOfOne().durationMs())
                         + " The lag of 1 is unlikely to be a transaction marker, because the group usually reaches a lag of 0"
                         + " in this partition."
-                        + objective
-                                .map(maxLag -> " " + describe(maxLag.toMillis()))
+                        + maxLag
+                                .map(limit -> " " + describe(limit.toMillis()))
                                 .orElse(""));
     }
 
     private boolean hasOverdueRecord(ConsumedPartition partition) {
-        LagOfOne single = partition.pause().lagOfOne();
+        LagOfOne single = partition.gap().lagOfOne();
         if (!single.isRecord(partition.offsets())) {
             return false;
         }
@@ -146,39 +158,39 @@ final class Stalls {
                 .maxLag(partition.scope())
                 .map(maxLag -> single.durationMs() > maxLag.toMillis())
                 .orElseGet(() -> (partition.hasActiveConsumer() || partition.isEstablished())
-                        && single.durationMs() > Math.max(leastMs(partition), Limits.GAP_FACTOR * normalMs));
+                        && single.durationMs() > Math.max(minStallMs(partition), Limits.GAP_FACTOR * normalMs));
     }
 
     private static String describe(long maxLagMs) {
-        return "The rules file allows a lag of " + Words.duration(maxLagMs) + ".";
+        return "The rules file allows a time lag of " + Words.duration(maxLagMs) + ".";
     }
 
     private static Rule rule(ConsumedPartition partition) {
         return partition.hasActiveConsumer() ? Rule.PARTITION_STUCK : Rule.GROUP_EMPTY;
     }
 
-    private static Verdict byObjective(ConsumedPartition partition, long maxLagMs) {
+    private static Verdict byMaxLag(ConsumedPartition partition, long maxLagMs) {
         if (partition.ageMs() <= maxLagMs || partition.isAdvancingWithoutCommits()) {
             return Verdict.OK;
         }
-        String objective = describe(maxLagMs);
-        return partition.gapMs() >= Math.min(maxLagMs, limitOfMoves(partition))
-                ? stalled(partition, objective)
+        String allowed = describe(maxLagMs);
+        return partition.gapMs() >= Math.min(maxLagMs, stallLimitUnderMaxLagMs(partition))
+                ? stalled(partition, allowed)
                 : new Verdict(
                         Impact.BEHIND,
                         Severity.CRITICAL,
                         Rule.LAG_GROWS,
                         false,
-                        "The oldest unread record of " + partition.id() + " is about "
-                                + Words.duration(partition.ageMs()) + " old. " + objective);
+                        "The oldest unconsumed record of " + partition.id() + " is about "
+                                + Words.duration(partition.ageMs()) + " old. " + allowed);
     }
 
-    private static long limitOfMoves(ConsumedPartition partition) {
+    private static long stallLimitUnderMaxLagMs(ConsumedPartition partition) {
         return Math.max(Limits.STANDSTILL_MS, Limits.GAP_FACTOR * partition.baselineGapMs());
     }
 
-    private static Verdict stalled(ConsumedPartition partition, String usual) {
+    private static Verdict stalled(ConsumedPartition partition, String comparison) {
         return new Verdict(
-                Impact.STALLED, Severity.CRITICAL, rule(partition), true, partition.describeGap() + " " + usual);
+                Impact.STALLED, Severity.CRITICAL, rule(partition), true, partition.describeGap() + " " + comparison);
     }
 }

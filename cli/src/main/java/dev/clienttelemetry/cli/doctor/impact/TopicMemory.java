@@ -13,15 +13,15 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Holds what is remembered about one reader in one topic. */
+/** Holds the state that is kept between snapshots for one consumer in one topic. */
 final class TopicMemory {
-    private ProgressBaseline usual = new ProgressBaseline();
-    private final Map<Integer, ProgressGap> pauses = new TreeMap<>();
+    private ProgressBaseline baseline = new ProgressBaseline();
+    private final Map<Integer, ProgressGap> gaps = new TreeMap<>();
     private final Map<Integer, LagMemory> lags = new TreeMap<>();
     private LostRecords lostRecords = new LostRecords(Map.of());
 
-    /** Whether a consumer is there for this topic, by the last sample outside a rebalance. */
-    private boolean attended = true;
+    /** Whether the topic had an active consumer in the last sample outside a rebalance. */
+    private boolean hasActiveConsumer = true;
 
     /** Whether a deployment has moved the topic to another group, or has dropped it. */
     private boolean handedOver;
@@ -29,69 +29,71 @@ final class TopicMemory {
     TopicMemory() {}
 
     TopicMemory(SavedConsumer.Topic saved) {
-        usual = new ProgressBaseline(saved.baseline());
-        saved.partitions().forEach((number, progress) -> pauses.put(number, new ProgressGap(progress)));
+        baseline = new ProgressBaseline(saved.baseline());
+        saved.partitions().forEach((number, progress) -> gaps.put(number, new ProgressGap(progress)));
         saved.lags().forEach((number, lag) -> lags.put(number, new LagMemory(lag)));
         lostRecords = new LostRecords(saved.losses());
-        attended = saved.hasActiveConsumer();
+        hasActiveConsumer = saved.hasActiveConsumer();
         handedOver = saved.handedOver();
     }
 
     SavedConsumer.Topic save() {
         Map<Integer, SavedConsumer.Progress> partitions = new TreeMap<>();
-        pauses.forEach((number, pause) -> partitions.put(number, pause.save()));
+        gaps.forEach((number, gap) -> partitions.put(number, gap.save()));
         Map<Integer, SavedLag> savedLags = new TreeMap<>();
         lags.forEach((number, lag) -> savedLags.put(number, lag.save()));
-        return new SavedConsumer.Topic(usual.save(), partitions, savedLags, lostRecords.save(), attended, handedOver);
+        return new SavedConsumer.Topic(baseline.save(), partitions, savedLags, lostRecords.save(), hasActiveConsumer, handedOver);
     }
 
-    /** Takes a sample of the reader's partitions of this topic. Returns those in which it has moved. */
+    /**
+     * Processes a sample of the consumer's partitions of this topic, and returns those in which it has made progress.
+     */
     List<ConsumerOffsets> update(List<ConsumerOffsets> partitions, Membership members) {
         List<ConsumerOffsets> moved = new ArrayList<>();
         for (ConsumerOffsets partition : partitions) {
-            if (pauseOf(partition).update(partition, usual, members)) {
+            if (gapOf(partition).update(partition, baseline, members)) {
                 moved.add(partition);
             }
         }
         if (!moved.isEmpty()) {
-            usual.moved(moved.get(0).sampleMs());
+            baseline.moved(moved.get(0).sampleMs());
             handedOver = false;
         }
-        boolean before = attended;
-        attended = members.assigned().orElse(attended);
-        if (attended && !before && !usual.isEstablished()) {
-            pauses.values().forEach(ProgressGap::restartLimit);
+        boolean before = hasActiveConsumer;
+        hasActiveConsumer = members.assigned().orElse(hasActiveConsumer);
+        if (hasActiveConsumer && !before && !baseline.isEstablished()) {
+            gaps.values().forEach(ProgressGap::restartLimit);
         }
-        if (!attended) {
-            usual.scaledToZero();
+        if (!hasActiveConsumer) {
+            baseline.scaledToZero();
         } else if (members.assigned().isPresent() && partitions.stream().allMatch(this::hasNoLag)) {
-            usual.keptUp(partitions.get(0).sampleMs());
+            baseline.keptUp(partitions.get(0).sampleMs());
         }
         return moved;
     }
 
     private boolean hasNoLag(ConsumerOffsets partition) {
-        return partition.current() && !pauseOf(partition).hasLag(partition);
+        return partition.current() && !gapOf(partition).hasLag(partition);
     }
 
-    private ProgressGap pauseOf(ConsumerOffsets partition) {
-        return Objects.requireNonNull(pauses.get(partition.log().id().partition()));
+    private ProgressGap gapOf(ConsumerOffsets partition) {
+        return Objects.requireNonNull(gaps.get(partition.log().id().partition()));
     }
 
-    /** Forgets the reader's habits, so that no progress is expected from it any more. */
+    /** Discards the baseline, so that the consumer is no longer expected to make progress in this topic. */
     void handOver() {
-        usual = new ProgressBaseline();
+        baseline = new ProgressBaseline();
         handedOver = true;
-        pauses.values().forEach(pause -> pause.setStalled(false));
+        gaps.values().forEach(gap -> gap.setStalled(false));
     }
 
-    /** Returns whether the consumer is expected to continue, or has stalled and has not moved since. */
+    /** Returns whether the consumer is expected to continue, or has stalled and has made no progress since. */
     boolean expectsProgress() {
-        return usual.isEstablished() || pauses.values().stream().anyMatch(ProgressGap::isStalled);
+        return baseline.isEstablished() || gaps.values().stream().anyMatch(ProgressGap::isStalled);
     }
 
-    ProgressBaseline usual() {
-        return usual;
+    ProgressBaseline baseline() {
+        return baseline;
     }
 
     LagMemory lag(int partition) {
@@ -100,12 +102,12 @@ final class TopicMemory {
 
     /** Forgets the partitions with the given numbers. */
     void forget(Predicate<Integer> isGone) {
-        pauses.keySet().removeIf(isGone);
+        gaps.keySet().removeIf(isGone);
         lags.keySet().removeIf(isGone);
     }
 
-    Map<Integer, ProgressGap> pauses() {
-        return pauses;
+    Map<Integer, ProgressGap> gaps() {
+        return gaps;
     }
 
     LostRecords lostRecords() {
@@ -113,7 +115,7 @@ final class TopicMemory {
     }
 
     boolean hasActiveConsumer() {
-        return attended;
+        return hasActiveConsumer;
     }
 
     boolean isHandedOver() {

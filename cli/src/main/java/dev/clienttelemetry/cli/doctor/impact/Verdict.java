@@ -8,16 +8,16 @@ import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 
 /**
- * States the harm in one partition.
+ * Describes the impact on a consumer in one partition. Immutable.
  *
- * @param rule the name of the harm if no cause explains it
- * @param overdue whether the pause exceeds its limit, also if that is no harm or proves none
- * @param evidence what the offsets show, and what was usual
+ * @param rule the rule under which the impact is reported if no cause explains it
+ * @param overdue whether the time without progress exceeds its limit, even if that has no impact or does not prove one
+ * @param evidence sentences for the finding that compare the offsets with the baseline, or an empty string
  */
 public record Verdict(Impact impact, Severity severity, Rule rule, boolean overdue, String evidence) {
-    static final Verdict OK = harmless(Impact.OK, false);
+    static final Verdict OK = withoutImpact(Impact.OK, false);
 
-    static Verdict harmless(Impact impact, boolean overdue) {
+    static Verdict withoutImpact(Impact impact, boolean overdue) {
         return new Verdict(impact, Severity.ADVICE, Rule.LAG_GROWS, overdue, "");
     }
 }

@@ -6,16 +6,16 @@ package dev.clienttelemetry.cli.doctor.lifecycle;
 
 import dev.clienttelemetry.cli.finding.Finding;
 
-/** Says that a warning or a critical finding has started, has a new severity or rule, or has ended. */
+/** Indicates that a warning or critical finding has started, has changed its severity or rule, or has resolved. */
 public record Change(Kind kind, Finding finding) {
-    /** The steps of a lifecycle. */
+    /** The transitions in the lifecycle of a finding. */
     public enum Kind {
         FIRING,
         CHANGED,
         RESOLVED
     }
 
-    /** Returns a line for a log. It contains the text of clients. */
+    /** Returns a line for the log. It contains untrusted text from clients. */
     public String text() {
         String details = kind == Kind.RESOLVED
                 ? "It started at " + finding.start() + "."

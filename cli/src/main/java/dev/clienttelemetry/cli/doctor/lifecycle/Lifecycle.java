@@ -25,28 +25,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps findings open until their subject is seen to recover. A warning or critical finding starts and gets worse at
- * once. It gets milder or resolves only after {@link Limits#RECOVERY_MS} of observed recovery. Advice has no lifecycle:
- * it lasts while it is reported. For one thread.
+ * Keeps findings open until their subject is seen to recover. A warning or critical finding opens and escalates
+ * immediately, but it is downgraded or resolved only after {@link Limits#RECOVERY_MS} of observed recovery. Advice has
+ * no lifecycle, and is shown for as long as it is reported. Not thread-safe.
  */
 public final class Lifecycle {
     private final Map<String, Open> open = new LinkedHashMap<>();
     private final Deque<Finding> resolved = new ArrayDeque<>();
     private List<Finding> advice = List.of();
 
-    /** The milder reports of the last snapshot, by the id of their open finding. */
-    private final Map<String, Finding> milderReports = new HashMap<>();
+    /** The reports of the last snapshot that have a lower severity than their open finding, by the finding's id. */
+    private final Map<String, Finding> lessSevereReports = new HashMap<>();
 
     /**
      * An open warning or critical finding.
      *
      * @param worst the finding at its highest severity, which the history shows
-     * @param reportedMs the last time that it was reported with its severity
-     * @param observedMs the time since which it is seen to be better; 0 if it is not
+     * @param event whether the finding reports something that happened, and so expires instead of recovering
+     * @param reportedMs the last time that the finding was reported at its current severity
+     * @param observedMs the time since which recovery has been observed, or 0 if the subject is not recovering
      */
     private record Open(Finding finding, Finding worst, boolean event, long reportedMs, long observedMs) {}
 
-    /** Starts with the results of an earlier {@link #saveOpen()} and {@link #saveResolved()}, or with empty lists. */
+    /** Continues from the results of {@link #saveOpen()} and {@link #saveResolved()}, which may be empty. */
     public Lifecycle(List<SavedFinding.Open> savedOpen, List<SavedFinding> savedResolved) {
         for (SavedFinding.Open each : savedOpen) {
             Finding finding = each.finding().toFinding();
@@ -57,6 +58,7 @@ public final class Lifecycle {
         savedResolved.forEach(each -> resolved.add(each.toFinding()));
     }
 
+    /** Returns the open findings in the form in which they are saved. */
     public List<SavedFinding.Open> saveOpen() {
         return open.values().stream()
                 .map(each -> new SavedFinding.Open(
@@ -68,26 +70,33 @@ public final class Lifecycle {
                 .toList();
     }
 
+    /** Returns the resolved findings in the form in which they are saved, the latest first. */
     public List<SavedFinding> saveResolved() {
         return resolved.stream().map(SavedFinding::of).toList();
     }
 
-    /** Takes the reports about a snapshot, which have distinct ids, and returns what has changed. */
+    /**
+     * Applies the reports for one snapshot, and returns the resulting changes.
+     *
+     * @param reports the reports, which must have distinct ids
+     * @param nowMs the time of the snapshot, in milliseconds since the epoch
+     * @param visibility tells whether a missing or less severe report means that the subject has recovered
+     */
     public List<Change> update(List<Report> reports, long nowMs, Function<Finding, Visibility> visibility) {
-        Map<String, Report> alarms = new LinkedHashMap<>();
+        Map<String, Report> alerts = new LinkedHashMap<>();
         reports.stream()
                 .filter(each -> each.finding().severity() != Severity.ADVICE)
-                .forEach(each -> alarms.put(each.finding().id(), each));
-        milderReports.clear();
+                .forEach(each -> alerts.put(each.finding().id(), each));
+        lessSevereReports.clear();
         List<Change> changes = new ArrayList<>();
         Map<String, Integer> unconfirmed = new HashMap<>();
         for (Open before : List.copyOf(open.values())) {
             Finding finding = before.finding();
-            Report report = alarms.remove(finding.id());
+            Report report = alerts.remove(finding.id());
             Open after = report == null ? null : fire(report, before, nowMs);
             if (after == null || !after.finding().severity().isAtLeast(finding.severity())) {
                 if (report != null) {
-                    milderReports.put(finding.id(), report.finding());
+                    lessSevereReports.put(finding.id(), report.finding());
                 }
                 after = recover(before, after, visibility.apply(finding), nowMs);
             }
@@ -98,7 +107,7 @@ public final class Lifecycle {
             }
             change(before, after, nowMs).ifPresent(changes::add);
         }
-        alarms.forEach((id, report) -> {
+        alerts.forEach((id, report) -> {
             Open started = fire(report, null, nowMs);
             open.put(id, started);
             changes.add(new Change(Change.Kind.FIRING, started.finding()));
@@ -119,7 +128,7 @@ public final class Lifecycle {
         Instant start = before == null
                 ? Instant.ofEpochSecond(nowMs / Limits.SECOND_MS)
                 : before.finding().start();
-        // The window of the evidence moves on, but the beginning of the problem does not.
+        // Keep the original start of the problem, even after it has left the window that the evidence covers.
         Instant since = before == null || report.event()
                 ? Objects.requireNonNullElse(found.since(), start)
                 : before.finding().since();
@@ -130,20 +139,22 @@ public final class Lifecycle {
         return new Open(finding, before == null || isWorst ? finding : before.worst(), report.event(), nowMs, 0);
     }
 
-    /** Returns the next state of a finding that is milder or absent in this snapshot. */
-    private static @Nullable Open recover(Open before, @Nullable Open milder, Visibility visibility, long nowMs) {
+    /**
+     * Returns the next state of a finding that is less severe or absent in this snapshot, or null if it has resolved.
+     */
+    private static @Nullable Open recover(Open before, @Nullable Open lessSevere, Visibility visibility, long nowMs) {
         if (visibility == Visibility.GONE) {
-            return milder;
+            return lessSevere;
         }
         if (before.event()) {
-            return ageMs(before.finding().since(), nowMs) >= Limits.EVENT_MS ? milder : before;
+            return ageMs(before.finding().since(), nowMs) >= Limits.EVENT_MS ? lessSevere : before;
         }
         if (before.finding().principal() != null && nowMs - before.reportedMs() >= Limits.EXPIRY_MS) {
-            return milder;
+            return lessSevere;
         }
         long observedMs = visibility == Visibility.UNKNOWN ? 0 : before.observedMs() == 0 ? nowMs : before.observedMs();
         return observedMs != 0 && nowMs - observedMs >= Limits.RECOVERY_MS
-                ? milder
+                ? lessSevere
                 : new Open(before.finding(), before.worst(), false, before.reportedMs(), observedMs);
     }
 
@@ -190,9 +201,9 @@ public final class Lifecycle {
         if (each.observedMs() == 0) {
             return finding;
         }
-        Finding milder = milderReports.get(finding.id());
-        return milder != null
-                ? finding.describedAs(milder.evidence(), milder.consequences(), milder.remedy())
+        Finding lessSevere = lessSevereReports.get(finding.id());
+        return lessSevere != null
+                ? finding.describedAs(lessSevere.evidence(), lessSevere.consequences(), lessSevere.remedy())
                 : finding.describedAs(
                         "The problem is no longer observed, so " + finding.subject() + " is recovering.",
                         List.of(),

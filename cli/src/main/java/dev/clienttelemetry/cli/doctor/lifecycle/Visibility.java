@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.cli.doctor.lifecycle;
 
-/** Says what it means if a snapshot has no report, or a milder one, for an open finding. */
+/** Tells how to interpret a snapshot that has no report, or only a less severe report, for an open finding. */
 public enum Visibility {
     /** The subject was examined with current data, so it has recovered. */
     OBSERVED,
-    /** The data is missing, old or undecided, so nothing follows. */
+    /** The data is missing, stale or inconclusive, so it is unknown whether the subject has recovered. */
     UNKNOWN,
-    /** The subject is deleted or silenced. */
+    /** The subject has been deleted or silenced, or the rule has been disabled. */
     GONE
 }

@@ -2,5 +2,5 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-/** Decides by time when a finding is pending, fires and resolves. Uses only {@code finding} and {@code state}. */
+/** Decides when a finding is pending, fires and resolves. This package uses only {@code finding} and {@code state}. */
 package dev.clienttelemetry.cli.doctor.lifecycle;

@@ -14,21 +14,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Moves saved times that lie in the future back to the present. They are left by a clock that was ahead, and would
- * otherwise suspend every measurement until the clock had caught up. It finds the times of a consumer by their names, so
- * that no new property can be forgotten. For one thread.
+ * Resets saved timestamps that lie in the future to the present. Such timestamps come from a clock that was ahead, and
+ * would otherwise suspend every measurement until the clock had caught up. Timestamps are recognized by their JSON
+ * names, so new properties are covered automatically. Not thread-safe.
  */
 public final class FutureTimes {
     private final long nowMs;
     private long latestMs;
 
-    /** Takes the present, in milliseconds since the epoch. */
+    /** Creates an instance for the given current time, in milliseconds since the epoch. */
     public FutureTimes(long nowMs) {
         this.nowMs = nowMs;
         this.latestMs = nowMs;
     }
 
-    /** Returns the state without times in the future. */
+    /** Returns a copy of the state in which every future timestamp is replaced by the current time. */
     public SavedState correct(SavedState state) {
         Map<String, SavedConsumer> consumers = new TreeMap<>();
         state.consumers().forEach((id, consumer) -> consumers.put(id, correct(consumer, SavedConsumer.class)));
@@ -43,7 +43,7 @@ public final class FutureTimes {
                         .toList());
     }
 
-    /** Returns by how many milliseconds the latest corrected time was ahead; 0 if none was. */
+    /** Returns how many milliseconds the latest corrected timestamp was ahead, or 0 if nothing was corrected. */
     public long aheadMs() {
         return latestMs - nowMs;
     }

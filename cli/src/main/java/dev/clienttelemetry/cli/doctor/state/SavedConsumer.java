@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds what the doctor has learned about a consumer group, or about the standalone consumers of one application. The
- * classes that are restored from these records explain the values. Immutable.
+ * values are documented in the classes of {@code impact} that are restored from these records. Immutable.
  *
- * @param application absent for a consumer group
+ * @param application the application of standalone consumers, or null for a consumer group
  */
 public record SavedConsumer(
         @JsonProperty("topics") Map<String, Topic> topics,
@@ -55,7 +55,7 @@ public record SavedConsumer(
         public Topic {
             Objects.requireNonNull(baseline, "usual");
             partitions = sortedCopy(partitions);
-            // Older states have no lags.
+            // Older state files do not have these properties.
             lags = sortedCopy(Objects.requireNonNullElse(lags, Map.of()));
             losses = sortedCopy(Objects.requireNonNullElse(losses, Map.of()));
         }
@@ -97,7 +97,7 @@ public record SavedConsumer(
             Objects.requireNonNull(lastCycle, "lastCycle");
             Objects.requireNonNull(lastOutage, "lastOutage");
             if (shortMs.size() != Limits.MEMORY_WEEKS + 1 || longMs.size() != shortMs.size() || activeDays < 0) {
-                throw new IllegalArgumentException("the weeks of a baseline are invalid");
+                throw new IllegalArgumentException("the weekly values of a baseline are invalid");
             }
         }
     }
@@ -120,16 +120,16 @@ public record SavedConsumer(
             @JsonProperty("queuedMs") long queuedMs,
             @JsonProperty("readMs") long readMs,
             @JsonProperty("expectedMs") long expectedMs,
-            @JsonProperty("restingEnd") double restingEnd,
-            @JsonProperty("inherited") boolean inherited,
-            @JsonProperty("inheritedWithMembers") boolean inheritedWithMembers,
+            @JsonProperty("restingEnd") double idleEndOffset,
+            @JsonProperty("inherited") boolean startUnobserved,
+            @JsonProperty("inheritedWithMembers") boolean startUnobservedWithMembers,
             @JsonProperty("stalled") boolean stalled,
             @JsonProperty("lagOfOne") @Nullable LagOfOne lagOfOne) {}
 
     /** The evidence on whether a lag of 1 in one partition is a record or a transaction marker. */
     public record LagOfOne(
             @JsonProperty("timesAtEnd") int timesAtEnd,
-            @JsonProperty("hasRested") boolean hasRested,
+            @JsonProperty("hasRested") boolean wasIdleAtOne,
             @JsonProperty("present") boolean present,
             @JsonProperty("durationMs") long durationMs,
             @JsonProperty("normalMs") long normalMs) {}

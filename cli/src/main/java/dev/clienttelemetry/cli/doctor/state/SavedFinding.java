@@ -39,7 +39,7 @@ public record SavedFinding(
         @JsonProperty("consequences") List<String> consequences,
         @JsonProperty("remedy") String remedy) {
 
-    /** The JSON names of the times. */
+    /** The JSON names of the timestamps. */
     static final Set<String> TIMES = Set.of("since", "start", "end");
 
     /**
@@ -86,9 +86,10 @@ public record SavedFinding(
     }
 
     /**
-     * Converts this record back.
+     * Converts this record back to a finding.
      *
-     * @throws RuntimeException if this release does not know the rule or the severity, or if a value is missing or invalid
+     * @throws RuntimeException if this release does not know the rule or the severity, or if a value is missing or
+     *     invalid
      */
     public Finding toFinding() {
         return new Finding(

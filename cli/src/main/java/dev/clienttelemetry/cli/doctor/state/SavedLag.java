@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds what the doctor has learned about a consumer's time lag in one partition. Immutable.
  *
- * @param backlog absent if the time lag was at its usual level at the last commit
+ * @param backlog the current backlog, or null if the time lag was at its baseline level at the last commit
  */
 public record SavedLag(
         @JsonProperty("baseline") Baseline baseline,
@@ -24,7 +24,7 @@ public record SavedLag(
     /**
      * The time lag that is normal for the consumer.
      *
-     * @param levelMs -1 until the consumer has held a level
+     * @param levelMs the steady time lag, or -1 until the consumer has held a steady level
      */
     public record Baseline(
             @JsonProperty("levelMs") long levelMs,

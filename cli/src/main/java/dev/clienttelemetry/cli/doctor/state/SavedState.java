@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Holds the part of the doctor that outlives the process. {@link StateFormat} writes and reads it.
+ * Holds the doctor's state that survives a restart. {@link StateFormat} writes and reads it.
  *
- * @param clusterId empty if unknown
- * @param consumers by the id that a finding about the consumer has
- * @param resolved the latest first
+ * @param clusterId the id of the cluster, or an empty string if it is unknown
+ * @param consumers the state of each consumer, by the id of the finding that would report it
+ * @param resolved the resolved findings, the latest first
  */
 public record SavedState(
         String clusterId,

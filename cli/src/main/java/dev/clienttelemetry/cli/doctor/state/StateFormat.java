@@ -33,14 +33,19 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes and reads a {@link SavedState} as JSON in gzip, whose checksum detects a damaged file. Thread-safe. */
+/**
+ * Writes and reads a {@link SavedState} as gzip-compressed JSON. The gzip checksum detects a corrupt file. Thread-safe.
+ */
 public final class StateFormat {
-    /** The limit of the uncompressed JSON. It bounds the heap that a forged file or recording can take. */
+    /** The maximum size of the uncompressed JSON, which bounds the heap that a forged file or recording can use. */
     public static final int MAX_BYTES = 64 << 20;
 
     private static final int VERSION = 1;
 
-    /** Clients choose some of the names in the JSON, so they must not meet in Jackson's table of names. */
+    /**
+     * Clients choose some of the property names, so canonicalization is disabled to rule out hash collisions in
+     * Jackson's symbol table.
+     */
     static final ObjectMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
                     .build())
@@ -50,10 +55,10 @@ public final class StateFormat {
     private StateFormat() {}
 
     /**
-     * Returns a state as bytes that {@link #read} accepts. If the state exceeds {@link #MAX_BYTES}, the least important
-     * consumers and findings are left out.
+     * Serializes a state for {@link #read}. If the state exceeds {@link #MAX_BYTES}, the least important consumers and
+     * findings are omitted.
      *
-     * @param omitted receives their number, also if it is 0
+     * @param omitted receives the number of omitted entries, even if it is 0
      */
     public static byte[] write(SavedState state, IntConsumer omitted) {
         return write(state, MAX_BYTES, omitted);
@@ -61,7 +66,7 @@ public final class StateFormat {
 
     static byte[] write(SavedState state, int maxBytes, IntConsumer omitted) {
         Content content = new Content(state, maxBytes);
-        // Pushes can invent applications and their findings, so what the Admin API has shown comes first.
+        // Clients can forge any number of applications and findings, so data from the Admin API has priority.
         content.addOpenFindingsAndConsumers(false);
         content.addOpenFindingsAndConsumers(true);
         state.resolved().forEach(content::addResolved);
@@ -77,10 +82,10 @@ public final class StateFormat {
     }
 
     /**
-     * Reads a state without the consumers and findings that this release cannot understand.
+     * Reads a state, and drops the consumers and findings that this release cannot parse.
      *
-     * @param log receives a sentence if anything is dropped
-     * @throws IOException if the bytes are damaged or too large, or have another version
+     * @param log receives a message if anything is dropped
+     * @throws IOException if the bytes are corrupt or too large, or have another format version
      */
     public static SavedState read(byte[] bytes, Consumer<String> log) throws IOException {
         JsonNode root = MAPPER.readTree(decompress(bytes));
@@ -97,10 +102,10 @@ public final class StateFormat {
         allConsumers.properties().forEach(entry -> parse(entry.getValue(), SavedConsumer.class)
                 .ifPresent(consumer -> consumers.put(entry.getKey(), consumer)));
         allOpen.forEach(node -> parse(node, SavedFinding.Open.class)
-                .flatMap(StateFormat::understood)
+                .flatMap(StateFormat::parsable)
                 .ifPresent(open::add));
         allResolved.forEach(node -> parse(node, SavedFinding.class)
-                .filter(finding -> isUnderstood(finding) && finding.end() != null)
+                .filter(finding -> isParsable(finding) && finding.end() != null)
                 .ifPresent(resolved::add));
 
         int droppedConsumers = allConsumers.size() - consumers.size();
@@ -131,15 +136,18 @@ public final class StateFormat {
         }
     }
 
-    /** Keeps a finding open if only its worst form, which may have had another rule, cannot be understood. */
-    private static Optional<SavedFinding.Open> understood(SavedFinding.Open open) {
-        SavedFinding worst = isUnderstood(open.worst()) ? open.worst() : open.finding();
+    /**
+     * Returns an open finding if it can be parsed. If only its most severe form cannot, which may have had another
+     * rule, the current form replaces that one.
+     */
+    private static Optional<SavedFinding.Open> parsable(SavedFinding.Open open) {
+        SavedFinding worst = isParsable(open.worst()) ? open.worst() : open.finding();
         return Optional.of(new SavedFinding.Open(
                         open.finding(), worst, open.event(), open.reportedMs(), open.observedMs()))
-                .filter(each -> isUnderstood(each.finding()));
+                .filter(each -> isParsable(each.finding()));
     }
 
-    private static boolean isUnderstood(@Nullable SavedFinding finding) {
+    private static boolean isParsable(@Nullable SavedFinding finding) {
         try {
             return finding != null && finding.toFinding() != null;
         } catch (RuntimeException e) {
@@ -218,7 +226,7 @@ public final class StateFormat {
         }
 
         void writeTo(OutputStream out) throws IOException {
-            // This encoder replaces half a surrogate pair, which Jackson would write but refuse to read in a name.
+            // This encoder replaces unpaired surrogates, which Jackson would write but then reject in a property name.
             try (JsonGenerator json = MAPPER.createGenerator(new OutputStreamWriter(out, StandardCharsets.UTF_8))) {
                 json.writeStartObject();
                 json.writeNumberField("version", VERSION);

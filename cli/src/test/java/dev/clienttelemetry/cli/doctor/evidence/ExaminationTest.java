@@ -36,7 +36,7 @@ class ExaminationTest {
     }
 
     @Test
-    void anErrorCostsOnlyItsClient() {
+    void anErrorAffectsOnlyItsClient() {
         story.client("a");
         story.client("b");
         Examination examination = examine(30);
@@ -69,10 +69,10 @@ class ExaminationTest {
 
     @ParameterizedTest
     @CsvSource({"true, WARNING, 1", "true, ADVICE, 0", "false, CRITICAL, 0"})
-    void aRuleThatIsOffStillReportsAHarm(boolean harm, Severity severity, int expected) {
+    void aDisabledRuleStillReportsAnImpact(boolean impact, Severity severity, int expected) {
         Examination examination = examine(0, "rules: {lag-grows: off}");
         FindingBuilder report = examination.report(Rule.LAG_GROWS, severity, "group a");
-        if (harm) {
+        if (impact) {
             report.impact();
         }
 
@@ -81,7 +81,7 @@ class ExaminationTest {
 
     @ParameterizedTest
     @CsvSource({"rules: {}, true", "rules: {lag-grows: off}, false", "silence: [{rule: lag-grows}], false"})
-    void aRuleShowsUnlessItIsOffOrSilenced(String rules, boolean expected) {
+    void aRuleIsShownUnlessItIsDisabledOrSilenced(String rules, boolean expected) {
         assertThat(examine(0, rules).shows(Rule.LAG_GROWS, Scope.CLUSTER)).isEqualTo(expected);
     }
 
@@ -92,7 +92,7 @@ class ExaminationTest {
         "billing, NO_COMMITS, WARNING, false",
         "billing, CONSUMER_HUNG, ADVICE, false"
     })
-    void aGroupHasAHarmFromAWarningOn(String groupId, Rule rule, Severity severity, boolean expected) {
+    void anImpactReportIsFoundByGroupSeverityAndRule(String groupId, Rule rule, Severity severity, boolean expected) {
         story.group("billing", until(NEVER));
         Examination examination = examine(0);
         Group group = examination.snapshot().groups().get("billing");
@@ -108,7 +108,7 @@ class ExaminationTest {
     @ParameterizedTest
     @CsvSource({"ANONYMOUS, billing, true", "stranger, billing, false", "stranger, own, true", "stranger, unread, false"
     })
-    void aFindingNamesAPushedGroupOnlyIfThePushMaySpeakForIt(String user, String groupId, boolean expected) {
+    void aFindingNamesAPushedGroupOnlyIfTheClaimIsAccepted(String user, String groupId, boolean expected) {
         story.group("billing", until(NEVER));
         story.group("unread", until(NEVER)).unreadable(second -> true);
         story.member("billing");
@@ -125,7 +125,7 @@ class ExaminationTest {
     }
 
     @Test
-    void deadGroupsAndRetiredTopicsAreNotLive() {
+    void activeGroupsExcludeInactiveGroupsAndRetiredTopics() {
         story.group("live", until(NEVER));
         story.group("dead", until(10)).members(second -> "");
         story.group("moved", until(10)).commits("returns", 0, until(NEVER)).members(second -> "m=returns-0");

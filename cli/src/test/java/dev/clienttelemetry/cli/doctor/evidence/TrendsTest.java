@@ -38,7 +38,7 @@ class TrendsTest {
     }
 
     @Test
-    void anEqualOrLowerValueIsNoRise() {
+    void anEqualOrLowerValueIsNotARise() {
         assertThat(Trends.rises(series("1 2 2 1 3")).values()).containsExactly(2.0, 3.0);
     }
 
@@ -52,7 +52,7 @@ class TrendsTest {
         "0 1 1 2 2 3, true",
         "0 1 1 1 2 3, false"
     })
-    void aCounterKeepsRisingAfter100SecondsWithoutAPauseOf50(String values, boolean expected) {
+    void aCounterKeepsRisingIfItRisesFor100SecondsAndIsNeverFlatFor50(String values, boolean expected) {
         assertThat(Trends.keepsRising(series(values))).isEqualTo(expected);
     }
 

@@ -18,7 +18,7 @@ class BacklogsTest {
 
     @ParameterizedTest
     @CsvSource({"5, warning lag-grows", "8, warning lag-grows", "10, advice lag-grows", "12, ''"})
-    void aLateReaderIsJudgedByItsPace(int rate, String expected) {
+    void aLaggingConsumerIsJudgedByItsConsumeRate(int rate, String expected) {
         story.group("billing", second -> 3000 + rate * (second - 600));
 
         assertThat(story.startAt(600).to(720).verdicts()).isEqualTo(expected);
@@ -30,13 +30,13 @@ class BacklogsTest {
 
         assertThat(story.to(300).changes()).containsExactly("60 warning lag-grows");
         assertThat(story.finding().evidence())
-                .isEqualTo("The time lag in orders-0 is about 3 min. The consumer reads 4 records/s, and its partitions"
-                        + " receive 10.");
+                .isEqualTo("The time lag in orders-0 is about 3 min. The consumer is consuming 4 records/s, and its"
+                        + " partitions receive 10 records/s.");
     }
 
     @ParameterizedTest
     @CsvSource({"135, warning lag-grows", "165, ''"})
-    void aReaderMustBeLateEvenWhenItCommits(int lagSeconds, String expected) {
+    void theTimeLagMustExceedTheThresholdEvenAtACommit(int lagSeconds, String expected) {
         story.rules("rules: {lag-grows: {lag-seconds: " + lagSeconds + "}}")
                 .group("billing", second -> 5 * (second / 60 * 60));
 
@@ -44,14 +44,14 @@ class BacklogsTest {
     }
 
     @Test
-    void oneLatePartitionIsNoWarningUntilTheWholeBacklogIsLong() {
+    void oneLaggingPartitionDoesNotWarnUntilTheWholeBacklogIsLong() {
         story.group("billing", second -> 8 * second).commits("orders", 1, until(Story.NEVER));
 
         assertThat(story.to(300).changes()).containsExactly("270 warning lag-grows");
     }
 
     @Test
-    void aFewRecordsMoreAreNoTrend() {
+    void aFewMoreRecordsAreNotATrend() {
         story.orders().end(second -> second / 10);
         story.group("retries", second -> 30 + (second - 600) / 15);
 
@@ -59,7 +59,7 @@ class BacklogsTest {
     }
 
     @Test
-    void theLagThatABurstLeavesIsNoLastingTrend() {
+    void theLagThatABurstLeavesIsNotALastingTrend() {
         story.orders().end(second -> 10 * second + (second >= 630 ? 5000 : 0));
         story.group("billing", second -> 3000 + 15 * (second - 600));
 
@@ -77,7 +77,7 @@ class BacklogsTest {
 
     @ParameterizedTest
     @CsvSource({"587000, m, warning retention-risk", "450000, m, advice lag-grows"})
-    void aRunningReaderNearAWeeksRetentionIsAWarning(int behind, String members, String expected) {
+    void aRunningConsumerNearAWeeksRetentionIsAWarning(int behind, String members, String expected) {
         story.config("retention.ms", "604800000")
                 .group("billing", second -> 10 * (second - behind))
                 .members(second -> members);
@@ -87,14 +87,14 @@ class BacklogsTest {
 
     @ParameterizedTest
     @CsvSource({"m, 300000, warning retention-risk", "'', 300000, advice group-empty", "m, -1, advice partition-stuck"})
-    void aGroupThatDoesNotRunIsNoRisk(String members, String retentionMs, String expected) {
+    void aGroupThatIsNotRunningHasNoRetentionRisk(String members, String retentionMs, String expected) {
         story.config("retention.ms", retentionMs).group("billing", until(0)).members(second -> members);
 
         assertThat(story.startAt(300).to(360).verdicts()).isEqualTo(expected);
     }
 
     @Test
-    void aReaderThatCatchesUpFromTheStartIsNoRisk() {
+    void aConsumerThatCatchesUpFromTheStartHasNoRetentionRisk() {
         story.config("retention.ms", "600000").group("billing", second -> 15 * (second - 600));
 
         assertThat(story.startAt(600).to(900).changes()).isEmpty();
@@ -117,7 +117,7 @@ class BacklogsTest {
     }
 
     @Test
-    void lostDataIsCountedAndAlsoReportedBesideAStall() {
+    void lostDataIsCountedAndReportedEvenDuringAStall() {
         story.orders().start(second -> second < 1200 ? 0 : 9500);
         story.group("billing", until(900));
 
@@ -136,7 +136,7 @@ class BacklogsTest {
     }
 
     @Test
-    void aReaderWithoutMembersIsJudgedWhileItCommits() {
+    void aGroupWithoutMembersIsJudgedWhileItCommits() {
         story.group("flink", second -> 5 * second).members(second -> "");
 
         assertThat(story.startAt(600).to(660).verdicts()).isEqualTo("warning lag-grows");

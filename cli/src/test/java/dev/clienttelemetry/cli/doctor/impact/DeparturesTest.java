@@ -102,7 +102,7 @@ class DeparturesTest {
     }
 
     @Test
-    void aFewRestartsOnABusyTopicAreNoAutoscaler() {
+    void aFewRestartsOnABusyTopicAreNotMistakenForAutoscaling() {
         story.group("trial", pausing(60, 120, 180, 240, 300, 360, 420, NEVER))
                 .members(second -> second <= 420 && second % 120 <= 60 ? "m" + second / 120 : "");
 
@@ -118,7 +118,7 @@ class DeparturesTest {
 
     @ParameterizedTest
     @CsvSource({"930, 990, 1140", "930, 945, 1095", "870, 930, 1080"})
-    void aSuccessorThatDiesPagesInPlaceOfItsPredecessor(int from, int to, int page) throws IOException {
+    void aSuccessorThatStopsPagesInPlaceOfItsPredecessor(int from, int to, int page) throws IOException {
         deploy("a", 0, 900);
         deploy("b", from, to);
 
@@ -128,7 +128,7 @@ class DeparturesTest {
     }
 
     @Test
-    void aGroupThatDiedBeforeItsPredecessorLeftIsNoSuccessor() {
+    void aGroupThatStoppedBeforeItsPredecessorLeftIsNotASuccessor() {
         deploy("a", 0, 900);
         deploy("b", 720, 780);
 

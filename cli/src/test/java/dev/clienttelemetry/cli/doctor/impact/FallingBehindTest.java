@@ -175,7 +175,7 @@ class FallingBehindTest {
     }
 
     @Test
-    void aStallThatTurnsIntoACrawlStaysCritical() {
+    void aStallThatTurnsIntoVerySlowProgressStaysCritical() {
         consumes(TEN_A_SECOND, second -> second < HOUR ? 20 : second < HOUR + 200 ? 0 : 0.1);
 
         story.to(2 * HOUR);
@@ -320,9 +320,9 @@ class FallingBehindTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 300, 540})
     void aBurstThatDrainsDoesNotPage(int seconds) {
-        LongUnaryOperator usual = noisy(1, 10);
+        LongUnaryOperator baseline = noisy(1, 10);
         consumes(
-                second -> usual.applyAsLong(second) + 100_000 * Math.max(0, Math.min(seconds, second - HOUR)) / seconds,
+                second -> baseline.applyAsLong(second) + 100_000 * Math.max(0, Math.min(seconds, second - HOUR)) / seconds,
                 second -> 25);
 
         story.to(4 * HOUR);
@@ -374,7 +374,7 @@ class FallingBehindTest {
     }
 
     @Test
-    void aBurstInARetryTopicIsNoWarning() {
+    void aBurstInARetryTopicDoesNotWarn() {
         LongUnaryOperator end = produced(second -> second > 400 && second < 600 ? 3 : 0.1);
         story.orders().end(end);
         story.group("retries", second -> end.applyAsLong(second - 120));
@@ -383,7 +383,7 @@ class FallingBehindTest {
     }
 
     @Test
-    void aBatchOfLongJobsIsNoWarning() {
+    void aBatchOfLongJobsDoesNotWarn() {
         // Each job takes four minutes, and two are always queued. Then 25 arrive at once.
         story.orders().end(second -> second < 2000 ? second / 240 : 33);
         story.group("billing", second -> Math.max(0, Math.min(33, second / 240 - 2)));

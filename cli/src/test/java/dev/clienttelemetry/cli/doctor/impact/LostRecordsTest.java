@@ -28,7 +28,7 @@ class LostRecordsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {25, 200, 1000})
-    void itMayAlsoDrainABacklogAfterADeployment(int rate) {
+    void anApplicationThatDeletesRecordsMayDrainABacklogAfterADeployment(int rate) {
         LongUnaryOperator position =
                 second -> second <= 600 ? 10 * second : Math.min(10 * second, 6000 + rate * Math.max(0, second - 686));
         story.orders().start(position);
@@ -38,7 +38,7 @@ class LostRecordsTest {
     }
 
     @Test
-    void itMayAlsoCrashBetweenADeletionAndItsCommit() {
+    void anApplicationMayCrashBetweenADeletionAndItsCommit() {
         story.orders().start(second -> Math.max(0, 10 * Math.min(second, 604) - 20));
         story.group("billing", second -> Math.max(0, 10 * Math.min(second, 600) - 20));
 
@@ -47,7 +47,7 @@ class LostRecordsTest {
     }
 
     @Test
-    void itMayAlsoProcessBursts() {
+    void anApplicationThatDeletesRecordsMayProcessBursts() {
         story.orders()
                 .end(second -> 1000 * ((second + 2) / 300))
                 .start(second -> Math.max(0, 1000 * (second / 300) - (second % 300 == 0 ? 100 : 0)));

@@ -24,7 +24,7 @@ class ObservedConsumersTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anUnreadableGroupKeepsItsFindingAndCostsNoOther(boolean restart) throws IOException {
+    void anUnreadableGroupKeepsItsFindingAndDoesNotAffectOtherGroups(boolean restart) throws IOException {
         story.group("unreadable", until(60)).unreadable(second -> second > 240);
         story.group("other", until(330));
         story.to(240);
@@ -65,14 +65,14 @@ class ObservedConsumersTest {
 
     @ParameterizedTest
     @CsvSource({"cache, critical partition-stuck", "console-consumer, ''"})
-    void thePushesOfAConsoleConsumerShowNoReader(String clientId, String expected) {
+    void thePushesOfAConsoleConsumerAreIgnored(String clientId, String expected) {
         story.client(clientId).group("own", second -> "m").position(until(60)).pushes(0, NEVER, 15);
 
         assertThat(story.to(240).verdicts()).isEqualTo(expected);
     }
 
     @Test
-    void theMemberOfAnUnreadableGroupIsNoReaderOfItsOwn() {
+    void theMemberOfAnUnreadableGroupIsNotAStandaloneConsumer() {
         story.group("billing", until(60)).unreadable(second -> true);
         story.member("billing").position(until(60)).pushes(0, NEVER, 15);
 
@@ -80,7 +80,7 @@ class ObservedConsumersTest {
     }
 
     @Test
-    void aPushedReaderIsNotJudgedWithoutTheTelemetryTopic() {
+    void aStandaloneConsumerIsNotJudgedWithoutTheTelemetryTopic() {
         story.telemetryAway(second -> second > 120)
                 .client("cache")
                 .position(until(NEVER))
@@ -104,7 +104,7 @@ class ObservedConsumersTest {
     }
 
     @Test
-    void deletedOffsetsTakeTheirUsualPausesAlong() {
+    void deletingOffsetsDiscardsTheirBaseline() {
         story.group("billing", second -> second > 60 && second < 120 ? -1 : 10 * Math.min(second, 60))
                 .members(second -> second > 60 && second < 120 ? "" : "m");
 
@@ -112,7 +112,7 @@ class ObservedConsumersTest {
     }
 
     @Test
-    void aTopicThatTheGroupLeftLongAgoIsNoFinding() {
+    void aTopicThatTheGroupLeftLongAgoIsNotReported() {
         story.group("billing", until(10)).commits("returns", 0, until(NEVER)).members(second -> "m=returns-0");
 
         assertThat(story.startAt(7200).to(7260).findings()).isEmpty();

@@ -17,8 +17,8 @@ class PaceTest {
 
     @ParameterizedTest
     @CsvSource({"95, false", "94, true"})
-    void aConsumerGainsOnlyIfItReadsClearlyMoreThanArrives(int written, boolean expected) {
-        assertThat(new Pace(written, 100, 0, false).isGaining()).isEqualTo(expected);
+    void aConsumerIsFasterThanItsInputOnlyByAClearMargin(int written, boolean expected) {
+        assertThat(new Pace(written, 100, 0, false).isFasterThanInput()).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -47,7 +47,7 @@ class PaceTest {
     }
 
     @Test
-    void aResetOfOffsetsIsNoSlowReading() {
+    void anOffsetResetIsNotSlowConsumption() {
         story.group("billing", second -> second <= 615 ? 10 * second : 10 * second - 3000);
 
         assertThat(story.startAt(570).to(690).changes()).containsExactly("630 warning offsets-reset");
@@ -58,6 +58,6 @@ class PaceTest {
         story.orders().start(second -> 2 * second);
         story.client("cache").position(second -> 3 * second).pushes(0, NEVER, 15);
 
-        assertThat(story.startAt(300).to(360).finding().evidence()).contains("reads 5 records/s");
+        assertThat(story.startAt(300).to(360).finding().evidence()).contains("is consuming 5 records/s");
     }
 }

@@ -15,43 +15,43 @@ class ProgressBaselineTest {
     private static final long MINUTE = 60_000;
     private static final long DAY = 1440 * MINUTE;
 
-    private final ProgressBaseline usual = new ProgressBaseline();
+    private final ProgressBaseline baseline = new ProgressBaseline();
     private long nowMs = 20_000 * DAY;
 
     private void run(long periodMs) {
         for (long endMs = nowMs + periodMs; nowMs < endMs; ) {
             nowMs += MINUTE;
-            usual.moved(nowMs);
+            baseline.moved(nowMs);
         }
     }
 
-    private void pause(long lengthMs, boolean pages) {
+    private void gap(long lengthMs, boolean pages) {
         long startMs = nowMs + 1;
         nowMs += lengthMs;
         if (pages) {
-            usual.overdue(nowMs);
+            baseline.overdue(nowMs);
         }
-        usual.ended(lengthMs, startMs, nowMs);
-        usual.moved(nowMs);
+        baseline.ended(lengthMs, startMs, nowMs);
+        baseline.moved(nowMs);
     }
 
     @ParameterizedTest
     @CsvSource({"34, 200000", "43, 0"})
-    void remembersAPauseForAtLeast35Days(int days, long expected) {
+    void remembersAGapForAtLeast35Days(int days, long expected) {
         run(6 * DAY);
-        pause(200_000, false);
+        gap(200_000, false);
         run(days * DAY);
 
-        assertThat(usual.longestMs()).isEqualTo(expected);
+        assertThat(baseline.longestMs()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"30, 9", "45, 7"})
-    void remembersTheLongestPauseOfAWeeklyJobForManyRuns(int runs, int days) {
-        pause(9 * DAY, false);
-        IntStream.range(0, runs).forEach(run -> pause(7 * DAY, false));
+    void remembersTheLongestGapOfAWeeklyJobForManyRuns(int runs, int days) {
+        gap(9 * DAY, false);
+        IntStream.range(0, runs).forEach(run -> gap(7 * DAY, false));
 
-        assertThat(usual.longestMs()).isEqualTo(days * DAY);
+        assertThat(baseline.longestMs()).isEqualTo(days * DAY);
     }
 
     @ParameterizedTest
@@ -65,77 +65,77 @@ class ProgressBaselineTest {
         "10, 10, 2, 10",
         "11, 11, 2, 0"
     })
-    void aPauseThatPagedCountsOnlyIfASimilarOneCameBefore(
+    void aGapThatPagedCountsOnlyIfASimilarOneCameBefore(
             int firstMinutes, int secondMinutes, int daysBetween, int expected) {
-        pause(firstMinutes * MINUTE, true);
+        gap(firstMinutes * MINUTE, true);
         run(daysBetween * DAY);
-        pause(secondMinutes * MINUTE, true);
+        gap(secondMinutes * MINUTE, true);
 
-        assertThat(usual.longestMs()).isEqualTo(expected * MINUTE);
+        assertThat(baseline.longestMs()).isEqualTo(expected * MINUTE);
     }
 
     @Test
     void thePartitionsOfOneOutageDoNotConfirmEachOther() {
         long startMs = nowMs;
-        pause(5 * MINUTE, true);
-        usual.ended(5 * MINUTE, startMs, nowMs);
-        usual.ended(100_000, nowMs - 100_000, nowMs);
+        gap(5 * MINUTE, true);
+        baseline.ended(5 * MINUTE, startMs, nowMs);
+        baseline.ended(100_000, nowMs - 100_000, nowMs);
 
-        assertThat(usual.longestMs()).isZero();
-        assertThat(usual.isEstablished()).isFalse();
+        assertThat(baseline.longestMs()).isZero();
+        assertThat(baseline.isEstablished()).isFalse();
 
-        pause(5 * MINUTE, true);
+        gap(5 * MINUTE, true);
 
-        assertThat(usual.longestMs()).isEqualTo(5 * MINUTE);
+        assertThat(baseline.longestMs()).isEqualTo(5 * MINUTE);
     }
 
     @Test
-    void aNightlyJobLearnsItsPauseAndKeepsIt() {
+    void aNightlyJobLearnsItsGapAndKeepsIt() {
         for (int night = 0; night < 3; night++) {
             run(720 * MINUTE);
-            pause(720 * MINUTE, night < 2);
+            gap(720 * MINUTE, night < 2);
         }
         run(720 * MINUTE);
 
-        assertThat(usual.longestMs()).isEqualTo(720 * MINUTE);
+        assertThat(baseline.longestMs()).isEqualTo(720 * MINUTE);
     }
 
     @Test
-    void aReaderThatRunsAllDayForgetsOnlyItsLongPauses() {
-        pause(3 * DAY, false);
-        pause(3 * MINUTE, false);
+    void aConsumerThatRunsAllDayForgetsOnlyItsLongGaps() {
+        gap(3 * DAY, false);
+        gap(3 * MINUTE, false);
         run(DAY + MINUTE);
 
-        assertThat(usual.longestMs()).isEqualTo(3 * MINUTE);
+        assertThat(baseline.longestMs()).isEqualTo(3 * MINUTE);
     }
 
     @ParameterizedTest
     @CsvSource({"5, true", "11, false"})
-    void twoSimilarPausesAreAKnownCycle(int secondMinutes, boolean expected) {
-        pause(5 * MINUTE, false);
-        pause(secondMinutes * MINUTE, false);
+    void twoSimilarGapsAreAKnownCycle(int secondMinutes, boolean expected) {
+        gap(5 * MINUTE, false);
+        gap(secondMinutes * MINUTE, false);
 
-        assertThat(usual.isEstablished()).isEqualTo(expected);
+        assertThat(baseline.isEstablished()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"90000, true", "91000, false"})
-    void aLongerPauseInterruptsTheSteadyTime(long pauseMs, boolean expected) {
+    void aLongerGapInterruptsTheSteadyTime(long gapMs, boolean expected) {
         run(6 * MINUTE);
-        pause(pauseMs, false);
+        gap(gapMs, false);
         run(6 * MINUTE);
 
-        assertThat(usual.isEstablished()).isEqualTo(expected);
+        assertThat(baseline.isEstablished()).isEqualTo(expected);
     }
 
     @Test
-    void anEstimateCountsIfASimilarPauseFollows() {
-        usual.estimated(DAY, nowMs - MINUTE, nowMs);
-        assertThat(usual.longestMs()).isZero();
+    void anEstimateCountsIfASimilarGapFollows() {
+        baseline.estimated(DAY, nowMs - MINUTE, nowMs);
+        assertThat(baseline.longestMs()).isZero();
 
-        pause(DAY, true);
+        gap(DAY, true);
 
-        assertThat(usual.longestMs()).isEqualTo(DAY);
-        assertThat(usual.isEstablished()).isTrue();
+        assertThat(baseline.longestMs()).isEqualTo(DAY);
+        assertThat(baseline.isEstablished()).isTrue();
     }
 }

@@ -46,7 +46,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void aSuccessorIsADeployment() {
+    void aReplacementInstanceCountsAsADeployment() {
         story.client("flink").position(until(900)).closesAt(900);
         story.client("flink").position(until(NEVER)).pushes(1080, NEVER, 60);
 
@@ -54,7 +54,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void pushesThatEndWithoutATerminatingOneAreAWarningThatSaysBoth() {
+    void pushesThatEndWithoutATerminatingPushRaiseAWarningWithBothExplanations() {
         story.client("spark").position(until(NEVER)).pushes(30, 900, 60);
 
         assertThat(story.to(4000).changes()).containsExactly("1020 warning partition-stuck");
@@ -62,7 +62,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void aShortRunIsNoFinding() {
+    void aShortRunIsNotReported() {
         story.client("tool").position(until(300)).closesAt(300);
 
         assertThat(story.to(2000).changes()).isEmpty();
@@ -70,7 +70,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void anApplicationThatLivesOnMayGiveAPartitionUp() {
+    void anApplicationThatStillPushesMayStopConsumingAPartition() {
         story.client("app").position(until(900)).closesAt(900);
         story.client("app");
 
@@ -95,7 +95,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void aStrangerCanNeitherResolveNorPage() {
+    void anotherPrincipalCanNeitherResolveAFindingNorCauseAPage() {
         story.group("stuck", until(900)).leavesAt(900);
         story.group("new", until(60)).leavesAt(60);
         story.client("x").as("stranger").group("stuck", second -> "forged").position(until(NEVER));
@@ -109,7 +109,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void aVerifiedConsumerThatRestsAtTheEndMayHaveSkippedAbortedRecords() {
+    void aVerifiedConsumerThatIsIdleAtTheEndMayHaveSkippedAbortedRecords() {
         story.orders().end(until(930));
         story.group("billing", until(900));
         story.member("billing").position(until(930));
@@ -119,7 +119,7 @@ class PushingConsumersTest {
 
     @ParameterizedTest
     @CsvSource({"60, 1425", "300, 1665"})
-    void aVerifiedConsumerThatReadsOnPagesOnlyWhenItsPositionStops(int interval, int page) {
+    void aVerifiedConsumerThatAdvancesWithoutCommitsPagesOnlyWhenItsPositionStops(int interval, int page) {
         story.group("billing", until(900));
         story.member("billing")
                 .position(second -> 10 * Math.min(second, 1230) - 5)
@@ -135,7 +135,7 @@ class PushingConsumersTest {
         "shop-global-consumer, true",
         "shop-global-consumer, false"
     })
-    void aDeadApplicationPagesOnlyAsItsGroup(String clientId, boolean closes) {
+    void aStoppedApplicationPagesOnlyThroughItsGroup(String clientId, boolean closes) {
         story.log("changelog", 0);
         story.group("shop", until(900)).leavesAt(900);
         for (Story.Client client : List.of(

@@ -59,7 +59,7 @@ class RetentionRiskTest {
     }
 
     @Test
-    void aLogStartThatRestsIsNoRisk() {
+    void thereIsNoRiskWhileTheLogStartOffsetDoesNotAdvance() {
         story.orders().start(second -> 3000);
         story.group("billing", second -> 10 * (second - 300));
 

@@ -75,7 +75,7 @@ class SingleRecordTest {
 
     @ParameterizedTest
     @CsvSource({"'silence: []'", "'overrides: [{group: billing, max-lag: 5m}]'"})
-    void aGroupThatHasOnceRestedBehindAMarkerGetsNoFinding(String rules) {
+    void aGroupThatWasOnceIdleBehindAMarkerGetsNoFinding(String rules) {
         story.orders().end(second -> WRITTEN.applyAsLong(second) + (second >= 360 ? 1 : 0));
         story.rules(rules).group("billing", second -> ALL_BUT_THE_LAST.applyAsLong(second) + (second >= 600 ? 1 : 0));
 

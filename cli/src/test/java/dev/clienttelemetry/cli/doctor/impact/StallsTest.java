@@ -31,7 +31,7 @@ class StallsTest {
     private final Story story = new Story();
 
     @Test
-    void aSteadyReaderPagesOnceAfterTwoMinutesAndUntilItMoves() {
+    void aSteadyConsumerPagesOnceAfterTwoMinutesAndUntilItMoves() {
         story.group("billing", pausing(900, 24_000));
 
         assertThat(story.to(1200).step(90).to(23_000).finding())
@@ -47,7 +47,7 @@ class StallsTest {
                         "group billing", "billing", "orders", 0, 9000L, Instant.ofEpochMilli(ms(1050)), "127.0.0.1");
         assertThat(story.finding().since()).isEqualTo(Instant.ofEpochMilli(ms(900)));
         assertThat(story.finding().evidence())
-                .contains("orders-0 has stayed at offset 9000", "longest usual pause", "No push shows");
+                .contains("orders-0 has stayed at offset 9000", "longest normal time without progress", "No push shows");
         assertThat(story.diagnosis().watchedGroups()).containsExactly("billing");
         assertThat(story.to(23_800).step(15).to(24_300).changes())
                 .containsExactly("1050 critical partition-stuck", "24090 resolved");
@@ -55,18 +55,18 @@ class StallsTest {
 
     @ParameterizedTest
     @CsvSource({"60, 135", "180, 330", "300, 570"})
-    void aCyclicReaderPagesAfterTwiceItsUsualPause(int period, int delay) {
+    void aPeriodicConsumerPagesAfterTwiceItsBaseline(int period, int delay) {
         story.group("flink", every(period, 1800)).members(second -> "");
 
         assertThat(story.to(3000).changes()).containsExactly(1815 + delay + " critical group-empty");
     }
 
     @Test
-    void theEvidenceSaysWhatWasUsual() {
+    void theEvidenceStatesTheBaseline() {
         story.group("flink", every(180, 1800)).members(second -> "");
 
         assertThat(story.to(2400).finding().evidence())
-                .contains("usual pause is 2 min", "no members")
+                .contains("without progress for this consumer is 2 min", "no members")
                 .doesNotContain("not been seen to run");
         assertThat(story.finding().remedy()).contains("--delete", "silence");
         assertThat(story.finding().consequences())
@@ -75,7 +75,7 @@ class StallsTest {
 
     @ParameterizedTest
     @CsvSource({"30, 660", "45, 195"})
-    void theLimitIsTenMinutesUntilTheReaderHasMovedThreeTimes(int lastMove, int page) {
+    void theLimitIsTenMinutesUntilTheConsumerHasMovedThreeTimes(int lastMove, int page) {
         story.group("billing", until(lastMove));
 
         assertThat(story.to(700).changes()).containsExactly(page + " critical partition-stuck");
@@ -93,14 +93,14 @@ class StallsTest {
 
     @ParameterizedTest
     @CsvSource({"570, advice group-empty", "630, critical group-empty"})
-    void aReaderThatHasLeftIsStalledOnlyIfItWasSteadyForTenMinutes(int last, String expected) {
+    void aConsumerThatHasLeftIsStalledOnlyIfItWasSteadyForTenMinutes(int last, String expected) {
         story.group("billing", until(last)).leavesAt(last);
 
         assertThat(story.to(1500).verdicts()).isEqualTo(expected);
     }
 
     @Test
-    void aStallOutlastsTheMemberAlsoIfTheReaderIsNew() {
+    void aStallOutlastsTheMemberAlsoIfTheConsumerIsNew() {
         story.group("billing", until(90)).leavesAt(400);
 
         assertThat(story.to(2000).changes())
@@ -108,7 +108,7 @@ class StallsTest {
     }
 
     @Test
-    void aReaderThatReturnsGetsTheFullLimit() {
+    void aConsumerThatReturnsGetsTheFullLimit() {
         story.group("job", until(60)).members(second -> second <= 60 || second >= 900 ? "m" : "");
 
         assertThat(story.to(1200).changes()).containsExactly("1035 critical partition-stuck");
@@ -174,7 +174,7 @@ class StallsTest {
 
     @ParameterizedTest
     @CsvSource({"60, 1110", "300, 1350"})
-    void aPartitionWaitsForItsTurnOnlyAsLongAsItsConsumerIsBehind(int behind, int page) {
+    void aPartitionCountsAsQueuedOnlyForAsLongAsItsConsumerIsBehind(int behind, int page) {
         story.group("billing", until(900))
                 .commits("orders", 1, second -> 10 * Math.max(0, second - (second > 890 ? behind : 0)));
 
@@ -183,7 +183,7 @@ class StallsTest {
     }
 
     @Test
-    void theBacklogOfAnotherMemberExcusesNothing() {
+    void theBacklogOfAnotherMemberDoesNotDelayThePage() {
         story.group("billing", until(900))
                 .commits("orders", 1, second -> 10 * Math.max(0, second - 300))
                 .members(second -> "a=orders-0 b=orders-1");
@@ -192,7 +192,7 @@ class StallsTest {
     }
 
     @Test
-    void aDelayedReaderMayWaitUntilTheNextRecordIsDue() {
+    void aDelayedConsumerMayWaitUntilTheNextRecordIsDue() {
         LongUnaryOperator written = second -> Math.max(0, second < 1000 ? second : second < 1200 ? 1000 : second - 200);
         story.orders().end(written);
         story.group("retries", second -> written.applyAsLong(second - 240));
@@ -209,18 +209,18 @@ class StallsTest {
     }
 
     @Test
-    void anObjectiveReplacesWhatWasLearned() {
+    void maxLagReplacesTheBaseline() {
         story.rules("overrides: [{group: nightly, max-lag: 20m}]")
                 .group("nightly", until(900))
                 .leavesAt(900);
 
         assertThat(story.to(2400).changes()).containsExactly("2115 critical group-empty");
-        assertThat(story.finding().evidence()).contains("has stayed at offset 9000", "allows a lag of 20 min");
+        assertThat(story.finding().evidence()).contains("has stayed at offset 9000", "allows a time lag of 20 min");
     }
 
     @ParameterizedTest
     @CsvSource({"5m, critical lag-grows", "1h, ''"})
-    void anObjectiveAlsoJudgesAReaderThatMoves(String maxLag, String expected) {
+    void maxLagAlsoAppliesToAConsumerThatMakesProgress(String maxLag, String expected) {
         story.rules("overrides: [{application: billing, max-lag: " + maxLag + "}]")
                 .group("billing", second -> 5 * second);
 
@@ -253,7 +253,7 @@ class StallsTest {
 
     @ParameterizedTest
     @CsvSource({"true, critical lag-grows", "false, critical partition-stuck"})
-    void aReaderBeyondItsObjectiveIsStuckOnlyIfItDoesNotMove(boolean moves, String expected) {
+    void aConsumerBeyondMaxLagIsStuckOnlyIfItMakesNoProgress(boolean moves, String expected) {
         story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", second -> moves ? second : 600);
 
         assertThat(story.startAt(600).to(630).verdicts()).isEqualTo("critical lag-grows");
@@ -261,7 +261,7 @@ class StallsTest {
     }
 
     @Test
-    void anObjectiveAllowsTwiceTheUsualPauseBeforeItSaysStuck() {
+    void aConsumerBeyondMaxLagIsStuckOnlyAfterTwiceItsBaseline() {
         story.rules("overrides: [{group: billing, max-lag: 5m}]")
                 .group("billing", second -> Math.min(second, 780) / 60 * 60);
 
@@ -270,7 +270,7 @@ class StallsTest {
     }
 
     @Test
-    void aVerifiedConsumerThatReadsOnMeetsItsObjective() {
+    void aVerifiedConsumerThatAdvancesWithoutCommitsMeetsMaxLag() {
         story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", until(60));
         story.member("billing").position(second -> 10 * second - 5);
 
@@ -287,7 +287,7 @@ class StallsTest {
     }
 
     @Test
-    void aStallEndsIfNoRecordWaitsAnyMore() {
+    void aStallEndsWhenThereIsNoLag() {
         story.orders().end(until(100)).start(second -> second > 240 ? 1000 : 0);
         story.group("billing", until(60));
 
@@ -295,7 +295,7 @@ class StallsTest {
     }
 
     @Test
-    void aRecoveredReaderGetsTheFullLimitAgain() {
+    void aRecoveredConsumerGetsTheFullLimitAgain() {
         story.group("billing", pausing(60, 240, 360, 450));
 
         assertThat(story.to(480).changes()).containsExactly("210 critical partition-stuck", "330 resolved");
@@ -309,14 +309,14 @@ class StallsTest {
     }
 
     @Test
-    void aRebalanceDoesNotMeanThatTheReaderHasLeft() {
+    void aRebalanceDoesNotMeanThatTheConsumerHasLeft() {
         story.group("billing", until(60)).members(second -> second <= 60 ? "m" : "m=");
 
         assertThat(story.to(210).finding().severity()).isEqualTo(Severity.CRITICAL);
     }
 
     @Test
-    void aConsumerThatRestsBehindMarkersIsNotStalledWhenRetentionMovesTheLogStart() {
+    void aConsumerThatIsIdleBehindMarkersIsNotStalledWhenRetentionMovesTheLogStart() {
         story.orders().end(until(900)).start(second -> second < 1200 ? 0 : 1000);
         story.group("billing", second -> Math.min(10 * second, 8998));
         story.member("billing").position(until(900));
@@ -325,7 +325,7 @@ class StallsTest {
     }
 
     @Test
-    void restingBehindMarkersCountsAsAPauseOnlyUntilTheNextPush() {
+    void idleTimeBehindMarkersCountsAsAGapOnlyUntilTheNextPush() {
         story.orders().end(pausing(885, 1200));
         story.group("billing", second -> second >= 885 && second < 1200 ? 8848 : 10 * Math.min(second, 1500));
         story.member("billing").position(second -> pausing(885, 1200).applyAsLong(Math.min(second, 1500)));
@@ -336,17 +336,17 @@ class StallsTest {
     @Test
     void judgingChangesNothingThatWasLearned() throws IOException {
         story.group("billing", until(900));
-        ObservedConsumers readers = new ObservedConsumers(
+        ObservedConsumers consumers = new ObservedConsumers(
                 StateFormat.read(story.to(990).savedState(), Assertions::fail).consumers());
         Examination examination =
                 new Examination(story.snapshot(), RuleSettings.parse("rules: {partition-stuck: {stall-seconds: 20}}"));
-        ObservedConsumer reader = readers.of(examination).get(0);
-        SavedConsumer before = readers.memories().get(reader.id()).save();
+        ObservedConsumer consumer = consumers.of(examination).get(0);
+        SavedConsumer before = consumers.memories().get(consumer.id()).save();
 
         Verdict verdict =
-                new Stalls(examination).judge(reader, reader.partitions().get(0));
+                new Stalls(examination).judge(consumer, consumer.partitions().get(0));
 
         assertThat(verdict.impact()).isEqualTo(Impact.STALLED);
-        assertThat(readers.memories().get(reader.id()).save()).isEqualTo(before);
+        assertThat(consumers.memories().get(consumer.id()).save()).isEqualTo(before);
     }
 }

@@ -28,7 +28,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** Checks which part of a wait counts as a pause. One consumer reads two partitions, and times are in seconds. */
+/** Checks which time counts as time without progress. One consumer reads two partitions, and times are in seconds. */
 class UnconsumedRecordsTest {
     private static final long START_MS = 1_800_000_000_000L;
     private static final int STEP = 15;
@@ -46,7 +46,7 @@ class UnconsumedRecordsTest {
     private int now;
 
     @Test
-    void aPartitionThatWaitsForItsTurnInABacklogIsNotStalled() {
+    void aPartitionThatIsQueuedBehindABacklogIsNotStalled() {
         run(1200, this::keepUp);
         write(10_000);
 
@@ -54,7 +54,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void restingBehindTwoMarkersIsNoUsualPause() {
+    void idleTimeBehindTwoMarkersDoesNotEnterTheBaseline() {
         pushGap = 60;
         run(1200, this::keepUp);
         position[0] = end[0];
@@ -90,7 +90,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void aHangBetweenRareCommitsPagesWithinTwoPausesAndAMinute() {
+    void aHangBetweenRareCommitsPagesWithinTwiceTheBaselinePlusAMinute() {
         pushGap = 60;
         run(1800 + 135, () -> readAndCommitEvery(300));
 
@@ -98,7 +98,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void aClosedReaderWithRarePushesPagesWithinTwoPausesAndAMinute() {
+    void aClosedConsumerWithRarePushesPagesWithinTwiceTheBaselinePlusAMinute() {
         hasGroup = false;
         pushGap = 180;
         run(1800 - STEP, this::keepUp);
@@ -110,7 +110,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void aDelayWithinTheUsualPauseIsNoBacklog() {
+    void aDelayWithinTheBaselineIsNotABacklog() {
         hasGroup = false;
         pushGap = 180;
         run(1800, this::keepUp);

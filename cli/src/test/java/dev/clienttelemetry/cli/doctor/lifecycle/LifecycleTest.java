@@ -23,12 +23,12 @@ class LifecycleTest {
     private final Lifecycle lifecycle = new Lifecycle(List.of(), List.of());
     private Visibility visibility = Visibility.OBSERVED;
 
-    private static FindingBuilder harm(Rule rule, Severity severity) {
+    private static FindingBuilder impact(Rule rule, Severity severity) {
         return new FindingBuilder(rule, severity, "group billing").impact();
     }
 
     private static FindingBuilder stuck() {
-        return harm(Rule.PARTITION_STUCK, Severity.CRITICAL);
+        return impact(Rule.PARTITION_STUCK, Severity.CRITICAL);
     }
 
     private List<String> at(long second, FindingBuilder... reports) {
@@ -77,7 +77,7 @@ class LifecycleTest {
         at(10, stuck().since(5000));
 
         assertThat(at(20, stuck())).isEmpty();
-        assertThat(at(30, harm(Rule.CONSUMER_HUNG, Severity.CRITICAL).since(25_000)))
+        assertThat(at(30, impact(Rule.CONSUMER_HUNG, Severity.CRITICAL).since(25_000)))
                 .containsExactly("CHANGED critical consumer-hung");
         assertThat(lifecycle.findings())
                 .extracting(Finding::since, Finding::start)
@@ -85,16 +85,16 @@ class LifecycleTest {
     }
 
     @Test
-    void aFindingGetsWorseAtOnceAndMilderSlowlyAndIsRememberedAtItsWorst() {
-        FindingBuilder warning = harm(Rule.LAG_GROWS, Severity.WARNING);
+    void aFindingEscalatesAtOnceIsDowngradedSlowlyAndIsRememberedAtItsWorst() {
+        FindingBuilder warning = impact(Rule.LAG_GROWS, Severity.WARNING);
         at(10, warning);
 
         assertThat(at(20, stuck())).containsExactly("CHANGED critical partition-stuck");
         assertThat(at(30, warning)).isEmpty();
         assertThat(at(120, warning)).containsExactly("CHANGED warning lag-grows");
-        at(130, harm(Rule.LAG_GROWS, Severity.ADVICE));
+        at(130, impact(Rule.LAG_GROWS, Severity.ADVICE));
         assertThat(lifecycle.findings()).extracting(Finding::severity).containsExactly(Severity.WARNING);
-        assertThat(at(220, harm(Rule.LAG_GROWS, Severity.ADVICE))).containsExactly("RESOLVED critical partition-stuck");
+        assertThat(at(220, impact(Rule.LAG_GROWS, Severity.ADVICE))).containsExactly("RESOLVED critical partition-stuck");
         assertThat(lifecycle.findings()).extracting(Finding::severity).containsExactly(Severity.ADVICE);
     }
 
@@ -107,8 +107,8 @@ class LifecycleTest {
 
     @Test
     void anEventEndsAnHourAfterItHappenedLast() {
-        at(10, harm(Rule.OFFSETS_RESET, Severity.WARNING).event(5000));
-        at(110, harm(Rule.OFFSETS_RESET, Severity.WARNING).event(100_000));
+        at(10, impact(Rule.OFFSETS_RESET, Severity.WARNING).event(5000));
+        at(110, impact(Rule.OFFSETS_RESET, Severity.WARNING).event(100_000));
 
         assertThat(at(200)).isEmpty();
         assertThat(at(3699)).isEmpty();
@@ -129,7 +129,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aPrincipalThatInventsSubjectsDisplacesOnlyItsOwn() {
+    void aPrincipalThatForgesSubjectsEvictsOnlyItsOwnFindings() {
         visibility = Visibility.UNKNOWN;
         at(
                 10,
@@ -145,7 +145,7 @@ class LifecycleTest {
     }
 
     @Test
-    void aLogLineHasTheRemedyAtTheStartAndTheStartAtTheEnd() {
+    void theLogShowsTheRemedyWhenAFindingFiresAndItsStartTimeWhenItResolves() {
         List<Report> reports =
                 List.of(stuck().evidence("It rests.").remedy("Restart it.").build());
         String firing =
@@ -170,11 +170,11 @@ class LifecycleTest {
     }
 
     @Test
-    void aMilderFindingReplacesASilencedOneAtOnce() {
+    void aLessSevereFindingReplacesASilencedOneAtOnce() {
         at(10, stuck());
         visibility = Visibility.GONE;
 
-        assertThat(at(20, harm(Rule.LAG_GROWS, Severity.WARNING))).containsExactly("CHANGED warning lag-grows");
+        assertThat(at(20, impact(Rule.LAG_GROWS, Severity.WARNING))).containsExactly("CHANGED warning lag-grows");
     }
 
     @Test
@@ -183,7 +183,7 @@ class LifecycleTest {
         visibility = Visibility.UNKNOWN;
         at(10, stuck().pushedBy(id));
 
-        assertThat(at(86_410, harm(Rule.LAG_GROWS, Severity.WARNING).pushedBy(id)))
+        assertThat(at(86_410, impact(Rule.LAG_GROWS, Severity.WARNING).pushedBy(id)))
                 .containsExactly("CHANGED warning lag-grows");
     }
 }

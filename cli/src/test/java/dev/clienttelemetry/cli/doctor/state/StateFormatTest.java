@@ -52,7 +52,7 @@ class StateFormatTest {
     }
 
     @Test
-    void whatPushesCanInventIsLeftOutBeforeAnyGroup() throws IOException {
+    void entriesThatClientsCanForgeAreOmittedBeforeAnyGroup() throws IOException {
         SavedState all = StateFormat.read(SavedFleet.file("state"), Assertions::fail);
         for (int i = 0; i < 1000; i++) {
             SavedConsumer.Application invented = new SavedConsumer.Application("a" + i, "User:mallory");
