@@ -56,7 +56,7 @@ class InactiveGroupsIT {
 
     private final AtomicLong aheadMs = new AtomicLong();
 
-    /** Collects the byte counters of the reader's clients, which Kafka creates by class. */
+    /** Collects the byte counters of the console's Kafka clients, which Kafka creates by class. */
     public static final class Traffic implements MetricsReporter {
         private static final Collection<KafkaMetric> COUNTERS = new ConcurrentLinkedQueue<>();
 

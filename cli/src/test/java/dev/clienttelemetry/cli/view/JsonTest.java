@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class JsonTest {
     @Test
-    void textOfClientsCannotHarmATerminal() throws Exception {
+    void textFromClientsCannotControlATerminal() throws Exception {
         String hostile = "\u001b[2J\"\\\n\u202e\ud800\ud83d\ude00\u00e9";
         for (String json : List.of(Json.line(List.of(hostile)), Json.indented(List.of(hostile)))) {
             assertThat(json).matches("[\\x20-\\x7e]+");

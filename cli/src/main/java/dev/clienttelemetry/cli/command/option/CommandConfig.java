@@ -34,7 +34,7 @@ final class CommandConfig {
     private final String name;
 
     /**
-     * Creates a reader; the file is not opened yet.
+     * Creates an instance without opening the file.
      *
      * @param file the file
      * @param timeout how long to wait for the writer to close a pipe

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Reads a recording of the first version. After its last snapshot, it has entries with every property, label and kind
- * of gap of that version. The reader rejects unknown names, so these tests fail if a Java name that the format uses is
+ * of gap of that version. Playback rejects unknown names, so these tests fail if a Java name that the format uses is
  * changed without a {@code @JsonProperty} that keeps the old one.
  */
 class FirstRecordingTest {
