@@ -105,19 +105,26 @@ final class Backlog {
 
     /** Returns whether the consumer has been catching up for long enough, and far enough, to rule out a fluctuation. */
     boolean isClearlyCatchingUp(Pace pace) {
+        return isCatchingUp(pace) && !pace.isSlowerThanInput() && hasDrained();
+    }
+
+    /** Returns whether both lags were at a high at the last two commits, and have grown clearly since the first one. */
+    boolean isGrowing() {
+        return wasAtHigh && atHigh && last.hasGrownSince(first, Limits.CLEAR_GROWTH_MS);
+    }
+
+    /** Returns whether the lag in records has peaked, and has fallen by a share that suits its size. */
+    boolean hasDrained() {
         double share = Math.max(
                 Limits.MIN_DRAINED_SHARE,
                 Math.min(Limits.MAX_DRAINED_SHARE, (double) Limits.DRAINED_MS / high().timeLagMs()));
-        return isCatchingUp(pace)
-                && !pace.isSlowerThanInput()
-                && hasPeaked()
-                && last.records() <= (1 - share) * high().records();
+        return hasPeaked() && last.records() <= (1 - share) * high().records();
     }
 
     /**
      * Returns whether the last high is at least one period old, or as old as the time that the lag took to reach it.
      */
-    private boolean hasPeaked() {
+    boolean hasPeaked() {
         return msSinceHigh() >= Math.min(periodMs(), high().timeMs() - first.timeMs());
     }
 

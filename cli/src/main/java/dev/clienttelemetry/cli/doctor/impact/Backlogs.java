@@ -38,9 +38,7 @@ final class Backlogs {
     /** Measures the lag in the partitions in which the consumer has just committed. */
     void noteCommits() {
         for (ConsumedPartition partition : partitions) {
-            if (partition.isCurrent()
-                    && partition.gap().movedMs() == partition.sampleMs()
-                    && LagAtCommit.isMeasurable(partition.offsets())) {
+            if (partition.isCurrent() && partition.hasJustCommitted() && LagAtCommit.isMeasurable(partition.offsets())) {
                 partition
                         .lagMemory()
                         .add(
@@ -50,6 +48,13 @@ final class Backlogs {
                                 openSeverity(partition) == Severity.CRITICAL);
             }
         }
+    }
+
+    /** Measures the total lag of one topic. Call it after {@link #noteCommits} for all members of the group. */
+    static void noteTotal(Examination examination, List<ConsumedPartition> topic, Optional<Finding> open) {
+        Backlogs all = new Backlogs(examination, topic, open);
+        ConsumedPartition any = topic.get(0);
+        any.memory().totalLag().add(topic, all.lagMs(any), all.openSeverity(any) == Severity.CRITICAL);
     }
 
     /** Judges the partitions that are not stalled. */
@@ -105,7 +110,8 @@ final class Backlogs {
         Severity severity = severity(partition, backlog);
         String evidence = describeTimeLag(partition, backlog.last().timeLagMs());
         Impact impact = Impact.RECOVERING;
-        if (backlog.isCatchingUp(pace())) {
+        if (backlog.isCatchingUp(pace())
+                && (pace().isFasterThanInput() || partition.memory().totalLag().hasPeaked())) {
             double seconds = pace().isFasterThanInput()
                     ? pace().lag() / (pace().read() - pace().written())
                     : backlog.last().records() / backlog.drainRate();
@@ -123,18 +129,20 @@ final class Backlogs {
     private Severity severity(ConsumedPartition partition, Backlog backlog) {
         LagBaseline baseline = partition.lagMemory().baseline();
         LagAtCommit last = backlog.last();
+        TotalLag total = partition.memory().totalLag();
+        boolean notCatchingUp = backlog.isNotCatchingUp(pace()) || (total.isGrowing() && !pace().isFasterThanInput());
         boolean overLimit = last.timeLagMs() > Math.max(criticalMs(partition), Limits.LAG_FACTOR * baseline.normalMs());
-        if (overLimit && backlog.isNotCatchingUp(pace()) && (baseline.isKnown() || baseline.hasGrown(last))) {
+        if (overLimit && notCatchingUp && (baseline.isKnown() || baseline.hasGrown(last))) {
             return Severity.CRITICAL;
         }
         // A critical finding stays critical while the lag is getting worse, regardless of the rule that opened it.
         if (openSeverity(partition) == Severity.CRITICAL
-                && !backlog.isClearlyCatchingUp(pace())
-                && (overLimit || pace().fallingBehind() || backlog.msSinceHigh() < Limits.TREND_MS)) {
+                && !(backlog.isClearlyCatchingUp(pace()) && total.hasDrained())
+                && (overLimit || pace().fallingBehind() || backlog.msSinceHigh() < Limits.TREND_MS || total.hasRecentHigh())) {
             return Severity.CRITICAL;
         }
         // The measured rates are too imprecise to reveal a consumer that is only slightly too slow.
-        boolean growingSlowly = backlog.isNotCatchingUp(pace())
+        boolean growingSlowly = notCatchingUp
                 && last.hasGrownSince(backlog.first(), Limits.CLEAR_GROWTH_MS)
                 && (baseline.isKnown() || baseline.hasGrown(last));
         // A delay that may turn out to be normal does not prolong the warning of another rule.

@@ -73,15 +73,20 @@ public final class Impacts {
             examination.guard(consumer.subject(), () -> {
                 consumer.partitions().forEach(partition -> partition.judge(stalls.judge(consumer, partition)));
                 consumer.partitions().forEach(stalls::remember);
-                for (List<ConsumedPartition> partitions : consumer.byConsumer()) {
-                    Backlogs backlogs = new Backlogs(examination, partitions, open.apply(consumer.id()));
-                    backlogs.noteCommits();
-                    backlogs.judge();
-                }
+                judgeBacklogs(examination, consumer, open.apply(consumer.id()));
                 current.put(consumer.id(), consumer);
             });
         }
         return current.values();
+    }
+
+    private static void judgeBacklogs(Examination examination, ObservedConsumer consumer, Optional<Finding> open) {
+        List<Backlogs> members = consumer.byConsumer().stream()
+                .map(partitions -> new Backlogs(examination, partitions, open))
+                .toList();
+        members.forEach(Backlogs::noteCommits);
+        consumer.byTopic().values().forEach(topic -> Backlogs.noteTotal(examination, topic, open));
+        members.forEach(Backlogs::judge);
     }
 
     private static void update(Snapshot snapshot, ObservedConsumer consumer) {

@@ -18,6 +18,7 @@ final class TopicMemory {
     private ProgressBaseline baseline = new ProgressBaseline();
     private final Map<Integer, ProgressGap> gaps = new TreeMap<>();
     private final Map<Integer, LagMemory> lags = new TreeMap<>();
+    private final TotalLag totalLag = new TotalLag();
     private LostRecords lostRecords = new LostRecords(Map.of());
 
     /** Whether the topic had an active consumer in the last sample outside a rebalance. */
@@ -108,6 +109,10 @@ final class TopicMemory {
 
     Map<Integer, ProgressGap> gaps() {
         return gaps;
+    }
+
+    TotalLag totalLag() {
+        return totalLag;
     }
 
     LostRecords lostRecords() {

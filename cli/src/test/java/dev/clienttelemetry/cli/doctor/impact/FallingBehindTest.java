@@ -164,6 +164,50 @@ class FallingBehindTest {
         assertPagesOnceBetween(20 * MINUTE, HOUR);
     }
 
+    /** Scripts a consumer of three partitions that, after an hour, reads only from one partition at a time. */
+    private void consumesInTurn(LongUnaryOperator end, int turnSeconds, LongToDoubleFunction capacity) {
+        Story.Consumers group = story.group("billing", end);
+        for (int number = 0; number < 3; number++) {
+            int partition = number;
+            story.log("orders", partition).end(end);
+            group.commits("orders", partition, consumed(end, second -> {
+                boolean hasTurn = second / turnSeconds % 3 == partition;
+                return second < HOUR ? 20 : hasTurn ? capacity.applyAsDouble(second) : 0;
+            }));
+        }
+    }
+
+    @Test
+    void aSlightlySlowConsumerPagesAlthoughTheLagOfEachPartitionFallsDuringItsTurn() {
+        consumesInTurn(TEN_A_SECOND, MINUTE, second -> 29);
+
+        story.step(30).to(7 * HOUR);
+
+        assertPagesOnceBetween(5 * HOUR, 6 * HOUR + 10 * MINUTE);
+        assertThat(story.finding().evidence()).doesNotContain("recovering");
+    }
+
+    @Test
+    void aPageDoesNotFadeWhenLongTurnsDrainOnePartitionAfterTheOther() {
+        story.rules("rules: {partition-stuck: {stall-seconds: 3600}}");
+        consumesInTurn(noisy(1, 10), 15 * MINUTE, second -> 26);
+
+        story.step(30).to(5 * HOUR);
+
+        assertPagesOnceBetween(HOUR + 10 * MINUTE, 3 * HOUR);
+    }
+
+    @Test
+    void aConsumerThatDrainsItsPartitionsInTurnIsRecovering() {
+        consumesInTurn(TEN_A_SECOND, 90, second -> second < 3 * HOUR ? 15 : 45);
+
+        story.step(30).to(4 * HOUR);
+
+        assertThat(pages()).hasSize(1);
+        assertThat(story.verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.finding().evidence()).contains("is recovering");
+    }
+
     @Test
     void aCrashLoopThatCommitsALittlePages() {
         story.group("billing", second -> second / 30).members(second -> "m" + second / 30);
