@@ -14,12 +14,14 @@ import java.util.Set;
  * Holds the result of one examination. Immutable.
  *
  * @param findings the open findings, worst first
- * @param resolved the warnings and critical findings that ended within a day, the latest first, each at its worst
- * @param changes what has started, changed or ended since the previous examination
- * @param notChecked what could not be checked and why, as sentences
+ * @param resolved the warnings and critical findings that resolved within the last day, the latest first, each with the
+ *     highest severity that it reached
+ * @param changes the findings that have started, changed or resolved since the previous examination
+ * @param notChecked sentences that say what could not be checked and why
  * @param suspectGroups the groups that need further samples of their offsets or members
- * @param watchedGroups the groups that are not dead even if they rest, because of an open finding or a known cycle
- * @param errors the internal errors, by the subject that each has cost
+ * @param watchedGroups the groups that must not be treated as inactive even if they are idle, because they have an open
+ *     finding or a known cycle
+ * @param errors the internal errors, by the subject that could not be examined
  */
 public record Diagnosis(
         List<Finding> findings,

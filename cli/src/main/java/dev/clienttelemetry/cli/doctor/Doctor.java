@@ -42,20 +42,22 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
 
 /**
- * Examines the successive snapshots of one fleet. It learns the usual pauses of readers, and keeps findings open until
- * they resolve. It has no clock and does no I/O, so a recording gives the same findings as the live cluster did. For one
- * thread.
+ * Examines the successive snapshots of one fleet. The doctor learns the baselines of consumers, and keeps findings open
+ * until they resolve. It has no clock and does no I/O, so a recording gives the same findings as the live cluster did.
+ * Not thread-safe.
  */
 public final class Doctor {
     private final Consumer<String> log;
     private final ClockSteps clock = new ClockSteps();
     private RuleSettings settings;
-    private Impacts harms = new Impacts(Map.of());
+    private Impacts impacts = new Impacts(Map.of());
     private Lifecycle lifecycle = new Lifecycle(List.of(), List.of());
     private LostOffsets lostOffsets = new LostOffsets();
     private String clusterId = "";
 
-    /** The latest time that the doctor may have noted. It is unknown after a restore. */
+    /**
+     * The latest timestamp that the doctor's state may contain. After a restore it is unknown, and set to the maximum.
+     */
     private long latestMs;
 
     public Doctor(RuleSettings settings) {
@@ -68,7 +70,7 @@ public final class Doctor {
         this.log = log;
     }
 
-    /** Replaces the rules, from the next examination on. */
+    /** Replaces the rules, starting with the next examination. */
     public void use(RuleSettings changed) {
         settings = changed;
     }
@@ -81,14 +83,15 @@ public final class Doctor {
     /**
      * Returns the baselines and the findings, for {@link #restore}.
      *
-     * @param omitted receives the number of consumers and findings that exceed the size limit of a state, also if it is 0
+     * @param omitted receives the number of consumers and findings that were omitted because of the size limit, even if
+     *     it is 0
      */
     public byte[] save(IntConsumer omitted) {
         return StateFormat.write(state(), omitted);
     }
 
     private SavedState state() {
-        return new SavedState(clusterId, harms.save(), lifecycle.saveOpen(), lifecycle.saveResolved());
+        return new SavedState(clusterId, impacts.save(), lifecycle.saveOpen(), lifecycle.saveResolved());
     }
 
     /**
@@ -107,7 +110,7 @@ public final class Doctor {
 
     private void continueFrom(SavedState state) {
         lifecycle = new Lifecycle(state.open(), state.resolved());
-        harms = new Impacts(state.consumers());
+        impacts = new Impacts(state.consumers());
         lostOffsets = new LostOffsets();
         clusterId = state.clusterId();
     }
@@ -126,15 +129,15 @@ public final class Doctor {
                         .anyMatch(instance -> instance.pushes().size() > 1);
     }
 
-    /** Returns the findings of a snapshot, and what the snapshot cannot decide. */
+    /** Returns the findings for a snapshot, together with what could not be checked. */
     public Diagnosis examine(Snapshot snapshot) {
         followCluster(snapshot.clusterId());
         followClock(Math.max(snapshot.timeMs(), snapshot.coverage().admin().lastSuccessMs()));
         lostOffsets.update(snapshot);
         Examination examination = new Examination(snapshot, settings);
-        for (ObservedConsumer reader : harms.assess(examination, lifecycle::open)) {
-            examination.guard(reader.subject(), () -> Causes.explain(examination, reader, lifecycle.open(reader.id())));
-            examination.guard(reader.subject(), () -> lostOffsets.report(examination, reader));
+        for (ObservedConsumer consumer : impacts.assess(examination, lifecycle::open)) {
+            examination.guard(consumer.subject(), () -> Causes.explain(examination, consumer, lifecycle.open(consumer.id())));
+            examination.guard(consumer.subject(), () -> lostOffsets.report(examination, consumer));
         }
         Checks.examine(examination);
         List<Change> changes =
@@ -176,25 +179,28 @@ public final class Doctor {
         }
     }
 
-    /** Returns the groups that are not dead even if they rest, because of an open finding or a known cycle. */
+    /**
+     * Returns the groups that must not be treated as inactive even if they are idle, because they have an open finding
+     * or a known cycle.
+     */
     public Set<String> watchedGroups() {
-        Stream<String> alarmed = lifecycle.open().flatMap(finding -> finding.groupIds().stream());
-        return Stream.concat(alarmed, harms.establishedGroups()).collect(Collectors.toUnmodifiableSet());
+        Stream<String> withFindings = lifecycle.open().flatMap(finding -> finding.groupIds().stream());
+        return Stream.concat(withFindings, impacts.establishedGroups()).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns the topics that a deployment has removed from a group which still has other topics, by group id. */
     public Map<String, Set<String>> droppedTopics() {
-        return harms.droppedTopics();
+        return impacts.droppedTopics();
     }
 
     private Visibility visibility(Examination examination, Finding finding) {
         Rule rule = Rule.named(finding.rule());
-        boolean ofReader = Impacts.isAboutConsumer(finding);
-        boolean off = !settings.isOn(rule, finding.scope()) && !(ofReader && finding.severity() == Severity.CRITICAL);
-        if (off || settings.silences(rule, finding.scope()) || (ofReader && !harms.remembers(finding))) {
+        boolean aboutConsumer = Impacts.isAboutConsumer(finding);
+        boolean disabled = !settings.isOn(rule, finding.scope()) && !(aboutConsumer && finding.severity() == Severity.CRITICAL);
+        if (disabled || settings.silences(rule, finding.scope()) || (aboutConsumer && !impacts.remembers(finding))) {
             return Visibility.GONE;
         }
-        boolean observed = ofReader ? harms.showsRecovery(finding) : isWatched(examination.snapshot(), finding);
+        boolean observed = aboutConsumer ? impacts.showsRecovery(finding) : isWatched(examination.snapshot(), finding);
         return observed && !examination.errors().containsKey(finding.subject())
                 ? Visibility.OBSERVED
                 : Visibility.UNKNOWN;
@@ -225,7 +231,7 @@ public final class Doctor {
                 .toList();
         note(
                 notes,
-                "These groups have members that do not push, so only offsets and membership are known",
+                "Only offsets and membership were checked for groups whose members do not push metrics",
                 snapshot.groups().values().stream()
                         .filter(group -> group.members().stream().anyMatch(member -> member.instanceId() == null))
                         .map(Group::id));
@@ -235,7 +241,7 @@ public final class Doctor {
                 active.stream().filter(instance -> instance.pushes().size() < 2).map(Instance::clientId));
         note(
                 notes,
-                "Send errors are unknown for producers that push no error count, such as librdkafka",
+                "Send errors are unknown for producers that do not push an error count, such as librdkafka",
                 active.stream()
                         .filter(instance -> instance.is(ClientKind.PRODUCER)
                                 && instance.series(Signal.RECORD_ERRORS).isEmpty())

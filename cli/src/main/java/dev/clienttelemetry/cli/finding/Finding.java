@@ -10,16 +10,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports one problem with its cause and consequences. This record is also the JSON of a finding. Its texts contain
- * names that clients chose, so a view must escape them. Immutable.
+ * Describes one problem with its cause and consequences. This record also defines the JSON of a finding. Its texts
+ * contain names that clients have chosen, so a view must escape them. Immutable.
  *
- * @param id identifies the finding from its start to its end. The id of a harm stays the same if its cause changes
+ * @param id identifies the finding from its start to its end. The id of a finding about an impact stays the same if the
+ *     cause changes
  * @param subject what has the problem, such as {@code group billing}
- * @param principal the principal that pushed the evidence, if the finding rests on pushes alone
- * @param clientIds the cause, then the victims. The other three lists have the same order
+ * @param principal the principal that pushed the evidence, if the finding is based on pushes alone
+ * @param clientIds the clients that cause the problem, followed by those that it affects. The other three lists have
+ *     the same order
  * @param since the earliest time at which the problem is known to have existed
- * @param start when the doctor first reported it; absent until the lifecycle has seen the finding
- * @param end when it resolved; absent while it is open
+ * @param start when the doctor first reported the finding; null until the lifecycle has seen it
+ * @param end when the finding resolved; null while it is open
  */
 public record Finding(
         String id,
@@ -50,12 +52,12 @@ public record Finding(
             .thenComparing(finding -> Rule.named(finding.rule()))
             .thenComparing(Finding::subject);
 
-    /** Returns what the rules file can select this finding by. */
+    /** Returns the names by which the rules file can select this finding. */
     public Scope scope() {
         return new Scope(application, groupId, topic, subject);
     }
 
-    /** Returns this finding at another point of its lifecycle. */
+    /** Returns a copy with the given severity and times. */
     public Finding with(
             Severity newSeverity, @Nullable Instant newSince, @Nullable Instant newStart, @Nullable Instant newEnd) {
         return new Finding(
@@ -83,7 +85,7 @@ public record Finding(
                 remedy);
     }
 
-    /** Returns this finding with another description. */
+    /** Returns a copy with the given texts. */
     public Finding describedAs(String newEvidence, List<String> newConsequences, String newRemedy) {
         return new Finding(
                 id,

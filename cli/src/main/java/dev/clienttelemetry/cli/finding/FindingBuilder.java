@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Gathers the parts of a finding. */
+/** Collects the parts of a finding. Not thread-safe. */
 public final class FindingBuilder {
     private final Rule rule;
     private final String subject;
@@ -40,7 +40,7 @@ public final class FindingBuilder {
     private @Nullable String principal;
     private String remedy = "";
     private Severity severity;
-    private boolean harm;
+    private boolean impact;
     private boolean event;
     private long pendingMs;
 
@@ -59,18 +59,21 @@ public final class FindingBuilder {
     }
 
     /** Raises the severity, unless it is already that high. */
-    public FindingBuilder atLeast(Severity least) {
-        severity = severity.isAtLeast(least) ? severity : least;
+    public FindingBuilder atLeast(Severity minimum) {
+        severity = severity.isAtLeast(minimum) ? severity : minimum;
         return this;
     }
 
-    /** Marks the finding as the harm of its subject. A subject has one harm, whose rule may change without a new start. */
+    /**
+     * Marks the finding as the one that reports the impact on its subject. A subject has only one such finding, which
+     * stays open if its rule changes.
+     */
     public FindingBuilder impact() {
-        harm = true;
+        impact = true;
         return this;
     }
 
-    /** Marks the finding as resting on the pushes of one application alone. */
+    /** Marks the finding as based only on the pushes of one application. */
     public FindingBuilder pushedBy(ApplicationId id) {
         principal = id.principal();
         return application(id.name());
@@ -94,7 +97,7 @@ public final class FindingBuilder {
         return this;
     }
 
-    /** Names a cause of which only the client id is known. */
+    /** Adds a client that causes the problem, and of which only the client id is known. */
     public FindingBuilder client(String clientId) {
         causeClientIds.add(clientId);
         return this;
@@ -132,7 +135,7 @@ public final class FindingBuilder {
         return this;
     }
 
-    /** Adds the group ids that the causes have pushed, if they can be trusted. */
+    /** Adds the group ids that the causing clients have pushed, if those clients can be trusted. */
     public void addPushedGroups(Predicate<Instance> isTrusted) {
         causes.stream()
                 .filter(instance -> !instance.groupId().isEmpty() && isTrusted.test(instance))
@@ -144,7 +147,7 @@ public final class FindingBuilder {
         return this;
     }
 
-    /** Names a partition and an offset, which may be NaN. */
+    /** Sets the partition and the offset. The offset is NaN if it is unknown. */
     public FindingBuilder at(TopicPartition id, double offsetInPartition) {
         partition = id.partition();
         offset = Double.isNaN(offsetInPartition) ? null : Long.valueOf((long) offsetInPartition);
@@ -175,11 +178,11 @@ public final class FindingBuilder {
     }
 
     public boolean isImpact() {
-        return harm;
+        return impact;
     }
 
     public String id() {
-        return (harm ? "" : rule + " ") + subject + (principal == null ? "" : " as " + principal);
+        return (impact ? "" : rule + " ") + subject + (principal == null ? "" : " as " + principal);
     }
 
     public Scope scope() {

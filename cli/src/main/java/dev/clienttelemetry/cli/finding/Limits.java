@@ -5,8 +5,10 @@
 package dev.clienttelemetry.cli.finding;
 
 /**
- * Names every time limit and ratio of the doctor. Those that depend on how an application is built are
- * {@link Threshold}s instead, which the rules file can change.
+ * Defines the fixed time limits and ratios of the doctor. Limits that depend on how an application is built are {@link
+ * Threshold}s instead, which the rules file can change.
+ *
+ * <p>A gap is a period without progress: the consumer has lag, but its offset does not advance.
  */
 public final class Limits {
     public static final long SECOND_MS = 1000;
@@ -17,27 +19,30 @@ public final class Limits {
     /** Slightly less than a minute, so that two pushes at the recommended interval always cover it. */
     public static final long RECENT_MS = 50 * SECOND_MS;
 
-    // Harm: pauses of readers.
+    // Impact: stalls.
 
-    /** A transaction marker can leave this lag for ever, so a lag of 1 is not necessarily an unconsumed record. */
+    /** A transaction marker can leave this lag indefinitely, so a lag of 1 is not necessarily an unconsumed record. */
     public static final int MARKER_LAG = 1;
 
-    /** The markers of two producers, which can follow the last record. */
+    /** The lag that remains if the transaction markers of two producers follow the last record. */
     public static final int RESTING_LAG = 2;
 
-    /** A reader is stalled if its pause is this many times its longest usual one. Pauses within this ratio are similar. */
+    /** A consumer is stalled if its gap is this many times its baseline. Gaps within this ratio count as similar. */
     public static final int GAP_FACTOR = 2;
 
-    /** A reader's pauses say something about it after it has moved this often. */
+    /** A consumer has a baseline once its offset has advanced this many times. */
     public static final int MIN_ADVANCES = 3;
 
-    /** The limit of a pause until then. A reader that runs all day never has a longer usual pause. */
+    /** The longest gap that is allowed without a baseline, and the highest baseline of a consumer that runs all day. */
     public static final long LONG_GAP_MS = 10 * MINUTE_MS;
 
-    /** A reader whose pauses are no longer than this is steady. */
+    /** A consumer is steady while its gaps are no longer than this. */
     public static final long STEADY_GAP_MS = 90 * SECOND_MS;
 
-    /** A reader that was steady for this time is expected to go on, so it is stalled also if it leaves. */
+    /**
+     * A consumer that has been steady for this long is expected to keep running, so it is stalled even if it leaves its
+     * group.
+     */
     public static final long STEADY_MS = 10 * MINUTE_MS;
 
     /** A group that has been restarted from zero members this often is expected to start again, as under an autoscaler. */
@@ -46,44 +51,58 @@ public final class Limits {
     /** Such a start counts only if the group commits within this time. A slower start can be part of a cycle instead. */
     public static final long PROMPT_START_MS = GAP_FACTOR * STEADY_GAP_MS;
 
-    /** A reader runs all day if it has moved for this time without a long pause. */
+    /** A consumer runs all day if it has made progress for this long without a long gap. */
     public static final long CONTINUOUS_MS = DAY_MS;
 
-    /** Usual pauses cover at least this many weeks, counted in days on which the reader moved. */
+    /** A baseline covers at least this many weeks, counting only the days on which the consumer made progress. */
     public static final int MEMORY_WEEKS = 5;
 
-    /** One longer time between two samples does not count as time without progress, because the cluster may have been down. */
+    /**
+     * A single interval between samples that is longer than this does not count as time without progress, because the
+     * cluster may have been down.
+     */
     public static final long MAX_STEP_MS = 100 * SECOND_MS;
 
     /** A successor that starts at most this long before its predecessor stops belongs to the same deployment. */
     public static final long HANDOVER_MS = 5 * MINUTE_MS;
 
-    /** A consumer may fetch for this time after its last commit and then hang. It is Kafka Streams' commit interval. */
+    /**
+     * A consumer may keep fetching for this long after its last commit and then hang. This is the default commit
+     * interval of Kafka Streams.
+     */
     public static final long READ_AHEAD_MS = 30 * SECOND_MS;
 
     /** A new client pushes for the first time within this many push intervals (KIP-714). */
     public static final double FIRST_PUSH_INTERVALS = 1.5;
 
-    /** The most partitions of one principal that are followed by pushed positions. Pushes can invent readers. */
+    /**
+     * The maximum number of partitions per principal that are tracked by pushed positions, because pushes can be
+     * forged.
+     */
     public static final int MAX_PUSHED_PARTITIONS = 20_000;
 
-    // Harm: falling behind and losing data.
+    // Impact: falling behind and losing data.
 
-    /** The rates of a consumer are measured over this time. */
+    /** The period over which a consumer's rates are measured. */
     public static final long PACE_MS = 90 * SECOND_MS;
 
-    /** A rate needs at least this time, and {@link #PACE_COMMITS} commits. */
+    /** A rate is known only after at least this period and {@link #PACE_COMMITS} commits. */
     public static final long MIN_PACE_MS = 20 * SECOND_MS;
 
     public static final int PACE_COMMITS = 3;
 
-    /** A consumer keeps up if it reads this share of what arrives. */
+    /** A consumer is keeping up if it consumes at least this share of the produced records. */
     public static final double PACE_TOLERANCE = 0.95;
 
-    /** Random arrivals change a lag by up to this many times the square root of their number. */
+    /**
+     * Random variation in the produce rate changes a lag by up to this many times the square root of the record count.
+     */
     public static final int LAG_NOISE = 3;
 
-    /** A shorter history of offsets, as in a single run of the doctor, cannot confirm a trend by the time lag. */
+    /**
+     * A history of offsets that is shorter than this, as in a single run of the doctor, is too short for the time lag
+     * to confirm a trend.
+     */
     public static final long BRIEF_WATCH_MS = 2 * MINUTE_MS;
 
     /** A time lag is critical at this many times the normal one. Peaks within this ratio are similar. */
@@ -100,25 +119,34 @@ public final class Limits {
 
     public static final long MAX_TREND_MS = HOUR_MS;
 
-    /** A critical finding becomes a warning only after the lag has fallen by the records of this time. */
+    /**
+     * A critical finding becomes a warning only after the lag has fallen by the number of records that are produced in
+     * this period.
+     */
     public static final long DRAINED_MS = 5 * MINUTE_MS;
 
-    /** A long lag must fall by at least this share. */
+    /** A large lag must also have fallen by at least this share. */
     public static final double MIN_DRAINED_SHARE = 0.1;
 
-    /** A short lag needs to fall by at most this share. */
+    /** A fall by this share is always enough, which matters for a small lag. */
     public static final double MAX_DRAINED_SHARE = 0.5;
 
-    /** The least growth of a time lag that confirms an early warning. It is two sampling intervals of the console. */
+    /** The minimum growth of a time lag that confirms an early warning: two sampling intervals of the console. */
     public static final long MIN_GROWTH_MS = 30 * SECOND_MS;
 
-    /** A growth of the time lag by this much is no error of its estimate, unless the time lag is very long. */
+    /** Growth of the time lag by this much cannot be an estimation error, unless the time lag is very long. */
     public static final long CLEAR_GROWTH_MS = 4 * MINUTE_MS;
 
-    /** Both lags of a steady consumer vary by this time, because samples and commits are not synchronized. */
+    /**
+     * The lag and the time lag of a steady consumer vary by this much, because samples and commits are not
+     * synchronized.
+     */
     public static final long COMMIT_JITTER_MS = 10 * SECOND_MS;
 
-    /** The error of an estimated time lag if records arrive unevenly. Older end offsets are five minutes apart. */
+    /**
+     * The error of an estimated time lag if records arrive unevenly. It arises because older end offsets are kept at
+     * five-minute intervals.
+     */
     public static final long TIME_LAG_ERROR_MS = 2 * MINUTE_MS;
 
     /** The error of a long time lag can reach this share of it. */
@@ -127,10 +155,10 @@ public final class Limits {
     /** That error builds up by at most this share of the elapsed time. */
     public static final double TIME_LAG_DRIFT = 1.0 / 3;
 
-    /** The most peaks of the time lag that are remembered for one consumer and partition. */
+    /** The maximum number of time lag peaks that are remembered per consumer and partition. */
     public static final int MAX_LAG_PEAKS = 4;
 
-    /** Retention is near if a reader is behind by this share of the retained time or records. */
+    /** A consumer is at risk of losing records if it is behind by this share of the retained time or records. */
     public static final double RETENTION_SHARE = 0.8;
 
     /** Kafka's default {@code auto.commit.interval.ms}. An application may delete a record this long before it commits it. */
@@ -141,37 +169,45 @@ public final class Limits {
 
     // Causes.
 
-    /** Evidence of a standstill must cover this time. It is above the commit interval of Kafka Streams. */
+    /**
+     * Evidence that a consumer has stopped must cover this period, which exceeds the commit interval of Kafka Streams.
+     */
     public static final long STANDSTILL_MS = 45 * SECOND_MS;
 
     /**
-     * Without a baseline, a standstill that began under observation is a warning after this time. It is a little less than the
-     * default of {@code max.poll.interval.ms}, which healthy consumers stay below, so the warning precedes an eviction.
+     * If a consumer without a baseline stops after the first sample, it gets a warning after this time. The value is
+     * slightly below the default {@code max.poll.interval.ms}, which healthy consumers do not exceed, so the warning
+     * comes before the eviction.
      */
     public static final long EARLY_WARNING_MS = 270 * SECOND_MS;
 
-    /** A consumer that has not polled for this time is late, unless it usually takes as long. */
+    /** A poll is overdue after this time, unless the consumer normally takes that long. */
     public static final int OVERDUE_SECONDS = 20;
 
-    /** A poll is overdue after this many times the longest earlier gap. */
+    /** A poll is overdue after this many times the longest earlier interval between polls. */
     public static final double OVERDUE_FACTOR = 1.5;
 
-    /** A shorter gap between polls cannot explain the loss of a membership. */
+    /** An interval between polls that is shorter than this cannot explain an eviction from the group. */
     public static final long LONG_POLL_GAP_MS = 5 * SECOND_MS;
 
-    /** Members that join again are counted over this time, or over {@link #REJOINS} of their gaps between polls. */
+    /** Rejoins are counted over this period, or over {@link #REJOINS} poll intervals if that is longer. */
     public static final long REJOIN_MS = 3 * MINUTE_MS;
 
-    /** A consumer that joins its group this often without a restart loses its membership again and again. */
+    /** A consumer that joins its group this many times without a restart is being evicted repeatedly. */
     public static final int REJOINS = 3;
 
-    /** A member that leaves within this time did not run properly. It includes the session timeout of a dead member. */
+    /**
+     * A member that leaves within this time is short-lived. The time includes the session timeout of a crashed member.
+     */
     public static final long SHORT_LIFE_MS = 100 * SECOND_MS;
 
-    /** This many short lives in a row are a crash loop, also if the group makes progress. */
-    public static final int CRASHES = 4;
+    /** This many short-lived members in a row are a crash loop, even if the group is making progress. */
+    public static final int MIN_SHORT_LIVED_MEMBERS = 4;
 
-    /** This many lives without any progress are a crash loop, and this many failed threads are no accident. */
+    /**
+     * This many restarts without any progress are a crash loop. The same number of failed stream threads counts as a
+     * persistent failure.
+     */
     public static final int MIN_RESTARTS_WITHOUT_PROGRESS = 3;
 
     /** With a cooperative assignor, a member that joins or leaves causes up to this many rebalances. */
@@ -180,59 +216,69 @@ public final class Limits {
     /** A group that has members for at most this share of the time is a periodic job. */
     public static final double JOB_SHARE = 2.0 / 3;
 
-    /** Below this {@code poll.idle.ratio.avg}, processing limits a consumer. Idle consumers report 0.3 to 0.5, not 1. */
+    /**
+     * Below this {@code poll.idle.ratio.avg}, processing is the bottleneck of a consumer. Idle consumers report 0.3 to
+     * 0.5, not 1.
+     */
     public static final double BUSY_IDLE_RATIO = 0.2;
 
-    /** A consumer that counts this many times the records that arrive reads them again. */
+    /** A consumer is re-reading records if it consumes this many times more records than are produced. */
     public static final int REREAD_FACTOR = 3;
 
-    /** A hot partition gets this many times the average of the others. */
+    /** A hot partition receives this many times the average of the topic's other partitions. */
     public static final int HOT_FACTOR = 3;
 
-    /** A smaller number of records may be explained by transaction markers, aborted records and late commits. */
+    /** Fewer records than this can be explained by transaction markers, aborted records and late commits. */
     public static final int FEW_RECORDS = 100;
 
-    /** A commit that advances this many times further than the consumers have counted has skipped records. */
+    /** A commit has skipped records if it advances by this many times the number of records that were consumed. */
     public static final int SKIP_FACTOR = 3;
 
-    /** A clean stop leaves the records of one poll uncommitted: those of at most this time, if the consumer keeps up. */
+    /**
+     * A clean shutdown leaves the records of one poll uncommitted. For a consumer that keeps up, that is at most this
+     * many seconds' worth of records.
+     */
     public static final int LAST_POLL_SECONDS = 2;
 
     // The lifecycle of findings.
 
-    /** A finding resolves or gets milder after this time of observed recovery. It spans more than one push. */
+    /** A finding resolves or is downgraded after this period of observed recovery, which spans more than one push. */
     public static final long RECOVERY_MS = 90 * SECOND_MS;
 
     /** An event, such as a reset of offsets, stays open for this time. */
     public static final long EVENT_MS = HOUR_MS;
 
-    /** The most committed offsets that are remembered after they have disappeared. */
+    /** The maximum number of committed offsets that are remembered after they have been deleted or have expired. */
     public static final int MAX_LOST_OFFSETS = 50_000;
 
-    /** A subject that only pushes show is forgotten this long after the last one. */
+    /** A subject that is known only from pushes is forgotten this long after its last push. */
     public static final long EXPIRY_MS = DAY_MS;
 
     /** A resolved finding is listed for this time. */
     public static final long HISTORY_MS = DAY_MS;
 
-    /** The most resolved findings that are listed. */
+    /** The maximum number of resolved findings that are listed. */
     public static final int MAX_HISTORY = 1000;
 
-    /** The most findings of one principal that stay open without new evidence. Pushes can invent subjects. */
+    /**
+     * The maximum number of findings per principal that stay open without new evidence, because pushes can be forged.
+     */
     public static final int MAX_UNCONFIRMED = 1000;
 
     // Producers, brokers and configuration.
 
-    /** A problem goes on if it lasts this long: more than the 60 s for which a client's average remembers one event. */
+    /** A problem is ongoing if it lasts this long. A single event affects a client's averages for only 60 s. */
     public static final long LASTING_MS = 100 * SECOND_MS;
 
     /** A failed record is a warning for this time, and advice afterwards. */
     public static final long FAILURE_MS = 5 * MINUTE_MS;
 
-    /** Records wait if they stay this long in a producer's buffer. A bulk load stays below it. */
+    /**
+     * Records count as delayed if they stay in a producer's buffer for this long. A bulk load stays below this limit.
+     */
     public static final long LONG_QUEUE_MS = 10 * SECOND_MS;
 
-    /** Records wait if a quota delays each request this long. */
+    /** Records count as delayed if a quota throttles each request for this long. */
     public static final long LONG_THROTTLE_MS = SECOND_MS;
 
     /** This share of a producer's records counts as all, because its counters are not read at the same moment. */
@@ -241,19 +287,21 @@ public final class Limits {
     /** A producer whose metadata never gets older than this is waiting for a topic or a leader. */
     public static final int FRESH_METADATA_SECONDS = 3;
 
-    /** A producer's buffer is short if {@code send()} waits for more than this share of the time. */
+    /** A producer's buffer is too small if {@code send()} blocks for more than this share of the time. */
     public static final double BLOCKED_SHARE = 0.1;
 
-    /** This many failed producers with one transactional id are more than restarts explain. */
+    /** This many failed producers with the same transactional id cannot be explained by restarts. */
     public static final int FAILED_RIVALS = 4;
 
     /** An application keeps creating producers if it does so in this many different minutes. */
     public static final int REPEATED_MINUTES = 3;
 
-    /** A producer that ends within this time was created for a few records. */
+    /** A producer that closes within this time is short-lived. */
     public static final long BRIEF_PRODUCER_MS = 10 * SECOND_MS;
 
-    /** A topic is named as the target of such producers if this many of its producer ids wrote one record. */
+    /**
+     * A topic is reported as the target of short-lived producers if this many producer ids each wrote one record to it.
+     */
     public static final int MIN_SINGLE_USE_IDS = 30;
 
     /** A producer that started within this time explains one of the producer ids that brokers issue. */
@@ -268,10 +316,10 @@ public final class Limits {
     /** A partition without a leader is critical after this time, which a restart of its broker may take. */
     public static final long OFFLINE_MS = 3 * MINUTE_MS;
 
-    /** Dead letters are a problem from this share of their source's records. */
+    /** Dead letters are a problem if they reach this share of the source topic's records. */
     public static final double DEAD_LETTER_SHARE = 0.1;
 
-    /** Fewer dead letters than this within the window say nothing about their share. */
+    /** The minimum number of dead letters within the window for their share to be meaningful. */
     public static final int MIN_DEAD_LETTERS = 10;
 
     /** A producer should batch above this rate. */

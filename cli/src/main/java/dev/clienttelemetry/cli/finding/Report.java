@@ -7,7 +7,7 @@ package dev.clienttelemetry.cli.finding;
 /**
  * States that a problem exists in one snapshot.
  *
- * @param pendingMs for how long a critical problem is only a warning, because it often ends by itself
- * @param event whether the problem happened once, at {@link Finding#since()}, and so has no recovery
+ * @param pendingMs how long a critical problem is reported only as a warning, because it often ends by itself
+ * @param event whether the problem happened once, at {@link Finding#since()}, and therefore has no recovery
  */
 public record Report(Finding finding, long pendingMs, boolean event) {}

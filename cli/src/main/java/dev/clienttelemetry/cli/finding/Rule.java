@@ -12,39 +12,42 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The kinds of findings, in the order in which a report lists findings of one severity. Their names are API. */
+/**
+ * The kinds of findings, in the order in which a report lists findings of the same severity. Their names are part of
+ * the public interface.
+ */
 public enum Rule {
-    RETENTION_RISK("Retention deletes records before the group reads them"),
+    RETENTION_RISK("Retention deletes records before the group consumes them"),
     PARTITION_OFFLINE("Partitions have no leader"),
     SEND_ERRORS("A producer cannot deliver records"),
-    OPEN_TRANSACTION("A transaction stays open"),
+    OPEN_TRANSACTION("A transaction has been open for a long time"),
     PRODUCER_FENCED("Producers share a transactional id"),
     CONSUMER_HUNG("A consumer has stopped polling"),
-    PARTITION_STUCK("A partition makes no progress"),
-    POLL_INTERVAL_EXCEEDED("A consumer polls too late and loses its partitions"),
-    CRASH_LOOP("Members of a group are replaced again and again"),
-    STREAMS_THREAD_FAILED("A thread of Kafka Streams has failed"),
-    REBALANCES("A group does not settle"),
+    PARTITION_STUCK("A consumer is stuck in a partition"),
+    POLL_INTERVAL_EXCEEDED("A consumer is polling too slowly and keeps losing its partitions"),
+    CRASH_LOOP("The members of a group keep restarting"),
+    STREAMS_THREAD_FAILED("A Kafka Streams thread has failed"),
+    REBALANCES("A group is stuck in a rebalance"),
     NO_ASSIGNMENT("The members of a group have no partitions"),
-    SLOW_BROKER("One broker answers much later than the others"),
-    THROTTLED_BY_QUOTA("A quota slows a client down"),
-    HOT_PARTITION("One partition gets more records than one member can process"),
-    LAG_GROWS("Consumers fall behind"),
-    NO_COMMITS("A group does not commit its offsets"),
-    GROUP_EMPTY("Records wait, and no member of the group reads them"),
+    SLOW_BROKER("One broker is much slower than the others"),
+    THROTTLED_BY_QUOTA("A quota is throttling a client"),
+    HOT_PARTITION("One partition receives more records than one member can process"),
+    LAG_GROWS("A consumer is falling behind"),
+    NO_COMMITS("A group is not committing its offsets"),
+    GROUP_EMPTY("The group has lag but no active members"),
     OFFSETS_RESET("The offsets of a group have jumped"),
-    DEAD_LETTERS("Records go to a dead-letter topic"),
+    DEAD_LETTERS("Records are going to a dead-letter topic"),
     PRODUCER_BUFFER_SHORT("A producer's buffer is full"),
     PRODUCER_LEAK("Producers are created and never closed"),
-    PRODUCER_CHURN("Producers are created for a few records each"),
-    AUTHENTICATION_FAILS("A client fails to authenticate"),
-    RECORDS_DROPPED("Kafka Streams skips records"),
+    PRODUCER_CHURN("A new producer is created for every few records"),
+    AUTHENTICATION_FAILS("A client is failing to authenticate"),
+    RECORDS_DROPPED("Kafka Streams is dropping records"),
     ACKNOWLEDGEMENTS_FAIL("A share consumer cannot acknowledge records"),
     HARMFUL_VERSION("The client's version has a known serious bug"),
-    TELEMETRY_REFUSED("A broker refuses or drops pushes"),
+    TELEMETRY_REFUSED("A broker is rejecting or dropping pushes"),
     RECORDS_NOT_BATCHED("A busy producer sends its records one by one"),
-    NO_COMPRESSION("A busy producer does not compress"),
-    DEFAULT_CLIENT_ID("A client id does not name its application");
+    NO_COMPRESSION("A busy producer does not use compression"),
+    DEFAULT_CLIENT_ID("A client id does not identify its application");
 
     private static final Map<String, Rule> BY_NAME = new LinkedHashMap<>();
 
@@ -59,9 +62,9 @@ public enum Rule {
     }
 
     /**
-     * Returns the rule with a name.
+     * Returns the rule with the given name.
      *
-     * @throws IllegalArgumentException if there is none; the message suggests the nearest name
+     * @throws IllegalArgumentException if there is no such rule; the message suggests the closest name
      */
     public static Rule named(String name) {
         Rule rule = BY_NAME.get(name);

@@ -13,7 +13,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the rules file. If several overrides match a scope, the last one that has a setting decides it. Immutable.
+ * Holds the settings of the rules file. If several overrides match a scope, the last one that contains a setting
+ * determines its value. Immutable.
  */
 public final class RuleSettings {
     /** The names that Spring, SmallRye and common conventions give to dead-letter topics. */
@@ -23,7 +24,7 @@ public final class RuleSettings {
     private final List<Section> sections;
     private final List<Silence> silences;
 
-    /** The settings for the scopes of one selector. */
+    /** The settings for the scopes that one selector matches. */
     record Section(
             Selector selector,
             Map<Rule, Boolean> on,
@@ -31,7 +32,7 @@ public final class RuleSettings {
             @Nullable Duration maxLag,
             @Nullable List<String> deadLetterTopics) {}
 
-    /** Hides the findings of one rule, or of all. */
+    /** Hides the matching findings of one rule, or of all rules if {@code rule} is null. */
     record Silence(Selector selector, @Nullable Rule rule) {}
 
     RuleSettings(List<Section> sections, List<Silence> silences) {
@@ -39,7 +40,7 @@ public final class RuleSettings {
         this.silences = List.copyOf(silences);
     }
 
-    /** Returns the settings with all rules on and default thresholds. */
+    /** Returns the settings with all rules enabled and default thresholds. */
     public static RuleSettings defaults() {
         return new RuleSettings(List.of(), List.of());
     }
@@ -61,18 +62,20 @@ public final class RuleSettings {
         return find(scope, section -> section.thresholds().get(threshold)).orElse((double) threshold.defaultValue());
     }
 
-    /** Returns the age that an unread record may reach, if the operator has stated it. */
+    /** Returns the maximum age of an unconsumed record, if the operator has set one. */
     public Optional<Duration> maxLag(Scope scope) {
         return find(scope, Section::maxLag);
     }
 
-    /** Returns whether a topic that an application writes holds dead letters. */
+    /** Returns whether a topic is a dead-letter topic within a scope. */
     public boolean isDeadLetterTopic(String topic, Scope scope) {
         return find(scope, Section::deadLetterTopics).orElse(DEAD_LETTER_TOPICS).stream()
                 .anyMatch(pattern -> Wildcard.matches(pattern, topic));
     }
 
-    /** Returns whether the findings of a rule are hidden. Without a rule, returns whether all findings are. */
+    /**
+     * Returns whether the findings of a rule are silenced. If {@code rule} is null, returns whether all findings are.
+     */
     public boolean silences(@Nullable Rule rule, Scope scope) {
         return silences.stream()
                 .anyMatch(each -> (each.rule() == null || each.rule() == rule)

@@ -8,13 +8,16 @@ import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import org.jspecify.annotations.Nullable;
 
-/** Names what a threshold or a finding is about, for the patterns of the rules file. An absent part matches no pattern. */
+/**
+ * Identifies what a threshold or a finding applies to, so that the patterns of the rules file can select it. A null
+ * component matches no pattern.
+ */
 public record Scope(
         @Nullable String application,
         @Nullable String group,
         @Nullable String topic,
         @Nullable String subject) {
-    /** The scope of what concerns no single client. */
+    /** The scope of problems that do not belong to any particular client. */
     public static final Scope CLUSTER = new Scope(null, null, null, null);
 
     public static Scope of(Instance instance) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Selects the scopes that match all patterns of one entry of the rules file.
  *
- * @param patterns by the keys in {@link #KEYS}
+ * @param patterns the patterns by key, where each key is one of {@link #KEYS}
  */
 record Selector(Map<String, String> patterns) {
     static final List<String> KEYS = List.of("application", "group", "topic", "subject");

@@ -6,16 +6,16 @@ package dev.clienttelemetry.cli.finding;
 
 import java.util.Locale;
 
-/** The harm that a finding reports. The natural order is worst first. */
+/** How serious a finding is. The natural order is worst first. */
 public enum Severity {
     /** Data is being lost, or processing has stopped or has fallen far behind. */
     CRITICAL,
-    /** The situation gets worse. */
+    /** The problem is getting worse. */
     WARNING,
-    /** Something could be better, may be intended, or is not yet certain. */
+    /** Something could be improved, may be intentional, or is not yet certain. */
     ADVICE;
 
-    /** Returns whether this is as bad as another severity, or worse. */
+    /** Returns whether this severity is at least as high as another. */
     public boolean isAtLeast(Severity other) {
         return compareTo(other) <= 0;
     }

@@ -8,10 +8,12 @@ import java.util.Locale;
 
 /** The limits that depend on how applications are built, and that the rules file can change. */
 public enum Threshold {
-    /** Above the default {@code transaction.timeout.ms}, and above checkpoints every three minutes. */
+    /**
+     * The default exceeds both the default {@code transaction.timeout.ms} and a checkpoint interval of three minutes.
+     */
     OPEN_SECONDS(Rule.OPEN_TRANSACTION, 300),
     NO_POLL_SECONDS(Rule.CONSUMER_HUNG, 120),
-    /** The shortest pause that is a stall, however short a reader's usual pauses are. */
+    /** The minimum time without progress that counts as a stall, however low a consumer's baseline is. */
     STALL_SECONDS(Rule.PARTITION_STUCK, 120),
     EXTRA_LATENCY_MS(Rule.SLOW_BROKER, 200),
     LAG_SECONDS(Rule.LAG_GROWS, 30),

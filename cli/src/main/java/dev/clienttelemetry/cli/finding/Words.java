@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /** Formats numbers, durations and lists for people: in findings, on the terminal and on the pages. */
 public final class Words {
     private static final int MAX_LISTED = 5;
-    /** Fits the longest name of a topic with its partition. */
+    /** Large enough for the longest topic name with a partition number. */
     private static final int MAX_NAME_LENGTH = 260;
 
     private static final double MAX_PLAIN = 1e15;
@@ -100,7 +100,7 @@ public final class Words {
         return seconds(ms / 1000.0);
     }
 
-    /** Returns a duration in the largest unit of which it has at least two, such as 90 s, 12 min, 3 h or 7 d. */
+    /** Returns a duration in the largest unit in which its value is at least 2, such as 90 s, 12 min, 3 h or 7 d. */
     public static String seconds(double seconds) {
         Duration whole = Duration.ofSeconds((long) seconds);
         if (whole.toMinutes() < 2) {

@@ -146,9 +146,10 @@ class DoctorTest {
 
         assertThat(story.to(30).diagnosis().notChecked())
                 .containsExactly(
-                        "These groups have members that do not push, so only offsets and membership are known: quiet.",
+                        "Only offsets and membership were checked for groups whose members do not push metrics: quiet.",
                         "Rates and errors are unknown for clients that have pushed only once: once.",
-                        "Send errors are unknown for producers that push no error count, such as librdkafka: once.");
+                        "Send errors are unknown for producers that do not push an error count, such as librdkafka:"
+                                + " once.");
     }
 
     @Test

@@ -165,7 +165,7 @@ class DrillReplayTest {
                 .contains("does not exist");
         assertThat(findings.get("send-errors client too-large.writer").remedy()).contains("max.message.bytes");
         assertThat(findings.get("lag-grows group slow-streams").remedy()).contains("num.stream.threads");
-        assertThat(findings.get("partition-stuck group endless-retry").remedy()).contains("seeks back");
+        assertThat(findings.get("partition-stuck group endless-retry").remedy()).contains("seeking back");
     }
 
     @ParameterizedTest

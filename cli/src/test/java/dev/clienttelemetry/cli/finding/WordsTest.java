@@ -29,7 +29,7 @@ class WordsTest {
 
     @ParameterizedTest
     @CsvSource({"1.5, 1.5 s", "119, 119 s", "120, 2 min", "7199, 119 min", "7200, 2 h", "172799, 47 h", "604800, 7 d"})
-    void aDurationHasAtLeastTwoOfItsUnit(double seconds, String text) {
+    void aDurationUsesTheLargestUnitInWhichItIsAtLeastTwo(double seconds, String text) {
         assertThat(Words.seconds(seconds)).isEqualTo(text);
     }
 }

@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reports each reader's harm under the name of the first cause that the evidence supports. */
+/** Reports the impact on each consumer under the rule of the first cause that the evidence supports. */
 public final class Causes {
     /** Causes that disturb a whole group come first, and those that only give advice come last. */
     private static final List<Cause> ALL = List.of(
@@ -47,22 +47,22 @@ public final class Causes {
     private Causes() {}
 
     /**
-     * Reports the harm of a reader.
+     * Reports the impact on a consumer.
      *
-     * @param open its open finding, if there is one
+     * @param open the consumer's open finding, if there is one
      */
-    public static void explain(Examination examination, ObservedConsumer reader, Optional<Finding> open) {
-        if (!reader.group().map(Group::current).orElse(true)) {
+    public static void explain(Examination examination, ObservedConsumer consumer, Optional<Finding> open) {
+        if (!consumer.group().map(Group::current).orElse(true)) {
             return;
         }
-        Symptoms symptoms = Symptoms.of(examination, reader);
+        Symptoms symptoms = Symptoms.of(examination, consumer);
         if (mergeIntoGroup(symptoms)) {
             return;
         }
         Stream<Cause> causes = symptoms.is(Impact.LOSING_DATA) ? Stream.empty() : ALL.stream();
-        Scope scope = symptoms.harmed().isEmpty()
-                ? reader.scope()
-                : symptoms.harmed().get(0).scope();
+        Scope scope = symptoms.impacted().isEmpty()
+                ? consumer.scope()
+                : symptoms.impacted().get(0).scope();
         Stream.concat(
                         causes.flatMap(cause -> cause.explain(symptoms).stream()),
                         open.flatMap(finding -> earlierCause(symptoms, finding)).stream())
@@ -80,14 +80,17 @@ public final class Causes {
     }
 
     /**
-     * The members of a group without offsets are also a reader by their positions. If the group has a finding, that one gets the
-     * severity of their stall. Returns whether it has.
+     * Avoids a second finding for the members of a group without offsets, which are also tracked as standalone
+     * consumers by their positions. If the group already has a finding, a verified stall of its members makes that
+     * finding critical.
+     *
+     * @return whether the group has such a finding
      */
     private static boolean mergeIntoGroup(Symptoms symptoms) {
-        Optional<Instance> member = symptoms.paused().stream()
+        Optional<Instance> member = symptoms.stopped().stream()
                 .findFirst()
-                .filter(partition -> symptoms.reader().group().isEmpty())
-                .flatMap(symptoms.reader()::instance)
+                .filter(partition -> symptoms.consumer().group().isEmpty())
+                .flatMap(symptoms.consumer()::instance)
                 .filter(instance -> symptoms.snapshot().groups().containsKey(instance.groupId()));
         boolean proven = symptoms.is(Impact.STALLED)
                 && member.filter(Instance::isVerified).isPresent();
@@ -99,48 +102,49 @@ public final class Causes {
         return ofGroup.isPresent();
     }
 
-    /** A stall keeps its cause after the pushes that showed it have ended, as long as the offset stays the same. */
+    /** Keeps the cause of a stall after the pushes that showed it have ended, as long as the offset stays the same. */
     private static Optional<Explanation> earlierCause(Symptoms symptoms, Finding open) {
         Rule rule = Rule.named(open.rule());
         if (!symptoms.is(Impact.STALLED)
                 || open.severity() != Severity.CRITICAL
                 || rule == Rule.PARTITION_STUCK
                 || rule == Rule.GROUP_EMPTY
-                || !symptoms.reader().instances().isEmpty()
-                || symptoms.reader().hasMembers()) {
+                || !symptoms.consumer().instances().isEmpty()
+                || symptoms.consumer().hasMembers()) {
             return Optional.empty();
         }
-        return symptoms.harmed().stream()
+        return symptoms.impacted().stream()
                 .filter(each ->
                         each.id().topic().equals(open.topic()) && Objects.equals((long) each.offset(), open.offset()))
                 .findFirst()
                 .map(partition -> new Explanation(
                                 rule,
                                 Severity.ADVICE,
-                                "This cause was seen earlier. Now there are no members or pushes.",
+                                "This cause was observed earlier. The group now has no members, and its consumers are"
+                                        + " no longer pushing metrics.",
                                 open.remedy())
                         .at(partition));
     }
 
-    /** Starts a finding about a reader. */
+    /** Starts a finding about a consumer. */
     static FindingBuilder start(Symptoms symptoms, Rule rule, Severity severity) {
-        ObservedConsumer reader = symptoms.reader();
-        FindingBuilder finding = symptoms.examination().report(rule, severity, reader.subject());
-        return reader.group()
-                .map(group -> finding.application(reader.application().name()).affects(group))
-                .orElseGet(() -> finding.pushedBy(reader.application()));
+        ObservedConsumer consumer = symptoms.consumer();
+        FindingBuilder finding = symptoms.examination().report(rule, severity, consumer.subject());
+        return consumer.group()
+                .map(group -> finding.application(consumer.application().name()).affects(group))
+                .orElseGet(() -> finding.pushedBy(consumer.application()));
     }
 
     private static void report(Symptoms symptoms, Explanation explanation) {
-        ObservedConsumer reader = symptoms.reader();
-        List<ConsumedPartition> affected = !symptoms.harmed().isEmpty()
-                ? symptoms.harmed()
-                : !symptoms.paused().isEmpty() ? symptoms.paused() : Symptoms.waiting(reader);
+        ObservedConsumer consumer = symptoms.consumer();
+        List<ConsumedPartition> affected = !symptoms.impacted().isEmpty()
+                ? symptoms.impacted()
+                : !symptoms.stopped().isEmpty() ? symptoms.stopped() : Symptoms.lagging(consumer);
         Optional<ConsumedPartition> place = Optional.ofNullable(explanation.partition())
-                .filter(each -> symptoms.harmed().isEmpty() || symptoms.harmed().contains(each))
+                .filter(each -> symptoms.impacted().isEmpty() || symptoms.impacted().contains(each))
                 .or(() -> affected.stream().findFirst());
         FindingBuilder finding =
-                start(symptoms, explanation.rule(), explanation.least()).impact();
+                start(symptoms, explanation.rule(), explanation.minSeverity()).impact();
         place.ifPresent(partition -> {
             finding.atLeast(partition.verdict().severity())
                     .evidence(observation(symptoms, partition, explanation))
@@ -150,10 +154,10 @@ public final class Causes {
         Optional.ofNullable(explanation.culprit()).ifPresent(finding::cause);
         if (explanation.culprit() == null) {
             place.flatMap(ConsumedPartition::owner).ifPresent(finding::cause);
-            place.flatMap(reader::instance).ifPresent(finding::cause);
+            place.flatMap(consumer::instance).ifPresent(finding::cause);
         }
         affected.forEach(partition -> partition.owner().ifPresent(finding::affects));
-        finding.application(reader.application().name())
+        finding.application(consumer.application().name())
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
         if (symptoms.is(Impact.STALLED) || affected.stream().anyMatch(ConsumedPartition::hasLag)) {
@@ -164,27 +168,28 @@ public final class Causes {
         }
     }
 
-    /** Returns what the offsets show. An undecided trend is no evidence for another rule. */
+    /** Describes what the offsets show. A trend that is still unknown is not used as evidence for a different rule. */
     private static String observation(Symptoms symptoms, ConsumedPartition partition, Explanation explanation) {
         Verdict verdict = partition.verdict();
         if (verdict.severity() != Severity.ADVICE || verdict.rule() == explanation.rule()) {
             return verdict.evidence();
         }
-        return symptoms.paused().contains(partition) && !partition.committed().isEmpty() && partition.gapMs() > 0
+        return symptoms.stopped().contains(partition) && !partition.committed().isEmpty() && partition.gapMs() > 0
                 ? partition.describeGap()
                 : "";
     }
 
-    private static String describe(List<ConsumedPartition> waiting) {
+    private static String describe(List<ConsumedPartition> lagging) {
         long oldestMs =
-                waiting.stream().mapToLong(ConsumedPartition::ageMs).max().orElse(0);
-        double lag = waiting.stream().mapToDouble(ConsumedPartition::lag).sum();
-        return Words.count(lag, "record")
-                + (lag == 1 ? " waits in " : " wait in ")
-                + Words.list(waiting.stream().map(ConsumedPartition::id).toList())
+                lagging.stream().mapToLong(ConsumedPartition::ageMs).max().orElse(0);
+        double lag = lagging.stream().mapToDouble(ConsumedPartition::lag).sum();
+        return "The lag is " + Words.count(lag, "record")
+                + " in "
+                + Words.list(lagging.stream().map(ConsumedPartition::id).toList())
                 + (oldestMs < Limits.SECOND_MS
                         ? "."
-                        : ", the oldest for about " + Words.duration(oldestMs / Limits.SECOND_MS * Limits.SECOND_MS)
+                        : ", and the time lag is"
+                                + " about " + Words.duration(oldestMs / Limits.SECOND_MS * Limits.SECOND_MS)
                                 + ".");
     }
 }

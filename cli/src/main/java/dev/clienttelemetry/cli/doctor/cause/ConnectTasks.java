@@ -11,13 +11,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Recognizes the group of a sink connector. Its worker keeps running if a task fails, so the usual remedies do not help. */
+/**
+ * Recognizes the group of a sink connector. A Connect worker keeps running if a task fails, so the general remedies do
+ * not help.
+ */
 final class ConnectTasks {
     private static final Pattern CLIENT_ID = Pattern.compile("connector-consumer-(.+)-\\d+");
 
     private ConnectTasks() {}
 
-    /** Returns how to inspect and restart the tasks of a connector; absent if the group belongs to none. */
+    /**
+     * Returns how to inspect and restart the tasks of a connector, or nothing if the group does not belong to a
+     * connector.
+     */
     static Optional<String> remedy(Symptoms symptoms) {
         return connector(symptoms)
                 .map(name -> "/connectors/"
@@ -27,15 +33,18 @@ final class ConnectTasks {
                         + " failed tasks with POST " + path + "/restart?includeTasks=true&onlyFailed=true.");
     }
 
-    /** Client ids are remembered only within the window. After that, the default group id must name the connector. */
+    /**
+     * Returns the connector's name. Client ids are remembered only within the window, so after that the name is taken
+     * from the default group id.
+     */
     private static Optional<String> connector(Symptoms symptoms) {
-        String application = symptoms.reader().application().name();
+        String application = symptoms.consumer().application().name();
         return symptoms.allMembers()
                 .map(member -> CLIENT_ID.matcher(member.clientId()))
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))
                 .findFirst()
-                .or(() -> symptoms.reader()
+                .or(() -> symptoms.consumer()
                         .group()
                         .map(Group::id)
                         .filter(id -> id.startsWith("connect-"))

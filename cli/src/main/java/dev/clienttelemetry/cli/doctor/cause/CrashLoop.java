@@ -19,29 +19,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Recognizes consumers that start and end again and again. A deployment replaces each member once, and a periodic job
- * makes progress in each run and leaves its group empty between them. */
+/**
+ * Recognizes consumers that keep restarting. A deployment is different because it replaces each member only once. A
+ * periodic job is different because it makes progress in each run and leaves its group empty between runs.
+ */
 final class CrashLoop implements Cause {
-    private static final String REMEDY = "If this member's process restarts, check its last log lines for an "
-            + "exception at one record, lack of memory, or a failing liveness probe. Otherwise it "
-            + "recreates its consumer, or exceeds max.poll.interval.ms or session.timeout.ms; its log says which.";
+    private static final String REMEDY = "If the process is restarting, check its last log lines for an exception on"
+            + " one record, a lack of memory or a failing liveness probe. Otherwise, check its log for signs that it"
+            + " recreates its consumer, or exceeds max.poll.interval.ms or session.timeout.ms.";
 
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         if (symptoms.changedWithin(Limits.MINUTE_MS)) {
             symptoms.suspect();
         }
-        return inVain(symptoms).or(() -> symptoms.reader().group().flatMap(group -> despiteProgress(symptoms, group)));
+        return withoutProgress(symptoms).or(() -> symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group)));
     }
 
-    /** Counts the consumers that ended one after the other during one pause. */
-    private static Optional<Explanation> inVain(Symptoms symptoms) {
+    /** Counts the consumers that have started and stopped since the last progress. */
+    private static Optional<Explanation> withoutProgress(Symptoms symptoms) {
         if (!symptoms.hasStopped()) {
             return Optional.empty();
         }
-        ConsumedPartition partition = symptoms.paused().get(0);
+        ConsumedPartition partition = symptoms.stopped().get(0);
         long sinceMs = partition.sampleMs() - partition.ageMs();
-        long members = symptoms.reader().group().stream()
+        long members = symptoms.consumer().group().stream()
                 .flatMap(group -> group.formerMembers().stream())
                 .mapToLong(Member::firstSeenMs)
                 .filter(ms -> ms > partition.gapStartMs())
@@ -62,7 +64,8 @@ final class CrashLoop implements Cause {
         return Optional.of(new Explanation(
                 Rule.CRASH_LOOP,
                 members >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS ? Severity.CRITICAL : Severity.WARNING,
-                Math.max(members, instances) + " consumers started and ended one after the other without any progress.",
+                Math.max(members, instances) + " consumers in a row have started and stopped without making any"
+                        + " progress.",
                 REMEDY));
     }
 
@@ -82,24 +85,27 @@ final class CrashLoop implements Cause {
             return Optional.empty();
         }
         boolean certain =
-                crashed.stream().mapToLong(Member::firstSeenMs).distinct().count() >= Limits.CRASHES;
+                crashed.stream().mapToLong(Member::firstSeenMs).distinct().count() >= Limits.MIN_SHORT_LIVED_MEMBERS;
         Explanation seen = new Explanation(
                 Rule.CRASH_LOOP,
                 certain ? Severity.WARNING : Severity.ADVICE,
                 Words.count(crashed.size(), "member") + " joined and left within "
-                        + Words.duration(group.lastSampleMs() - sinceMs) + ", such as "
+                        + Words.duration(group.lastSampleMs() - sinceMs) + ", including "
                         + crashed.get(0).clientId() + ".",
                 REMEDY);
-        // A few short lives do not explain a harm.
+        // A few short-lived members are not enough to explain a stall or growing lag.
         return certain
                 ? Optional.of(seen)
                 : seenByPeers(symptoms).or(() -> Optional.of(seen)
-                        .filter(each -> symptoms.harmed().isEmpty() && symptoms.changedWithin(Limits.STANDSTILL_MS)));
+                        .filter(each -> symptoms.impacted().isEmpty() && symptoms.changedWithin(Limits.STANDSTILL_MS)));
     }
 
-    /** The pushes of a peer show the time before the first sample. The members of a deployment live long enough to push. */
+    /**
+     * Uses the rebalance count of a surviving member, which also covers the time before the first sample. Members that
+     * a deployment starts live long enough to push, so their rebalances can be discounted.
+     */
     private static Optional<Explanation> seenByPeers(Symptoms symptoms) {
-        List<Instance> instances = symptoms.reader().instances();
+        List<Instance> instances = symptoms.consumer().instances();
         return instances.stream()
                 .filter(peer -> peer.isPushing() && peer.isVerified())
                 .map(peer -> peer.series(Signal.REBALANCES))
@@ -110,24 +116,24 @@ final class CrashLoop implements Cause {
                                     : each.lastMs() - Trends.startMs(each) >= Limits.RECENT_MS)
                             .count();
                     return Trends.rises(rebalances).spanMs() >= Limits.SHORT_LIFE_MS
-                            && rebalances.increase() >= Limits.REBALANCES_PER_CHANGE * changes + Limits.CRASHES;
+                            && rebalances.increase() >= Limits.REBALANCES_PER_CHANGE * changes + Limits.MIN_SHORT_LIVED_MEMBERS;
                 })
                 .findFirst()
                 .map(rebalances -> new Explanation(
                         Rule.CRASH_LOOP,
                         Severity.WARNING,
-                        "Members keep joining and leaving. A remaining member went through "
+                        "Members keep joining and leaving. A surviving member has gone through "
                                 + Words.count(rebalances.increase(), "rebalance") + " in "
                                 + Words.duration(rebalances.spanMs()) + ".",
                         REMEDY));
     }
 
-    /** Returns for how long the group has had a member since a time. */
+    /** Returns how long the group has had at least one member since the given time. */
     private static long occupiedMs(Symptoms symptoms, long sinceMs) {
         long occupiedMs = 0;
         long untilMs = sinceMs;
-        // A member lives for about one step longer than the samples show.
-        long stepMs = symptoms.reader().partitions().stream()
+        // A member exists for about one sampling interval longer than the samples show.
+        long stepMs = symptoms.consumer().partitions().stream()
                 .findFirst()
                 .map(each -> each.log().end().last(2).spanMs())
                 .orElse(0L);

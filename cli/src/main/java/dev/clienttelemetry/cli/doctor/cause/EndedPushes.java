@@ -10,16 +10,16 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Instance;
 import java.util.Optional;
 
-/** Recognizes a reader that only pushes show, if they have ended without a terminating one. */
+/** Recognizes a standalone consumer that has stopped pushing without sending a terminating push. */
 final class EndedPushes implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (symptoms.reader().group().isPresent() || symptoms.is(Impact.STALLED)) {
+        if (symptoms.consumer().group().isPresent() || symptoms.is(Impact.STALLED)) {
             return Optional.empty();
         }
-        return symptoms.paused().stream()
+        return symptoms.stopped().stream()
                 .filter(partition -> partition.verdict().overdue()
-                        && symptoms.reader()
+                        && symptoms.consumer()
                                 .instance(partition)
                                 .filter(each -> each.isPushing() || each.state() == Instance.State.TERMINATED)
                                 .isEmpty())
@@ -27,8 +27,10 @@ final class EndedPushes implements Cause {
                 .map(partition -> new Explanation(
                                 Rule.PARTITION_STUCK,
                                 Severity.WARNING,
-                                "Its pushes have ended, and it commits no offsets. Either the application has stopped, or only its telemetry has.",
-                                "Check whether the application runs. If it does, its log says why it no longer pushes.")
+                                "The consumer has stopped pushing metrics, and it does not commit offsets. Either the"
+                                        + " application or only its telemetry has stopped.",
+                                "Check whether the application is running. If it is, check its log for the reason why"
+                                        + " it stopped pushing.")
                         .at(partition));
     }
 }

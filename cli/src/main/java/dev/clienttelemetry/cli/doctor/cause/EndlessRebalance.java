@@ -12,25 +12,26 @@ import dev.clienttelemetry.cli.fleet.Group;
 import java.util.Optional;
 import org.apache.kafka.common.GroupState;
 
-/** Recognizes a group that has stopped in a rebalance. */
+/** Recognizes a group that is stuck in a rebalance. */
 final class EndlessRebalance implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        Optional<Group> rebalancing = symptoms.reader()
+        Optional<Group> rebalancing = symptoms.consumer()
                 .group()
-                .filter(group -> symptoms.reader().hasMembers() && group.state() != GroupState.STABLE);
+                .filter(group -> symptoms.consumer().hasMembers() && group.state() != GroupState.STABLE);
         rebalancing.ifPresent(group -> symptoms.suspect());
         return rebalancing
                 .filter(group -> symptoms.hasStopped()
-                        && symptoms.paused().get(0).gapMs() >= Limits.STANDSTILL_MS
-                        && symptoms.paused().get(0).owner().isEmpty())
+                        && symptoms.stopped().get(0).gapMs() >= Limits.STANDSTILL_MS
+                        && symptoms.stopped().get(0).owner().isEmpty())
                 .map(group -> new Explanation(
                         Rule.REBALANCES,
-                        symptoms.paused().get(0).ageMs() >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
+                        symptoms.stopped().get(0).ageMs() >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
                                 ? Severity.WARNING
                                 : Severity.ADVICE,
-                        "The group is in the state " + group.state() + " and commits nothing.",
-                        "The coordinator's log gives the reason for each rebalance. Look for members that restart, miss"
+                        "The group is in the state " + group.state() + " and is not committing offsets.",
+                        "The group coordinator's log gives the reason for each rebalance. Look for members that"
+                                + " restart, miss"
                                 + " heartbeats, poll late, or change their subscription."));
     }
 }

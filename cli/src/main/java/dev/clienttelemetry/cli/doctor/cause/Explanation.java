@@ -11,28 +11,28 @@ import dev.clienttelemetry.cli.fleet.Instance;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names a cause.
+ * Describes a cause.
  *
- * @param least the severity that this evidence proves by itself; advice if it only explains a harm
- * @param partition where it happens; absent for the worst partition
+ * @param minSeverity the severity that this evidence justifies by itself; advice if it only explains an impact
+ * @param partition where the problem occurs; null to use the worst partition
  * @param culprit the instance to name first
  */
 record Explanation(
         Rule rule,
-        Severity least,
+        Severity minSeverity,
         String evidence,
         String remedy,
         @Nullable ConsumedPartition partition,
         @Nullable Instance culprit) {
-    Explanation(Rule rule, Severity least, String evidence, String remedy) {
-        this(rule, least, evidence, remedy, null, null);
+    Explanation(Rule rule, Severity minSeverity, String evidence, String remedy) {
+        this(rule, minSeverity, evidence, remedy, null, null);
     }
 
     Explanation at(ConsumedPartition place) {
-        return new Explanation(rule, least, evidence, remedy, place, culprit);
+        return new Explanation(rule, minSeverity, evidence, remedy, place, culprit);
     }
 
     Explanation by(@Nullable Instance instance) {
-        return new Explanation(rule, least, evidence, remedy, partition, instance);
+        return new Explanation(rule, minSeverity, evidence, remedy, partition, instance);
     }
 }

@@ -19,13 +19,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Recognizes Kafka Streams whose threads have all failed, or keep failing. Its Admin client pushes them, without a group id. */
+/**
+ * Recognizes a Kafka Streams instance whose threads have all failed, or keep failing. The thread counts are pushed by
+ * the instance's Admin client, which has no group id.
+ */
 final class FailedStreamThreads implements Cause {
     private static final String THREAD = "-StreamThread-";
 
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (symptoms.paused().isEmpty() && symptoms.harmed().isEmpty()) {
+        if (symptoms.stopped().isEmpty() && symptoms.impacted().isEmpty()) {
             return Optional.empty();
         }
         Set<String> admins = Stream.concat(
@@ -34,9 +37,9 @@ final class FailedStreamThreads implements Cause {
                 .filter(clientId -> clientId.contains(THREAD))
                 .map(clientId -> clientId.substring(0, clientId.lastIndexOf(THREAD)) + "-admin")
                 .collect(Collectors.toSet());
-        // A push of another principal must not speak for the group.
-        String principal = symptoms.reader().application().principal();
-        boolean trusted = symptoms.reader().instances().stream().anyMatch(symptoms.reader()::trusts);
+        // Pushes from a different principal must not count as evidence for the group.
+        String principal = symptoms.consumer().application().principal();
+        boolean trusted = symptoms.consumer().instances().stream().anyMatch(symptoms.consumer()::trusts);
         return symptoms.examination().instances(ClientKind.STREAMS).stream()
                 .filter(admin -> admins.contains(admin.clientId())
                         && (principal.isEmpty()
@@ -60,7 +63,10 @@ final class FailedStreamThreads implements Cause {
                                 > 0);
     }
 
-    /** The pushed total restarts whenever the Admin client pushes to another broker. */
+    /**
+     * Returns the number of failed threads. The pushed total is reset whenever the Admin client pushes to another
+     * broker.
+     */
     private static double failed(Instance admin) {
         return Load.max(
                 admin.pushed(Signal.FAILED_THREADS),

@@ -19,11 +19,11 @@ import dev.clienttelemetry.cli.fleet.Snapshot;
 import java.util.List;
 import java.util.Optional;
 
-/** Recognizes a consumer whose fetches the brokers delay, by its pushes or by their own metrics. */
+/** Recognizes a consumer whose fetches are throttled, from its pushes or from the brokers' own metrics. */
 final class FetchQuota implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        for (ConsumedPartition partition : symptoms.harmed().isEmpty() ? symptoms.paused() : symptoms.harmed()) {
+        for (ConsumedPartition partition : symptoms.impacted().isEmpty() ? symptoms.stopped() : symptoms.impacted()) {
             double pushedMs = Load.max(
                     symptoms.recent(partition, Signal.FETCH_THROTTLE).max(),
                     symptoms.recent(partition, Signal.SHARE_THROTTLE).max());
@@ -41,7 +41,7 @@ final class FetchQuota implements Cause {
                                 blocked ? Severity.WARNING : Severity.ADVICE,
                                 "Brokers delay each fetch by " + Words.number(delayMs) + " ms on average.",
                                 "Raise consumer_byte_rate or request_percentage for this user or client id; kafka-configs.sh shows"
-                                        + " which is set. More members do not help if they share the quota.")
+                                        + " which is set. Adding consumers does not help if they share the quota.")
                         .at(partition));
             }
         }

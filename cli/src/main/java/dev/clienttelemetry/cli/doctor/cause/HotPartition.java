@@ -13,28 +13,28 @@ import dev.clienttelemetry.cli.finding.Words;
 import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
 
-/** Recognizes one partition that gets far more records than the others, and more than its consumer reads. */
+/** Recognizes a partition that receives far more records than the others, and more than its consumer can process. */
 final class HotPartition implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (!symptoms.is(Impact.BEHIND) || symptoms.harmed().get(0).verdict().rule() != Rule.LAG_GROWS) {
+        if (!symptoms.is(Impact.BEHIND) || symptoms.impacted().get(0).verdict().rule() != Rule.LAG_GROWS) {
             return Optional.empty();
         }
-        ConsumedPartition worst = symptoms.harmed().get(0);
-        DoubleSummaryStatistics topic = symptoms.reader().partitions().stream()
+        ConsumedPartition worst = symptoms.impacted().get(0);
+        DoubleSummaryStatistics topic = symptoms.consumer().partitions().stream()
                 .filter(each -> each.id().topic().equals(worst.id().topic()))
                 .mapToDouble(each -> each.log().end().currentRate())
                 .summaryStatistics();
         double own = worst.log().end().currentRate();
         if (!(own >= Limits.HOT_FACTOR * (topic.getSum() - own) / (topic.getCount() - 1)
-                && own > symptoms.reader().pace(worst).read())) {
+                && own > symptoms.consumer().pace(worst).read())) {
             return Optional.empty();
         }
         return Optional.of(new Explanation(
                 Rule.HOT_PARTITION,
                 Severity.ADVICE,
-                worst.id() + " gets " + Words.percent(own / topic.getSum()) + " of its topic's records.",
-                "More members will not help. Make the producers use a key or partitioner that spreads the records"
-                        + " ('client-metrics topics' names them), or process this partition faster."));
+                worst.id() + " receives " + Words.percent(own / topic.getSum()) + " of its topic's records.",
+                "Adding members will not help. Make the producers use a key or partitioner that spreads the records"
+                        + " evenly, or process this partition faster. 'client-metrics topics' lists the producers."));
     }
 }

@@ -18,19 +18,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
 
-/** Recognizes a consumer that has stopped polling, also after its group has removed it. */
+/** Recognizes a consumer that has stopped polling, even after it has been evicted from its group. */
 final class HungConsumer implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        for (ConsumedPartition partition : symptoms.paused()) {
+        for (ConsumedPartition partition : symptoms.stopped()) {
             // A rebalance waits for every member to poll, and all members of a share group read the same partitions.
             Stream<Instance> suspects = partition.owner().isPresent()
-                            && symptoms.reader().group().orElseThrow().type() != GroupType.SHARE
-                    ? symptoms.reader().instance(partition).stream()
-                    : symptoms.reader().instances().stream()
+                            && symptoms.consumer().group().orElseThrow().type() != GroupType.SHARE
+                    ? symptoms.consumer().instance(partition).stream()
+                    : symptoms.consumer().instances().stream()
                             .filter(each -> !each.memberIds().isEmpty()
                                     || each.is(ClientKind.SHARE)
-                                    || symptoms.reader().instance(partition).equals(Optional.of(each)));
+                                    || symptoms.consumer().instance(partition).equals(Optional.of(each)));
             Optional<Instance> hung =
                     suspects.filter(instance -> hangs(instance, partition)).findFirst();
             if (hung.isPresent()) {
@@ -40,7 +40,10 @@ final class HungConsumer implements Cause {
         return Optional.empty();
     }
 
-    /** A poll may last long while there are no records, so they must have waited before the push. */
+    /**
+     * Returns whether an instance hangs. A poll can block for a long time on an idle topic, so the lag must predate the
+     * push.
+     */
     private static boolean hangs(Instance instance, ConsumedPartition partition) {
         return instance.state() != Instance.State.TERMINATED
                 && PollLoop.isOverdue(instance)
@@ -59,7 +62,7 @@ final class HungConsumer implements Cause {
                 Limits.SECOND_MS * seconds + Math.min(partition.gapMs(), partition.sampleMs() - instance.lastMs())
                                 >= symptoms.limitMs(Threshold.NO_POLL_SECONDS)
                         && (group != null || !instance.memberIds().isEmpty());
-        // A group removes a member only after max.poll.interval.ms, which no healthy job exceeds.
+        // A group evicts a member only after max.poll.interval.ms, which no healthy job exceeds.
         certain &= evicted
                 || symptoms.justifiesWarning(partition, instance.lastMs() - (long) (Limits.SECOND_MS * seconds));
         if (!certain) {
@@ -67,7 +70,7 @@ final class HungConsumer implements Cause {
         }
         return new Explanation(
                         Rule.CONSUMER_HUNG,
-                        !certain ? Severity.ADVICE : evicted ? symptoms.ofFailure(instance) : Severity.WARNING,
+                        !certain ? Severity.ADVICE : evicted ? symptoms.severityOfFailure(instance) : Severity.WARNING,
                         "At its last push, " + instance.clientId() + " had not called poll() for "
                                 + Words.seconds(seconds) + "."
                                 + (evicted ? " It is no longer a member of its group." : ""),

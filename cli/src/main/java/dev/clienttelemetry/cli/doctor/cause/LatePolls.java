@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
 
-/** Recognizes a consumer that polls too late, and so has to join its group again and again. */
+/** Recognizes a consumer that polls too slowly, and is therefore repeatedly evicted from its group. */
 final class LatePolls implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
@@ -31,32 +31,32 @@ final class LatePolls implements Cause {
     }
 
     private static boolean rejoins(Symptoms symptoms, Instance instance) {
-        double gapMs = Load.max(
+        double pollIntervalMs = Load.max(
                 Trends.recent(instance, Signal.POLL_INTERVAL_MAX).max(),
                 Limits.SECOND_MS * instance.latest(Signal.LAST_POLL));
-        if (Double.isNaN(gapMs)) {
-            // librdkafka pushes no gaps, and no member id while it is outside its group.
+        if (Double.isNaN(pollIntervalMs)) {
+            // librdkafka does not push poll intervals, and has no member id while it is outside its group.
             return instance.memberIds().size() >= Limits.REJOINS
                     && memberIds(instance, Limits.REJOIN_MS).count() > 1;
         }
-        if (gapMs < Limits.LONG_POLL_GAP_MS) {
+        if (pollIntervalMs < Limits.LONG_POLL_GAP_MS) {
             return false;
         }
-        long periodMs = (long) Math.max(Limits.REJOIN_MS, Limits.REJOINS * gapMs);
+        long periodMs = (long) Math.max(Limits.REJOIN_MS, Limits.REJOINS * pollIntervalMs);
         Series rebalances = instance.series(Signal.REBALANCES).since(instance.lastMs() - periodMs);
-        boolean goesOn = Trends.tail(rebalances, (long) Math.max(Limits.RECENT_MS, Limits.REJOINS * gapMs))
+        boolean ongoing = Trends.tail(rebalances, (long) Math.max(Limits.RECENT_MS, Limits.REJOINS * pollIntervalMs))
                         .increase()
                 != 0;
-        // The consumer protocol keeps the member id. Its rebalances are the consumer's own if no other member came or
-        // went.
-        boolean keepsMemberId = symptoms.reader()
+        // With the consumer protocol, the member id survives an eviction. The rebalances are attributed to this
+        // consumer only if no other member has joined or left.
+        boolean keepsMemberId = symptoms.consumer()
                         .group()
                         .filter(group -> group.type() != GroupType.CLASSIC)
                         .isPresent()
                 && symptoms.allMembers().allMatch(member -> member.instanceId() != null)
-                && symptoms.reader().instances().stream()
+                && symptoms.consumer().instances().stream()
                         .allMatch(each -> each.isPushing() && Trends.startMs(each) <= instance.firstMs());
-        return goesOn
+        return ongoing
                 && (memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= Limits.REJOINS
                         || (keepsMemberId
                                 && rebalances.increase() >= Limits.REJOINS
@@ -71,26 +71,28 @@ final class LatePolls implements Cause {
     }
 
     private static Explanation explain(Symptoms symptoms, Instance instance) {
-        double gapMs = instance.series(Signal.POLL_INTERVAL_MAX).max();
+        double pollIntervalMs = instance.series(Signal.POLL_INTERVAL_MAX).max();
         double rejoins = Load.max(
                 instance.memberIds().size() - 1,
                 instance.series(Signal.REBALANCES).increase());
         boolean neverCommits = instance.isVerified()
-                && !symptoms.reader().hasOffsets()
-                && symptoms.reader()
+                && !symptoms.consumer().hasOffsets()
+                && symptoms.consumer()
                         .group()
                         .filter(group -> group.unknownPartitions().isEmpty())
                         .isPresent();
         return new Explanation(
                         Rule.POLL_INTERVAL_EXCEEDED,
-                        neverCommits ? Severity.CRITICAL : symptoms.ofFailure(instance),
-                        instance.clientId() + " joined its group again at least " + Words.count(rejoins, "time")
+                        neverCommits ? Severity.CRITICAL : symptoms.severityOfFailure(instance),
+                        instance.clientId() + " has rejoined its group at least " + Words.count(rejoins, "time")
                                 + " without a restart. "
-                                + (Double.isNaN(gapMs)
-                                        ? "Either it polls late or its heartbeats fail; its log has MAXPOLL or SESSTMOUT."
-                                        : "Up to " + Words.duration((long) gapMs) + " pass between two polls."),
+                                + (Double.isNaN(pollIntervalMs)
+                                        ? "Either it is polling too slowly (MAXPOLL in its log), or its heartbeats"
+                                                + " are failing (SESSTMOUT)."
+                                        : "The longest time between two polls"
+                                                + " was " + Words.duration((long) pollIntervalMs) + "."),
                         "Raise max.poll.interval.ms above the longest processing time, or "
-                                + (Double.isNaN(gapMs)
+                                + (Double.isNaN(pollIntervalMs)
                                         ? "process fewer records between two polls."
                                         : "lower max.poll.records."))
                 .by(instance);

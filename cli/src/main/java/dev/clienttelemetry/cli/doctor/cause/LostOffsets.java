@@ -25,9 +25,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reports a group that has lost its committed offsets and restarts somewhere else, usually where {@code auto.offset.reset}
- * says. The history of the offsets ends when they are deleted or expire, so {@link OffsetResets} cannot see that jump. This
- * class remembers the last offsets for {@link Limits#EVENT_MS}, but not across a restart. For one thread.
+ * Reports a group that has lost its committed offsets and restarts at a different position, usually according to
+ * {@code auto.offset.reset}. The history of the offsets ends when they are deleted or expire, so {@link OffsetResets} cannot
+ * see that jump. This class remembers the last offsets for {@link Limits#EVENT_MS}, but not across a restart. Not
+ * thread-safe.
  */
 public final class LostOffsets {
     private final Map<Key, Lost> lost = new HashMap<>();
@@ -46,7 +47,8 @@ public final class LostOffsets {
     public void update(Snapshot snapshot) {
         long nowMs = snapshot.timeMs();
         lost.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.EVENT_MS);
-        // The lifecycle keeps the event open. Until then, partitions that commit later are added to it.
+        // The lifecycle keeps the event open. A jump is kept for a while so that partitions that commit later can be
+        // added to the same finding.
         jumps.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.LONG_GAP_MS);
         groups.values().forEach(before -> findLost(before, snapshot));
         if (!lost.isEmpty()) {
@@ -111,21 +113,21 @@ public final class LostOffsets {
         if (partition.log().end().latest() < before.end() || Math.abs(offset - before.offset()) <= Limits.RESTING_LAG) {
             return false;
         }
-        // A consumer that kept running has kept its position, and one that is short of the old end did not start at
+        // A consumer that kept running has kept its position, and an offset below the old end offset cannot result from
         // "latest".
         boolean keptRunning = !before.ownerId().isEmpty() && before.ownerId().equals(ownerId(partition));
         return offset < before.offset() || (offset >= before.end() && !keptRunning);
     }
 
     /** Reports the jumps of a group. If it has jumped in both directions, the skipped records matter more. */
-    public void report(Examination examination, ObservedConsumer reader) {
-        if (jumps.isEmpty() || reader.group().isEmpty()) {
+    public void report(Examination examination, ObservedConsumer consumer) {
+        if (jumps.isEmpty() || consumer.group().isEmpty()) {
             return;
         }
         Map<TopicPartition, Jump> forward = new LinkedHashMap<>();
         Map<TopicPartition, Jump> back = new LinkedHashMap<>();
-        for (ConsumedPartition partition : reader.partitions()) {
-            Jump jump = jumps.get(new Key(reader.group().get().id(), partition.id()));
+        for (ConsumedPartition partition : consumer.partitions()) {
+            Jump jump = jumps.get(new Key(consumer.group().get().id(), partition.id()));
             if (jump != null) {
                 (jump.to() > jump.from() ? forward : back).put(partition.id(), jump);
             }
@@ -138,7 +140,7 @@ public final class LostOffsets {
         double records = reported.values().stream()
                 .mapToDouble(jump -> Math.abs(jump.to() - jump.from()))
                 .sum();
-        Causes.start(Symptoms.of(examination, reader), Rule.OFFSETS_RESET, Severity.WARNING)
+        Causes.start(Symptoms.of(examination, consumer), Rule.OFFSETS_RESET, Severity.WARNING)
                 .event(first.getValue().timeMs())
                 .at(first.getKey(), first.getValue().to())
                 .evidence("The group lost its committed offsets in " + Words.list(reported.keySet())
@@ -146,7 +148,7 @@ public final class LostOffsets {
                         + Words.count(records, "record") + ".")
                 .consequence(
                         forward.isEmpty()
-                                ? "The group consumes these records again."
+                                ? "The group is consuming these records again."
                                 : "The group has skipped these records, unless the application stores its own positions.")
                 .remedy("Find out whether the group or its offsets were deleted, or whether the offsets expired"
                         + " (offsets.retention.minutes). To return to the old position, stop the consumers and run"

@@ -16,28 +16,32 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.GroupState;
 
-/** Recognizes a stable group whose members have no partition at all, or that leaves out a partition of a topic that it reads. */
+/**
+ * Recognizes a stable group whose members have no partitions at all, or that leaves a partition of one of its topics
+ * unassigned.
+ */
 final class NoAssignment implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        ObservedConsumer reader = symptoms.reader();
-        Optional<Group> stable = reader.group()
+        ObservedConsumer consumer = symptoms.consumer();
+        Optional<Group> stable = consumer.group()
                 .filter(group -> group.state() == GroupState.STABLE
-                        && reader.hasMembers()
+                        && consumer.hasMembers()
                         && group.unknownPartitions().isEmpty());
         if (stable.isEmpty()) {
             return Optional.empty();
         }
-        if (reader.members().stream().allMatch(member -> member.assignment().isEmpty())) {
+        if (consumer.members().stream().allMatch(member -> member.assignment().isEmpty())) {
             return Optional.of(new Explanation(
                     Rule.NO_ASSIGNMENT,
-                    severity(symptoms, stable.get().lastSampleMs() - unassignedSinceMs(reader)),
-                    "The group is stable with " + Words.count(reader.members().size(), "member")
-                            + ", and no partition is assigned.",
-                    "Either the subscribed topic or pattern matches no topic, or the principal may not describe it. Run"
-                            + " kafka-topics.sh --list with the application's credentials, and compare."));
+                    severity(symptoms, stable.get().lastSampleMs() - unassignedSinceMs(consumer)),
+                    "The group is stable with " + Words.count(consumer.members().size(), "member")
+                            + ", but no partition is assigned.",
+                    "Either the subscription matches no topic, or the principal is not authorized to describe the"
+                            + " topic. Run kafka-topics.sh --list with the application's credentials, and compare the"
+                            + " result with the subscription."));
         }
-        return symptoms.paused().stream()
+        return symptoms.stopped().stream()
                 .filter(each -> each.hasActiveConsumer() && each.owner().isEmpty())
                 .findFirst()
                 .map(partition -> new Explanation(
@@ -47,21 +51,23 @@ final class NoAssignment implements Cause {
                                         partition.ageMs() >= Limits.LONG_GAP_MS
                                                 ? partition.ageMs()
                                                 : partition.gapMs()),
-                                "The members read " + partition.id().topic() + ", but none has partition "
+                                "The group consumes " + partition.id().topic() + ", but no member is assigned"
+                                        + " partition "
                                         + partition.id().partition() + ".",
                                 "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. If it stays"
-                                        + " unassigned, restart a member, and check a custom assignor.")
+                                        + " unassigned, restart a member. If the group uses a custom assignor, check"
+                                        + " that too.")
                         .at(partition));
     }
 
-    private static long unassignedSinceMs(ObservedConsumer reader) {
-        LongStream pushed = reader.instances().stream()
+    private static long unassignedSinceMs(ObservedConsumer consumer) {
+        LongStream pushed = consumer.instances().stream()
                 .filter(instance -> instance.isPushing()
-                        && reader.trusts(instance)
+                        && consumer.trusts(instance)
                         && instance.latest(Signal.ASSIGNED_PARTITIONS) == 0)
                 .mapToLong(
                         instance -> instance.series(Signal.ASSIGNED_PARTITIONS).unchangedSinceMs());
-        return LongStream.concat(pushed, reader.members().stream().mapToLong(Member::firstSeenMs))
+        return LongStream.concat(pushed, consumer.members().stream().mapToLong(Member::firstSeenMs))
                 .min()
                 .orElseThrow();
     }
@@ -70,7 +76,7 @@ final class NoAssignment implements Cause {
     private static Severity severity(Symptoms symptoms, long lastedMs) {
         if (lastedMs >= Limits.STANDSTILL_MS
                 && !symptoms.changedWithin(Limits.STANDSTILL_MS)
-                && symptoms.reader().partitions().stream()
+                && symptoms.consumer().partitions().stream()
                         .noneMatch(each -> each.owner().isEmpty() && each.movedWithin(Limits.STANDSTILL_MS))) {
             return Severity.WARNING;
         }

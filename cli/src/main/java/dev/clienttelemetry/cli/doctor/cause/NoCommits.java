@@ -18,47 +18,51 @@ import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Optional;
 
-/** Recognizes members that read, or may read, but commit nothing. */
+/** Recognizes members that are consuming, or may be consuming, but do not commit. */
 final class NoCommits implements Cause {
     private static final String REMEDY = "Commit after processing, or set enable.auto.commit=true. If the "
-            + "application does commit, look for failed commits in its log. If it "
-            + "keeps its offsets elsewhere, turn this rule off for it.";
+            + "application does commit, look for failed commits in its log. If it stores its offsets elsewhere,"
+            + " disable this rule for it in the rules file.";
 
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (!symptoms.harmed().isEmpty() || symptoms.reader().group().isEmpty()) {
+        if (!symptoms.impacted().isEmpty() || symptoms.consumer().group().isEmpty()) {
             return Optional.empty();
         }
-        return symptoms.reader().hasOffsets() ? lateCommits(symptoms) : noOffsets(symptoms);
+        return symptoms.consumer().hasOffsets() ? lateCommits(symptoms) : noOffsets(symptoms);
     }
 
     private static Optional<Explanation> lateCommits(Symptoms symptoms) {
         long commitMs = symptoms.limitMs(Threshold.COMMIT_SECONDS);
-        return symptoms.paused().stream()
+        return symptoms.stopped().stream()
                 .filter(partition -> partition.isAdvancingWithoutCommits() && partition.ageMs() >= commitMs)
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.NO_COMMITS,
                                 partition.verdict().overdue() ? Severity.WARNING : Severity.ADVICE,
-                                "The consumer keeps reading, but its offsets are behind by about "
+                                "The consumer is still consuming, but its committed offsets are behind by about "
                                         + Words.duration(partition.ageMs()) + ".",
-                                symptoms.reader().hasMembers()
+                                symptoms.consumer().hasMembers()
                                         ? REMEDY
-                                        : "It is no longer a member. Either its principal has lost READ on the group, or it cannot reach"
-                                                + " the group's coordinator. Its log says which.")
+                                        : "The consumer is no longer a member of its group. Check its log to see"
+                                                + " whether its principal has lost READ on the group, or whether it"
+                                                + " cannot reach the group coordinator.")
                         .at(partition));
     }
 
-    /** A consumer whose position stands still is judged by that position, as a reader without offsets. */
+    /**
+     * Examines a group without offsets. A member whose position does not advance is judged elsewhere, as a standalone
+     * consumer.
+     */
     private static Optional<Explanation> noOffsets(Symptoms symptoms) {
-        ObservedConsumer reader = symptoms.reader();
-        for (ConsumedPartition partition : reader.partitions()) {
-            Optional<Instance> instance = reader.instance(partition).filter(reader::trusts);
+        ObservedConsumer consumer = symptoms.consumer();
+        for (ConsumedPartition partition : consumer.partitions()) {
+            Optional<Instance> instance = consumer.instance(partition).filter(consumer::trusts);
             Series lead = partition.pushed().map(Position::lead).orElse(Series.EMPTY);
             Series activity = Trends.rises(lead.isEmpty() ? partition.log().end() : lead);
             if (!partition.isCurrent()
                     || partition.owner().isEmpty()
-                    || !reader.group().orElseThrow().unknownPartitions().isEmpty()) {
+                    || !consumer.group().orElseThrow().unknownPartitions().isEmpty()) {
                 continue;
             }
             if (activity.size() < 2
@@ -71,7 +75,7 @@ final class NoCommits implements Cause {
                 continue;
             }
             long sinceMs = lead.isEmpty() ? partition.sampleMs() - partition.gapMs() : activity.timeMs(0);
-            Severity least = partition.sampleMs() - sinceMs >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
+            Severity minSeverity = partition.sampleMs() - sinceMs >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
                     ? Severity.WARNING
                     : Severity.ADVICE;
             if (lead.isEmpty()
@@ -80,16 +84,17 @@ final class NoCommits implements Cause {
                             .isPresent()) {
                 return Optional.of(new Explanation(
                                 Rule.PARTITION_STUCK,
-                                least == Severity.WARNING ? Severity.CRITICAL : least,
-                                "Records arrive, but the consumer has read none, and the group has no offsets.",
+                                minSeverity == Severity.WARNING ? Severity.CRITICAL : minSeverity,
+                                "Records are arriving, but the consumer has not consumed any, and the group has no"
+                                        + " committed offsets.",
                                 "Look for an exception from poll() in the application's log. Typical causes are auto.offset.reset=none,"
                                         + " missing READ on the topic, and a wrong deserializer. Otherwise look for pause() without resume().")
                         .at(partition));
             }
             return Optional.of(new Explanation(
                             Rule.NO_COMMITS,
-                            least,
-                            "Records arrive in assigned partitions, but the group has no committed offset.",
+                            minSeverity,
+                            "Records are arriving in the assigned partitions, but the group has no committed offsets.",
                             REMEDY)
                     .at(partition));
         }

@@ -28,11 +28,15 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.jspecify.annotations.Nullable;
 
-/** Reports committed offsets that jump, or that lie beyond the end. This is a finding of its own, beside the reader's harm. */
+/**
+ * Reports committed offsets that have jumped, or that are beyond the end of their partition. This finding is separate
+ * from the one that reports the impact on the consumer.
+ */
 final class OffsetResets {
     private static final String REMEDY =
-            "If nobody has reset the offsets on purpose, look for a seek in the application, a restored"
-                    + " checkpoint, or auto.offset.reset in its log. 'kafka-consumer-groups.sh --reset-offsets' sets them back.";
+            "If nobody has reset the offsets on purpose, look for a seek() in the application, a restored checkpoint,"
+                    + " or an automatic reset (auto.offset.reset) in its log. You can restore the offsets with"
+                    + " 'kafka-consumer-groups.sh --reset-offsets'.";
 
     private OffsetResets() {}
 
@@ -57,11 +61,11 @@ final class OffsetResets {
     static void examine(Symptoms symptoms) {
         List<Jump> back = new ArrayList<>();
         List<Jump> forward = new ArrayList<>();
-        for (ConsumedPartition partition : symptoms.reader().partitions()) {
+        for (ConsumedPartition partition : symptoms.consumer().partitions()) {
             Series committed = partition.committed();
             if (partition.isCurrent()
                     && committed.latest() > partition.log().end().latest()
-                    && !symptoms.reader().group().orElseThrow().inactive()) {
+                    && !symptoms.consumer().group().orElseThrow().inactive()) {
                 reportBeyondEnd(symptoms, partition);
             }
             int since = 0;
@@ -81,11 +85,11 @@ final class OffsetResets {
         report(
                 symptoms,
                 latest(back.stream().filter(jump -> isRewind(symptoms, jump))),
-                "back by %s. The group reads them again.");
+                "back by %s. The group is consuming these records again.");
         report(
                 symptoms,
                 latest(forward.stream().filter(isSkip(symptoms))),
-                "forward by %s, but no consumer was seen reading them.");
+                "forward by %s, but no consumer was seen consuming these records.");
     }
 
     private static List<Jump> latest(Stream<Jump> jumps) {
@@ -94,7 +98,10 @@ final class OffsetResets {
         return byTime.isEmpty() ? List.of() : byTime.lastEntry().getValue();
     }
 
-    /** A member's late commit can move the offset back a little. Kafka's tool resets only a group without members. */
+    /**
+     * Returns whether a backward jump is a reset. A member's late commit can move the offset back a little, whereas
+     * {@code kafka-consumer-groups.sh} resets only groups without members.
+     */
     private static boolean isRewind(Symptoms symptoms, Jump jump) {
         double lateRecords = Load.max(
                 Limits.FEW_RECORDS, jump.partition().log().end().rate() * Limits.READ_AHEAD_MS / Limits.SECOND_MS);
@@ -105,7 +112,10 @@ final class OffsetResets {
                                         && member.lastSeenMs() >= jump.timeMs());
     }
 
-    /** Returns the test for skipped records. Nearly every commit of a busy group is a jump, so the jumps share its results. */
+    /**
+     * Returns a predicate that detects skipped records. Nearly every commit of a busy group is a jump, so the predicate
+     * caches its intermediate results.
+     */
     private static Predicate<Jump> isSkip(Symptoms symptoms) {
         List<Member> members = symptoms.allMembers().toList();
         Map<Period, Boolean> absences = new HashMap<>();
@@ -118,8 +128,8 @@ final class OffsetResets {
                     && jump.partition().baselineGapMs() <= Limits.STEADY_GAP_MS) {
                 return true;
             }
-            // A consumer counts a fetch only after its last record, so the count is complete only at the end of all its
-            // partitions.
+            // A consumer counts the records of a fetch only after it has returned the last one, so the count is
+            // complete only when it has reached the end of all its partitions.
             return jump.exceeds(lags.computeIfAbsent(period.timeMs(), timeMs -> lagAt(symptoms, timeMs)))
                     && jump.exceeds(counts.computeIfAbsent(period, each -> consumedByAll(symptoms, members, each)))
                     && !hasGaps(symptoms.snapshot(), jump);
@@ -134,7 +144,10 @@ final class OffsetResets {
                 && members.stream().anyMatch(member -> member.lastSeenMs() < period.beforeMs());
     }
 
-    /** Returns at least the records that the members of a period have consumed; NaN if none was there at its end. */
+    /**
+     * Returns an upper bound of the records that the members consumed in a period, or NaN if the group had no member at
+     * its end.
+     */
     private static double consumedByAll(Symptoms symptoms, List<Member> members, Period period) {
         List<Member> present = members.stream()
                 .filter(member -> member.lastSeenMs() >= period.sinceMs() && member.firstSeenMs() <= period.timeMs())
@@ -150,9 +163,9 @@ final class OffsetResets {
 
     private static double lagAt(Symptoms symptoms, long timeMs) {
         double lag = 0;
-        for (ConsumedPartition each : symptoms.reader().partitions()) {
-            double waiting = Trends.valueAt(each.log().end(), timeMs) - Trends.valueAt(each.committed(), timeMs);
-            lag += waiting > 0 ? waiting : 0;
+        for (ConsumedPartition each : symptoms.consumer().partitions()) {
+            double partitionLag = Trends.valueAt(each.log().end(), timeMs) - Trends.valueAt(each.committed(), timeMs);
+            lag += partitionLag > 0 ? partitionLag : 0;
         }
         return lag;
     }
@@ -167,7 +180,10 @@ final class OffsetResets {
                         .anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT);
     }
 
-    /** Returns at least the records that an instance has consumed since the commit before a jump; NaN if its pushes do not cover that. */
+    /**
+     * Returns an upper bound of the records that an instance has consumed since the commit before a jump, or NaN if its
+     * pushes do not cover that time.
+     */
     private static double consumed(Symptoms symptoms, @Nullable String instanceId, Period period) {
         Instance instance =
                 instanceId == null ? null : symptoms.snapshot().instances().get(instanceId);
@@ -178,7 +194,7 @@ final class OffsetResets {
         }
         Series count = instance.series(Signal.RECORDS_CONSUMED);
         long fromMs = period.sinceMs() - Limits.READ_AHEAD_MS;
-        // A push can be a delta, so only the first one is sure to count from the start.
+        // A push can contain a delta, so only the first push is certain to count from the client's start.
         if (Trends.startMs(instance) >= fromMs && instance.firstMs() == instance.lastMs()) {
             return instance.pushed(Signal.RECORDS_CONSUMED);
         }
@@ -212,7 +228,8 @@ final class OffsetResets {
                 .evidence("The committed offset of " + partition.id() + " is " + (long) partition.offset()
                         + ", but the partition ends at "
                         + (long) partition.log().end().latest() + ".")
-                .consequence("The group skips the records up to that offset, or starts where auto.offset.reset says.")
+                .consequence("The group will either skip the records up to that offset, or restart according to"
+                        + " auto.offset.reset.")
                 .remedy(
                         "The topic was probably recreated or truncated. Set the offsets with 'kafka-consumer-groups.sh --reset-offsets'.");
     }

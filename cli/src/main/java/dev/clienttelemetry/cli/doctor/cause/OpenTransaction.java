@@ -20,17 +20,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes a reader that stands at the first record of an open transaction. */
+/** Recognizes a consumer that is blocked at the first record of an open transaction. */
 final class OpenTransaction implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        return symptoms.paused().stream()
+        return symptoms.stopped().stream()
                 .filter(OpenTransaction::isBlocked)
                 .findFirst()
                 .flatMap(partition -> explain(symptoms, partition));
     }
 
-    /** Returns whether the reader has got as far as {@code read_committed} allows, and no further. */
+    /**
+     * Returns whether the consumer has reached the last stable offset, which {@code read_committed} does not let it
+     * pass.
+     */
     static boolean isBlocked(ConsumedPartition partition) {
         double stable = partition.log().lastStable().latest();
         double offset = partition.committed().isEmpty() && partition.pushed().isEmpty() ? stable : partition.offset();
@@ -48,23 +51,24 @@ final class OpenTransaction implements Cause {
                 .min(Comparator.comparingLong(Transaction::startMs));
         long openMs = visible.map(each -> partition.sampleMs() - each.startMs())
                 .orElse(partition.gapMs() < Limits.STANDSTILL_MS ? 0 : partition.ageMs());
-        Severity least = openMs >= symptoms.limitMs(Threshold.OPEN_SECONDS) ? Severity.WARNING : Severity.ADVICE;
+        Severity minSeverity = openMs >= symptoms.limitMs(Threshold.OPEN_SECONDS) ? Severity.WARNING : Severity.ADVICE;
         if (visible.isEmpty()) {
             symptoms.suspect();
             return Optional.of(new Explanation(
                             Rule.OPEN_TRANSACTION,
-                            least,
-                            "The reader is blocked at the last stable offset of " + partition.id()
+                            minSeverity,
+                            "The consumer is blocked at the last stable offset of " + partition.id()
                                     + ", and no open transaction is visible.",
-                            "The transaction is hanging, or this principal may not describe its transactional id,"
-                                    + " or the cluster cannot list transactions. 'kafka-transactions.sh find-hanging'"
-                                    + " finds a hanging transaction, and 'abort' ends it.")
+                            "Look for a hanging transaction with 'kafka-transactions.sh find-hanging', and end it"
+                                    + " with 'kafka-transactions.sh abort'. A transaction is also invisible if the"
+                                    + " doctor's principal is not authorized to describe its transactional id, or if"
+                                    + " the cluster cannot list transactions.")
                     .at(partition));
         }
         Transaction transaction = visible.get();
         return Optional.of(new Explanation(
                         Rule.OPEN_TRANSACTION,
-                        least,
+                        minSeverity,
                         "Transaction " + transaction.id() + " has been open for " + Words.duration(openMs)
                                 + "; its timeout is " + Words.duration(transaction.timeoutMs()) + ".",
                         "Make the producer commit or abort. Restarting it with the same transactional.id aborts the transaction."

@@ -15,11 +15,14 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 import java.util.Optional;
 
-/** Recognizes a consumer that seeks back after a failure. Its position may reach the end although it makes no progress. */
+/**
+ * Recognizes a consumer that seeks back after a failure. Its position may reach the end of the partition although it is
+ * making no progress.
+ */
 final class Rereading implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        return symptoms.paused().stream()
+        return symptoms.stopped().stream()
                 .filter(partition -> !partition.committed().isEmpty()
                         && partition.gapMs() >= Limits.STANDSTILL_MS
                         && symptoms.justifiesWarning(partition)
@@ -28,14 +31,15 @@ final class Rereading implements Cause {
                 .map(partition -> new Explanation(
                                 Rule.PARTITION_STUCK,
                                 partition.verdict().overdue()
-                                                && symptoms.reader()
+                                                && symptoms.consumer()
                                                         .instance(partition)
-                                                        .filter(symptoms.reader()::trusts)
+                                                        .filter(symptoms.consumer()::trusts)
                                                         .isPresent()
                                         ? Severity.CRITICAL
                                         : Severity.WARNING,
-                                "The consumer reads the same records again and again.",
-                                "The application seeks back after a failure; its log has the exception. Fix the cause, or limit the"
+                                "The consumer keeps consuming the same records.",
+                                "The application is seeking back after a failure, so look for the exception in its"
+                                        + " log. Fix the cause, or limit the"
                                         + " retries and send the record to a dead-letter topic.")
                         .at(partition));
     }
@@ -50,7 +54,8 @@ final class Rereading implements Cause {
                 .reduce(Double.NaN, Load::sum);
         double arriving =
                 all.stream().mapToDouble(each -> each.log().end().currentRate()).sum();
-        // A consumer with a backlog counts a large fetch all at once, so its positions must be at the end or at rest.
+        // A consumer with a backlog counts a large fetch all at once, so the count is meaningful only if its positions
+        // are at the end or are not advancing.
         boolean atEnd = positions.stream()
                 .allMatch(each -> Trends.tail(each.lag(), Limits.RECENT_MS).max() < Limits.FEW_RECORDS);
         return partition.position() > partition.offset()

@@ -9,19 +9,20 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Optional;
 
-/** Recognizes Kafka Streams that restores state before it processes a partition. */
+/** Recognizes a Kafka Streams application that is restoring state before it processes a partition. */
 final class Restoration implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        return symptoms.paused().stream()
+        return symptoms.stopped().stream()
                 .filter(partition ->
                         symptoms.recent(partition, Signal.RESTORED_RECORDS).increase() > 0)
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.LAG_GROWS,
                                 Severity.ADVICE,
-                                "Kafka Streams restores state before it processes these partitions.",
-                                "Wait for the restoration. A persistent state.dir and num.standby.replicas shorten the next one.")
+                                "Kafka Streams is restoring state before it processes these partitions.",
+                                "Wait for the restoration to finish. A persistent state.dir and num.standby.replicas"
+                                        + " shorten the next one.")
                         .at(partition));
     }
 }

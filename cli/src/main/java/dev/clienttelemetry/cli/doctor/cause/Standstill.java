@@ -16,19 +16,22 @@ import dev.clienttelemetry.cli.fleet.Series;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Recognizes a consumer that is alive, but does not move in one partition: a poison pill, or a pause without an end. */
+/**
+ * Recognizes a consumer that is alive but is not advancing in one partition, typically because of a poison pill or a
+ * {@code pause()} without a {@code resume()}.
+ */
 final class Standstill implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         if (symptoms.changedWithin(Limits.STANDSTILL_MS)) {
             return Optional.empty();
         }
-        // Advice must not name a finding that the offsets have raised for another reason.
-        return symptoms.paused().stream()
+        // A cause that is only advice must not rename a finding that the offsets have raised for another reason.
+        return symptoms.stopped().stream()
                 .flatMap(partition -> explain(symptoms, partition).stream())
-                .min(Comparator.comparing(Explanation::least))
+                .min(Comparator.comparing(Explanation::minSeverity))
                 .filter(each ->
-                        each.least() != Severity.ADVICE || symptoms.harmed().isEmpty());
+                        each.minSeverity() != Severity.ADVICE || symptoms.impacted().isEmpty());
     }
 
     private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
@@ -42,14 +45,16 @@ final class Standstill implements Cause {
                         Rule.PARTITION_STUCK,
                         warns ? Severity.WARNING : Severity.ADVICE,
                         frozen
-                                ? "The consumer polls, but its position does not move."
-                                : "The same consumer commits its other partitions.",
+                                ? "The consumer is polling, but its position is not advancing."
+                                : "The same consumer is committing its other partitions.",
                         symptoms.isStreams()
-                                ? "Look in the application's log for a task that is paused, restores state, waits for another input"
-                                        + " (max.task.idle.ms) or retries after a timeout."
-                                : "Either one record fails again and again, or the partition was paused and not resumed. If the"
+                                ? "Look in the application's log for a task that is paused, is restoring state, is"
+                                        + " waiting for another input (max.task.idle.ms) or is retrying after a"
+                                        + " timeout."
+                                : "Either one record keeps failing, or the partition was paused and not resumed. If the"
                                         + " application's log has an exception at this offset, fix or skip that record. Otherwise look for"
-                                        + " pause() without resume(), and check that the principal may still read the topic.")
+                                        + " pause() without resume(), and check that the principal still has READ on"
+                                        + " the topic.")
                 .at(partition));
     }
 
@@ -75,38 +80,44 @@ final class Standstill implements Cause {
                 && !drainsBacklog(symptoms, partition);
     }
 
-    /** Returns for how long the position had stood still at the last push, although a record was due. */
+    /** Returns how long the position had not advanced at the last push, although a record was due. */
     private static long frozenMs(ConsumedPartition partition, Position position) {
         long pushMs = position.instance().lastMs();
         // A consumer that delays records on purpose waits until the next one is as old as the last one that it read.
-        long restMs = partition.sampleMs() - position.lead().unchangedSinceMs();
-        long delayMs = Math.max(0, partition.ageMs(partition.offset() - 1) - restMs);
+        long unchangedMs = partition.sampleMs() - position.lead().unchangedSinceMs();
+        long delayMs = Math.max(0, partition.ageMs(partition.offset() - 1) - unchangedMs);
         long overdueMs = partition.ageMs() - (partition.sampleMs() - pushMs) - delayMs;
         return Math.min(overdueMs, pushMs - position.lead().unchangedSinceMs());
     }
 
-    /** The pushes of a consumer with back pressure show earlier standstills, even from before the first sample. */
+    /**
+     * Returns whether the standstill is unusual for this consumer. If it applies back pressure, its pushes show earlier
+     * standstills, even from before the first sample.
+     */
     private static boolean isUnusual(Symptoms symptoms, ConsumedPartition partition) {
         Position position = partition.pushed().orElseThrow();
         long frozenMs = frozenMs(partition, position);
-        return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.GAP_FACTOR * longestEndedRestMs(position.lead()))
+        return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.GAP_FACTOR * longestEarlierStandstillMs(position.lead()))
                 && symptoms.justifiesWarning(partition, position.instance().lastMs() - frozenMs);
     }
 
     /** Returns the longest time for which the pushed position stood still before it advanced again. */
-    private static long longestEndedRestMs(Series lead) {
+    private static long longestEarlierStandstillMs(Series lead) {
         long longestMs = 0;
-        int restStart = 0;
+        int start = 0;
         for (int i = 1; i < lead.size(); i++) {
             if (lead.value(i) != lead.value(i - 1)) {
-                longestMs = Math.max(longestMs, lead.timeMs(i - 1) - lead.timeMs(restStart));
-                restStart = i;
+                longestMs = Math.max(longestMs, lead.timeMs(i - 1) - lead.timeMs(start));
+                start = i;
             }
         }
         return longestMs;
     }
 
-    /** A consumer with a backlog drains one partition after the other, so the others can stand still for minutes. */
+    /**
+     * Returns whether the consumer is draining a backlog. It does so one partition at a time, so the other partitions
+     * can make no progress for minutes.
+     */
     private static boolean drainsBacklog(Symptoms symptoms, ConsumedPartition partition) {
         return symptoms.ofSameConsumer(partition).stream()
                 .anyMatch(each -> (each.movedWithin(Limits.STANDSTILL_MS) && each.delayMs() >= Limits.STANDSTILL_MS)

@@ -23,44 +23,45 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Presents one reader to the causes.
+ * Gives the causes access to the evidence about one consumer. Both lists are sorted by lag, highest first.
  *
- * @param harmed the partitions with the reader's worst verdict, if that is at least a warning; the highest lag first
- * @param paused the stalled partitions. Without any, those whose pause is overdue or cannot be judged yet; the highest lag first
+ * @param impacted the partitions that share the consumer's worst verdict, if that verdict is at least a warning
+ * @param stopped the stalled partitions. If there are none, the partitions whose progress is overdue or cannot be
+ *     judged yet
  */
 record Symptoms(
         Examination examination,
-        ObservedConsumer reader,
-        List<ConsumedPartition> harmed,
-        List<ConsumedPartition> paused) {
+        ObservedConsumer consumer,
+        List<ConsumedPartition> impacted,
+        List<ConsumedPartition> stopped) {
     private static final Comparator<ConsumedPartition> WORST_FIRST = Comparator.<ConsumedPartition, Severity>comparing(
                     each -> each.verdict().severity())
             .thenComparing(each -> each.verdict().impact())
             .thenComparing(each -> each.verdict().rule());
 
-    static Symptoms of(Examination examination, ObservedConsumer reader) {
-        List<ConsumedPartition> waiting = waiting(reader);
-        List<ConsumedPartition> harmed = waiting.stream()
+    static Symptoms of(Examination examination, ObservedConsumer consumer) {
+        List<ConsumedPartition> lagging = lagging(consumer);
+        List<ConsumedPartition> impacted = lagging.stream()
                 .min(WORST_FIRST)
                 .filter(worst -> worst.verdict().severity() != Severity.ADVICE)
-                .map(worst -> waiting.stream()
+                .map(worst -> lagging.stream()
                         .filter(each -> WORST_FIRST.compare(each, worst) == 0)
                         .toList())
                 .orElse(List.of());
-        boolean stalled = !harmed.isEmpty() && harmed.get(0).verdict().impact() == Impact.STALLED;
+        boolean stalled = !impacted.isEmpty() && impacted.get(0).verdict().impact() == Impact.STALLED;
         return new Symptoms(
                 examination,
-                reader,
-                harmed,
+                consumer,
+                impacted,
                 stalled
-                        ? harmed
-                        : waiting.stream()
+                        ? impacted
+                        : lagging.stream()
                                 .filter(each -> isUndecided(examination, each))
                                 .toList());
     }
 
-    static List<ConsumedPartition> waiting(ObservedConsumer reader) {
-        return reader.partitions().stream()
+    static List<ConsumedPartition> lagging(ObservedConsumer consumer) {
+        return consumer.partitions().stream()
                 .filter(each -> each.isCurrent()
                         && (each.hasLag()
                                 || each.verdict().impact() == Impact.STALLED
@@ -80,8 +81,8 @@ record Symptoms(
                         && examination.settings().maxLag(partition.scope()).isEmpty());
     }
 
-    boolean is(Impact harm) {
-        return !harmed.isEmpty() && harmed.get(0).verdict().impact() == harm;
+    boolean is(Impact impact) {
+        return !impacted.isEmpty() && impacted.get(0).verdict().impact() == impact;
     }
 
     Snapshot snapshot() {
@@ -91,25 +92,25 @@ record Symptoms(
     long limitMs(Threshold threshold) {
         return examination.limitMs(
                 threshold,
-                Stream.concat(harmed.stream(), paused.stream())
+                Stream.concat(impacted.stream(), stopped.stream())
                         .findFirst()
                         .map(ConsumedPartition::scope)
-                        .orElse(reader.scope()));
+                        .orElse(consumer.scope()));
     }
 
     /** Returns whether the consumer has had lag for a while without any progress. A lag of 1 does not prove that. */
     boolean hasStopped() {
         if (is(Impact.STALLED)) {
-            return harmed.get(0).hasLag();
+            return impacted.get(0).hasLag();
         }
-        return paused.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
-                && reader.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS));
+        return stopped.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
+                && consumer.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS));
     }
 
     /**
-     * Returns whether a standstill that began at the given time justifies a warning. If it began before the first sample, as
-     * in a single run of the doctor, no better evidence will follow. Otherwise it may still end as back pressure, a long job or
-     * a delayed retry does, so the warning waits.
+     * Returns whether a standstill that began at the given time justifies a warning. If it began before the first
+     * sample, as in a single run of the doctor, no better evidence will follow. Otherwise the warning is delayed,
+     * because the standstill may turn out to be back pressure, a long job or a delayed retry.
      */
     boolean justifiesWarning(ConsumedPartition partition, long sinceMs) {
         long firstSampleMs = partition.log().end().timeMs(0);
@@ -118,7 +119,7 @@ record Symptoms(
                 || partition.sampleMs() - sinceMs >= Limits.EARLY_WARNING_MS;
     }
 
-    /** Does the same for a standstill that only the committed offset shows. */
+    /** Returns whether a standstill that is visible only in the committed offset justifies a warning. */
     boolean justifiesWarning(ConsumedPartition partition) {
         boolean startWasSampled =
                 partition.gapStartMs() > partition.log().end().timeMs(0);
@@ -127,19 +128,19 @@ record Symptoms(
     }
 
     /** Returns the severity of a failure that an instance has pushed. Only a trusted push can page. */
-    Severity ofFailure(Instance instance) {
-        return hasStopped() && reader.trusts(instance) ? Severity.CRITICAL : Severity.WARNING;
+    Severity severityOfFailure(Instance instance) {
+        return hasStopped() && consumer.trusts(instance) ? Severity.CRITICAL : Severity.WARNING;
     }
 
     /** Returns the current and former members within the window. */
     Stream<Member> allMembers() {
-        return reader.group().stream()
+        return consumer.group().stream()
                 .flatMap(group -> Stream.concat(group.members().stream(), group.formerMembers().stream()));
     }
 
     /** Returns whether a member joined or left within a period. */
     boolean changedWithin(long periodMs) {
-        return reader.group()
+        return consumer.group()
                 .filter(group -> {
                     long sinceMs = group.lastSampleMs() - periodMs;
                     return group.members().stream()
@@ -149,33 +150,36 @@ record Symptoms(
                 .isPresent();
     }
 
-    /** Returns the partitions that the consumer of one partition reads. */
+    /** Returns all partitions of the member or instance that consumes the given partition. */
     List<ConsumedPartition> ofSameConsumer(ConsumedPartition partition) {
-        return reader.partitions().stream()
+        return consumer.partitions().stream()
                 .filter(each -> each.consumerId().equals(partition.consumerId()))
                 .toList();
     }
 
     /** Returns the recent values that the consumer of a partition has pushed. */
     Series recent(ConsumedPartition partition, Signal signal) {
-        return reader.instance(partition)
+        return consumer.instance(partition)
                 .map(instance -> Trends.recent(instance, signal))
                 .orElse(Series.EMPTY);
     }
 
-    /** Returns the instances that can show a failure of the whole reader. Those of a visible group show it for that group. */
+    /**
+     * Returns the instances whose failures are attributed to this consumer. An instance that belongs to a listed group
+     * counts only for that group.
+     */
     Stream<Instance> ownInstances() {
-        return reader.instances().stream()
+        return consumer.instances().stream()
                 .filter(each ->
-                        reader.group().isPresent() || !snapshot().groups().containsKey(each.groupId()));
+                        consumer.group().isPresent() || !snapshot().groups().containsKey(each.groupId()));
     }
 
     boolean isStreams() {
-        return reader.instances().stream().anyMatch(instance -> instance.is(ClientKind.STREAMS));
+        return consumer.instances().stream().anyMatch(instance -> instance.is(ClientKind.STREAMS));
     }
 
     /** Asks a single run of the doctor for further samples. */
     void suspect() {
-        reader.group().ifPresent(examination::suspect);
+        consumer.group().ifPresent(examination::suspect);
     }
 }

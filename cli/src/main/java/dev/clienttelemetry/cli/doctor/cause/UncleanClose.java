@@ -15,27 +15,30 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Recognizes Kafka Streams that has ended with an exception. It commits when it is stopped, but not after a failure, and
- * it ends too soon to push the failed thread. */
+/**
+ * Recognizes a Kafka Streams application that has shut down because of an exception. Kafka Streams commits in a normal
+ * shutdown but not after a failure, and it exits too quickly to push the count of failed threads.
+ */
 final class UncleanClose implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (symptoms.reader().hasMembers()
+        if (symptoms.consumer().hasMembers()
                 || !symptoms.hasStopped()
-                || symptoms.paused().get(0).ageMs() < symptoms.limitMs(Threshold.STALL_SECONDS)) {
+                || symptoms.stopped().get(0).ageMs() < symptoms.limitMs(Threshold.STALL_SECONDS)) {
             return Optional.empty();
         }
-        return symptoms.reader().instances().stream()
+        return symptoms.consumer().instances().stream()
                 .max(Comparator.comparingLong(Instance::lastMs))
                 .filter(last -> last.is(ClientKind.STREAMS) && last.state() == Instance.State.TERMINATED)
                 .filter(last ->
-                        symptoms.paused().stream().anyMatch(partition -> hasUncommittedRecords(last, partition)))
+                        symptoms.stopped().stream().anyMatch(partition -> hasUncommittedRecords(last, partition)))
                 .map(last -> new Explanation(
                                 Rule.GROUP_EMPTY,
-                                symptoms.ofFailure(last),
-                                "The group has no members. Kafka Streams closed without committing the records that it had read.",
-                                "Either an uncaught exception ended the application, or it was stopped while it was behind. The end of"
-                                        + " its log says which. Start it again.")
+                                symptoms.severityOfFailure(last),
+                                "The group has no members. Kafka Streams closed without committing the records that"
+                                        + " it had consumed.",
+                                "Check the end of the application's log to see whether an uncaught exception shut it"
+                                        + " down, or whether it was stopped while it was behind. Then start it again.")
                         .by(last));
     }
 

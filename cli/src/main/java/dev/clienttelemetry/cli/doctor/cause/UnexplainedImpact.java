@@ -18,17 +18,17 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 
-/** Explains a harm for which no cause is known, and gives advice about waiting records that prove no harm. */
+/** Describes an impact whose cause is unknown, and gives advice about lag that has no proven impact. */
 final class UnexplainedImpact {
     private UnexplainedImpact() {}
 
     static Optional<Explanation> explain(Symptoms symptoms) {
-        if (!symptoms.harmed().isEmpty()) {
-            ConsumedPartition worst = symptoms.harmed().get(0);
+        if (!symptoms.impacted().isEmpty()) {
+            ConsumedPartition worst = symptoms.impacted().get(0);
             return Optional.of(
                     switch (worst.verdict().rule()) {
                         case PARTITION_STUCK -> stuck(symptoms);
-                        case GROUP_EMPTY -> left(symptoms, worst);
+                        case GROUP_EMPTY -> groupEmpty(symptoms, worst);
                         case RETENTION_RISK ->
                             advice(
                                     Rule.RETENTION_RISK,
@@ -38,24 +38,24 @@ final class UnexplainedImpact {
                         default -> symptoms.is(Impact.RECOVERING) ? recovering() : slow(symptoms, worst);
                     });
         }
-        if (symptoms.reader().group().isEmpty()) {
+        if (symptoms.consumer().group().isEmpty()) {
             return Optional.empty();
         }
-        for (ConsumedPartition partition : Symptoms.waiting(symptoms.reader())) {
+        for (ConsumedPartition partition : Symptoms.lagging(symptoms.consumer())) {
             boolean old = partition.mayBeAsOldAs(symptoms.limitMs(Threshold.LAG_SECONDS));
-            boolean resting = symptoms.paused().contains(partition) && !partition.isAdvancingWithoutCommits();
-            if (resting && !partition.hasActiveConsumer()) {
+            boolean stopped = symptoms.stopped().contains(partition) && !partition.isAdvancingWithoutCommits();
+            if (stopped && !partition.hasActiveConsumer()) {
                 if (old
                         && partition.ageMs() < Limits.LONG_GAP_MS
-                        && symptoms.reader().instances().stream().anyMatch(Instance::isPushing)) {
+                        && symptoms.consumer().instances().stream().anyMatch(Instance::isPushing)) {
                     symptoms.suspect();
                 }
-                return Optional.of(left(symptoms, partition).at(partition));
+                return Optional.of(groupEmpty(symptoms, partition).at(partition));
             }
-            if (!partition.verdict().evidence().isEmpty() || (resting && old)) {
+            if (!partition.verdict().evidence().isEmpty() || (stopped && old)) {
                 symptoms.suspect();
             }
-            if (resting
+            if (stopped
                     && !partition.wasActive()
                     && partition.gapMs() >= Limits.STANDSTILL_MS
                     && symptoms.ofSameConsumer(partition).stream()
@@ -63,8 +63,8 @@ final class UnexplainedImpact {
                 return Optional.of(advice(
                                 Rule.PARTITION_STUCK,
                                 "The group has not committed for " + Words.duration(partition.gapMs())
-                                        + ", which may be usual for it.",
-                                "Watch it for longer, with 'doctor --for 11m' or the console.")
+                                        + ", which may be normal for this group.",
+                                "Watch the group for longer, with 'doctor --for 11m' or the console.")
                         .at(partition));
             }
             if (!partition.verdict().evidence().isEmpty()) {
@@ -77,7 +77,7 @@ final class UnexplainedImpact {
     }
 
     private static String totalLoss(Symptoms symptoms) {
-        DoubleSummaryStatistics losses = symptoms.reader().partitions().stream()
+        DoubleSummaryStatistics losses = symptoms.consumer().partitions().stream()
                 .mapToDouble(ConsumedPartition::lostRecords)
                 .filter(records -> records > 0)
                 .summaryStatistics();
@@ -94,32 +94,35 @@ final class UnexplainedImpact {
     private static Explanation stuck(Symptoms symptoms) {
         return advice(
                 Rule.PARTITION_STUCK,
-                "No push shows the cause.",
+                "No client metrics show the cause.",
                 ConnectTasks.remedy(symptoms)
                                 .orElse(
-                                        "The consumer hangs, fails at this record, or has paused the partition. A thread"
-                                                + " dump and its log tell which.")
-                        + " If such a pause is normal for it, set its max-lag in the rules file.");
+                                        "Take a thread dump and check the consumer's log to see whether it is"
+                                                + " hanging, is failing on this record, or has paused the partition.")
+                        + " If this much time without progress is normal for the consumer, set its max-lag in the"
+                        + " rules file.");
     }
 
-    private static Explanation left(Symptoms symptoms, ConsumedPartition partition) {
-        ObservedConsumer reader = symptoms.reader();
+    private static Explanation groupEmpty(Symptoms symptoms, ConsumedPartition partition) {
+        ObservedConsumer consumer = symptoms.consumer();
         String start = ConnectTasks.remedy(symptoms)
                         .orElse(
-                                "If the process has ended, read its last log lines and start it. If it still runs, take a"
+                                "If the process has exited, check its last log lines and start it again. If it is"
+                                        + " still running, take a"
                                         + " thread dump.")
                 + " ";
-        if (reader.group().isEmpty()) {
+        if (consumer.group().isEmpty()) {
             return advice(
                     Rule.GROUP_EMPTY,
-                    "Its consumers have closed, and none has taken over.",
+                    "The application's consumers have closed, and no other consumer has taken over.",
                     start
                             + "If the application is retired, silence it in the rules file; otherwise the finding expires after a day.");
         }
-        if (reader.hasMembers()) {
+        if (consumer.hasMembers()) {
             return advice(
                     Rule.GROUP_EMPTY,
-                    "The group has offsets in " + partition.id().topic() + ", but its members read only other topics.",
+                    "The group has offsets in " + partition.id().topic() + ", but its members consume only other"
+                            + " topics.",
                     "Start the consumer of this topic, or correct the subscription. If the group no longer needs the topic, remove"
                             + " its offsets with 'kafka-consumer-groups.sh --delete-offsets', or silence it in the rules file.");
         }
@@ -128,7 +131,7 @@ final class UnexplainedImpact {
                 "The group has no members."
                         + (symptoms.is(Impact.STALLED) || partition.isEstablished()
                                 ? ""
-                                : " It has not been seen to run continuously or on a schedule."),
+                                : " It has not been seen running continuously or on a schedule."),
                 start
                         + "If the group is retired, delete it with 'kafka-consumer-groups.sh --delete', or silence it in the rules file.");
     }
@@ -142,15 +145,16 @@ final class UnexplainedImpact {
     }
 
     private static Explanation slow(Symptoms symptoms, ConsumedPartition partition) {
-        List<ConsumedPartition> others = symptoms.reader().partitions().stream()
+        List<ConsumedPartition> others = symptoms.consumer().partitions().stream()
                 .filter(each -> !each.consumerId().equals(partition.consumerId()))
                 .toList();
         boolean peersKeepUp = !others.isEmpty()
                 && others.stream().allMatch(each -> each.verdict().impact() == Impact.OK);
         return advice(
                 Rule.LAG_GROWS,
-                peersKeepUp ? "The other members keep up." : "",
-                (peersKeepUp ? "Compare this member's host, dependencies and partitions with theirs. " : "")
+                peersKeepUp ? "The other members are keeping up." : "",
+                (peersKeepUp ? "Compare this member's host, dependencies and partitions with those of the other"
+                        + " members. " : "")
                         + speedRemedy(symptoms, partition));
     }
 
@@ -158,12 +162,12 @@ final class UnexplainedImpact {
         String consumers = symptoms.isStreams() ? "instances or threads (num.stream.threads)" : "members";
         String scale = "Process records faster, or add "
                 + (symptoms.ofSameConsumer(partition).size() > 1
-                        ? consumers + ", up to one for each partition."
+                        ? consumers + ", up to one per partition."
                         : "both partitions and " + consumers + ".");
         if (symptoms.isStreams() || symptoms.recent(partition, Signal.POLL_IDLE).latest() < Limits.BUSY_IDLE_RATIO) {
             return scale;
         }
-        return "Either processing or fetching is too slow; thread dumps show which. " + scale
+        return "Take thread dumps to see whether processing or fetching is too slow. " + scale
                 + " If fetching is slow, check quotas, the network and max.partition.fetch.bytes.";
     }
 }

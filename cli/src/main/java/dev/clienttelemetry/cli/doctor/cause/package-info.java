@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Explains the harm of a reader from pushes and membership. A cause gives the name, the evidence and the remedy; it never
- * lowers a severity. Uses {@code harm} and {@code evidence}.
+ * Explains the impact on a consumer from pushes and group membership. A cause provides the rule, the evidence and the
+ * remedy of a finding, and never lowers its severity. Uses {@code impact} and {@code evidence}.
  */
 package dev.clienttelemetry.cli.doctor.cause;

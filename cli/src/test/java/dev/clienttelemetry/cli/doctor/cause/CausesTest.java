@@ -20,7 +20,7 @@ class CausesTest {
     private final Story story = new Story();
 
     @Test
-    void aFindingNamesTheOwnerOfTheHighestLagFirstAndThenTheOtherVictims() {
+    void aFindingNamesTheOwnerOfTheHighestLagBeforeTheOtherAffectedClients() {
         story.group("billing", until(75))
                 .commits("orders", 1, until(60))
                 .commits("orders", 2, until(NEVER))
@@ -32,7 +32,7 @@ class CausesTest {
     }
 
     @Test
-    void theWorstHarmIsTheOnlyFinding() {
+    void onlyTheWorstImpactIsReported() {
         story.group("billing", second -> second)
                 .commits("orders", 1, until(60))
                 .members(second -> "a=orders-0 b=orders-1");
@@ -43,7 +43,7 @@ class CausesTest {
 
     @ParameterizedTest
     @CsvSource({"orders, partition-stuck", "returns, consumer-hung"})
-    void aCauseCanBeSwitchedOffForOneTopic(String topic, String rule) {
+    void aCauseCanBeDisabledForOneTopic(String topic, String rule) {
         story.rules("overrides: [{topic: " + topic + ", rules: {consumer-hung: off}}]")
                 .group("billing", until(60));
         story.member("billing").hangsAt(60);
@@ -52,7 +52,7 @@ class CausesTest {
     }
 
     @Test
-    void aCauseWithoutAPartitionCanBeSwitchedOffForTheHarmedTopic() {
+    void aCauseWithoutAPartitionCanBeDisabledForTheAffectedTopic() {
         story.rules("overrides: [{topic: orders, rules: {no-assignment: off}}]")
                 .group("billing", until(60))
                 .members(second -> second <= 60 ? "m" : "m=");

@@ -22,23 +22,23 @@ class CrashLoopTest {
 
     @ParameterizedTest
     @CsvSource({"30, 150 warning crash-loop", "90, 450 warning crash-loop", "120, ''"})
-    void fourShortLivesAreAWarning(int life, String expected) {
+    void fourShortLivedMembersAreAWarning(int life, String expected) {
         story.group("billing", until(NEVER)).members(second -> "m" + second / life);
 
         assertThat(String.join(";", story.to(900).changes())).isEqualTo(expected);
     }
 
     @Test
-    void fewerAreAdviceAndAskForSamples() {
+    void fewerShortLivedMembersAreAdviceAndRequestMoreSamples() {
         story.group("billing", until(NEVER)).members(second -> "m" + second / 30);
 
         assertThat(story.to(60).verdicts()).isEqualTo("advice crash-loop");
-        assertThat(story.finding().evidence()).isEqualTo("1 member joined and left within 30 s, such as billing.");
+        assertThat(story.finding().evidence()).isEqualTo("1 member joined and left within 30 s, including billing.");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
     }
 
     @Test
-    void itEndsWhenTheMembersStay() {
+    void theFindingResolvesWhenTheMembersStay() {
         story.group("billing", until(NEVER)).members(second -> "m" + Math.min(second, 300) / 30);
 
         assertThat(story.to(900).changes()).containsExactly("150 warning crash-loop", "480 resolved");
@@ -46,7 +46,7 @@ class CrashLoopTest {
 
     @ParameterizedTest
     @CsvSource({"45, ''", "75, warning crash-loop"})
-    void aPeriodicJobLeavesItsGroupEmpty(int run, String expected) {
+    void aPeriodicJobThatLeavesItsGroupEmptyIsNotACrashLoop(int run, String expected) {
         story.group("job", until(NEVER)).members(second -> second % 90 < run ? "m" + second / 90 : "");
 
         assertThat(story.to(585).verdicts()).isEqualTo(expected);
@@ -86,7 +86,7 @@ class CrashLoopTest {
     @ParameterizedTest
     @CsvSource({"task, false, warning crash-loop", "task%d, false, advice group-empty", "task, true, advice group-empty"
     })
-    void pushesAloneWarnIfOneClientIdStartsThreeTimesDuringThePause(String clientId, boolean earlier, String expected) {
+    void pushesAloneWarnIfOneClientIdStartsThreeTimesWithoutProgress(String clientId, boolean earlier, String expected) {
         story.group("flink", until(10)).members(second -> "");
         IntStream.rangeClosed(1, 3).forEach(i -> story.client(clientId.formatted(i))
                 .group("flink", second -> "")
@@ -114,7 +114,7 @@ class CrashLoopTest {
     }
 
     @Test
-    void oneShortLifeDoesNotExplainAHarm() {
+    void oneShortLivedMemberDoesNotExplainAnImpact() {
         story.group("billing", second -> second).members(second -> second == 660 ? "m brief=" : "m");
 
         assertThat(story.startAt(600).to(675).verdicts()).isEqualTo("warning lag-grows");
@@ -137,7 +137,7 @@ class CrashLoopTest {
     }
 
     @Test
-    void earlierRebalancesOfAGroupThatHasSettledAreNoFinding() {
+    void earlierRebalancesOfAStableGroupAreNotReported() {
         story.group("billing", until(NEVER));
         story.member("billing").with(Signal.REBALANCES, second -> second / 60);
 

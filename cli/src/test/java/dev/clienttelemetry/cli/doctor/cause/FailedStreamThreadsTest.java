@@ -37,7 +37,7 @@ class FailedStreamThreadsTest {
         "a, 5, 1, ''",
         "stranger, 1, 0, ''"
     })
-    void theLastThreadsFailureIsAnEarlyPage(String user, int failed, int alive, String expected) {
+    void theFailureOfTheLastThreadPagesEarly(String user, int failed, int alive, String expected) {
         play(user, second -> failed, alive);
 
         assertThat(story.to(150).verdicts()).isEqualTo(expected);
@@ -45,7 +45,7 @@ class FailedStreamThreadsTest {
 
     @ParameterizedTest
     @CsvSource({"90, ''", "150, critical streams-thread-failed"})
-    void threeFailuresAreNoAccident(int second, String expected) {
+    void threeFailedThreadsCountAsAPersistentFailure(int second, String expected) {
         play("a", each -> each / 60 + 1, 1);
 
         assertThat(story.to(second).verdicts()).isEqualTo(expected);

@@ -40,7 +40,7 @@ class FetchQuotaTest {
         "other, false, 135, lag-grows",
         "billing, false, 150, lag-grows"
     })
-    void theBrokersReportExplainsItWithoutPushes(String clientId, boolean hashed, int second, String rule) {
+    void theBrokersMetricExplainsTheLagWithoutPushes(String clientId, boolean hashed, int second, String rule) {
         story.group("billing", each -> 5 * each);
         story.add(Records.ofBroker(1)
                 .at(
@@ -60,7 +60,7 @@ class FetchQuotaTest {
 
     @ParameterizedTest
     @CsvSource({"330, advice", "345, warning"})
-    void aDelayOfASecondWarnsAfterAPauseOf45Seconds(int now, String severity) {
+    void aDelayOfASecondWarnsAfter45SecondsWithoutProgress(int now, String severity) {
         story.group("billing", until(100));
         story.member("billing").with(Signal.FETCH_THROTTLE, second -> 1000);
 

@@ -26,13 +26,13 @@ class HotPartitionTest {
         assertThat(story.finding().evidence())
                 .endsWith(
                         rule.equals("lag-grows")
-                                ? "The other members keep up."
-                                : "orders-0 gets 77 % of its topic's records.");
+                                ? "The other members are keeping up."
+                                : "orders-0 receives 77 % of its topic's records.");
     }
 
     @ParameterizedTest
     @CsvSource({"orders, 3, hot-partition", "orders, 4, lag-grows", "returns, 4, hot-partition"})
-    void itIsComparedWithTheAverageOfTheOtherPartitionsOfItsTopic(String topic, int rate, String rule) {
+    void aPartitionIsComparedWithTheAverageOfTheOthersInItsTopic(String topic, int rate, String rule) {
         int number = topic.equals("orders") ? 2 : 0;
         story.orders().end(second -> 9 * second);
         story.log("orders", 1).end(second -> 3 * second);

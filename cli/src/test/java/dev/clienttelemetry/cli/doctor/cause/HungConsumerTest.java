@@ -42,16 +42,16 @@ class HungConsumerTest {
 
     @ParameterizedTest
     @CsvSource({"150000, true", "250000, false"})
-    void aGapIsNoHangIfItIsUsual(int usualMs, boolean hung) {
+    void aLongPollIntervalIsNotAHangIfItIsNormal(int normalMs, boolean hung) {
         story.group("billing", until(0));
-        story.member("billing").hangsAt(0).with(Signal.POLL_INTERVAL_MAX, second -> usualMs);
+        story.member("billing").hangsAt(0).with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
 
         assertThat(story.startAt(270).to(270).verdicts().equals("warning consumer-hung"))
                 .isEqualTo(hung);
     }
 
     @Test
-    void aLongPollOnAnIdleTopicIsNoHang() {
+    void aLongPollOnAnIdleTopicIsNotAHang() {
         story.orders().end(second -> second < 300 ? 0 : 500);
         story.group("billing", until(0));
         story.member("billing").hangsAt(0);
@@ -60,7 +60,7 @@ class HungConsumerTest {
     }
 
     @Test
-    void librdkafkaShowsItByPushesWithoutAnyPoll() {
+    void librdkafkaShowsAHangByPushesWithoutAnyPoll() {
         story.group("billing", until(900));
         story.member("billing")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
@@ -130,7 +130,7 @@ class HungConsumerTest {
 
     @ParameterizedTest
     @CsvSource({"245, true", "255, false"})
-    void recordsMustHaveWaitedFor20SecondsBeforeThePush(int firstWrite, boolean hung) {
+    void theLagMustPredateThePushBy20Seconds(int firstWrite, boolean hung) {
         story.orders().end(second -> 10 * Math.max(0, second - firstWrite));
         story.group("billing", until(0));
         story.member("billing").hangsAt(0).pushes(270, NEVER, 60);

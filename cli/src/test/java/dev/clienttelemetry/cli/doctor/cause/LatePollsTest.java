@@ -28,7 +28,7 @@ class LatePollsTest {
 
     @ParameterizedTest
     @CsvSource({"16000, 60, warning poll-interval-exceeded", "4000, 120, ''", "16000, 200, ''"})
-    void aConsumerWithLongGapsJoinsAgainAndAgain(int gapMs, int every, String expected) {
+    void reportsAConsumerWithLongPollIntervalsThatKeepsRejoining(int gapMs, int every, String expected) {
         rejoining(until(NEVER), every)
                 .with(Signal.POLL_INTERVAL_MAX, second -> gapMs)
                 .with(Signal.REBALANCES, second -> second / every);
@@ -38,18 +38,18 @@ class LatePollsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0})
-    void itPagesIfNoCommitSucceeds(int committed) {
+    void pagesIfNoCommitSucceeds(int committed) {
         rejoining(second -> committed, 60)
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
                 .with(Signal.REBALANCES, second -> second / 60);
 
         assertThat(story.to(150).verdicts()).isEqualTo("critical poll-interval-exceeded");
-        assertThat(story.finding().evidence()).contains("again at least 2 times", "Up to 16 s");
+        assertThat(story.finding().evidence()).contains("rejoined its group at least 2 times", "two polls was 16 s");
         assertThat(story.finding().remedy()).contains("max.poll.records");
     }
 
     @Test
-    void librdkafkaShowsItOnlyByItsMemberIds() {
+    void librdkafkaShowsEvictionsOnlyByItsMemberIds() {
         rejoining(until(NEVER), 60)
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.ASSIGNED_PARTITIONS, second -> 1);
@@ -82,7 +82,7 @@ class LatePollsTest {
 
     @ParameterizedTest
     @CsvSource({"5000, 0, true", "4999, 0, false", "0, 5, true", "0, 4, false"})
-    void aGapOfFiveSecondsCanExplainTheLossOfAMembership(int gapMs, int sincePoll, boolean warns) {
+    void aPollIntervalOfFiveSecondsCanExplainAnEviction(int gapMs, int sincePoll, boolean warns) {
         rejoiningUntil(900).with(Signal.POLL_INTERVAL_MAX, second -> gapMs).with(Signal.LAST_POLL, second -> sincePoll);
 
         assertThat(story.startAt(150).to(150).verdicts().contains("poll-interval-exceeded"))
@@ -100,7 +100,7 @@ class LatePollsTest {
 
     @ParameterizedTest
     @CsvSource({"100000, true", "50000, false"})
-    void rareRejoinsCountIfTheGapsAreAsLong(int gapMs, boolean warns) {
+    void infrequentRejoinsCountIfThePollIntervalsAreAsLong(int gapMs, boolean warns) {
         rejoining(until(NEVER), 180)
                 .with(Signal.POLL_INTERVAL_MAX, second -> gapMs)
                 .with(Signal.REBALANCES, second -> second / 180);
@@ -135,7 +135,7 @@ class LatePollsTest {
 
     @ParameterizedTest
     @CsvSource({"30, 3, true", "30, 2, false", "330, 3, false"})
-    void threeRebalancesAreItsOwnUnlessAPeerHasStartedLater(int peerStart, int rebalances, boolean warns) {
+    void threeRebalancesAreAttributedToTheConsumerUnlessAPeerStartedLater(int peerStart, int rebalances, boolean warns) {
         story.group("billing", until(NEVER)).type(GroupType.CONSUMER).members(second -> "m peer=");
         story.member("billing")
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)

@@ -74,7 +74,7 @@ class LostOffsetsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {9000, 9100})
-    void restoredOffsetsAreNoReset(long offset) {
+    void restoredOffsetsAreNotAReset(long offset) {
         restarting(second -> Math.min(10 * second, offset + 30 * (second - 990)));
 
         assertThat(resets(1200)).isEmpty();
@@ -88,7 +88,7 @@ class LostOffsetsTest {
     }
 
     @Test
-    void aRecreatedTopicIsNoReset() {
+    void aRecreatedTopicIsNotAReset() {
         story.orders().end(second -> 10 * (second <= 915 ? second : Math.max(0, second - 930)));
         restarting(second -> 10 * (second - 930));
 

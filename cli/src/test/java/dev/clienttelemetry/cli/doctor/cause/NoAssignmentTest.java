@@ -38,7 +38,7 @@ class NoAssignmentTest {
     }
 
     @Test
-    void aGroupThatCommitsIsNoWarning() {
+    void aGroupThatCommitsGetsNoWarning() {
         story.group("billing", until(NEVER)).members(second -> "m=");
 
         assertThat(story.to(300).changes()).isEmpty();
@@ -69,7 +69,7 @@ class NoAssignmentTest {
     }
 
     @Test
-    void itIsOnlyAdviceWhileMembersComeAndGo() {
+    void givesOnlyAdviceWhileMembersJoinAndLeave() {
         story.group("billing", second -> -1).members(second -> second < 30 ? "m=" : "m= new=");
 
         assertThat(story.to(90).changes()).containsExactly("75 warning no-assignment");

@@ -20,7 +20,7 @@ class NoCommitsTest {
 
     @ParameterizedTest
     @CsvSource({"9000, enable.auto.commit", "900, no longer a member"})
-    void aVerifiedConsumerThatReadsOnIsAWarning(int leaves, String remedy) {
+    void aVerifiedConsumerThatAdvancesWithoutCommitsGetsAWarning(int leaves, String remedy) {
         story.group("billing", until(900)).leavesAt(leaves);
         story.member("billing").position(second -> 10 * second - 5);
 
@@ -29,7 +29,7 @@ class NoCommitsTest {
     }
 
     @Test
-    void rareCommitsAreAdviceUntilTheyAreKnown() {
+    void infrequentCommitsAreAdviceUntilThereIsABaseline() {
         story.group("sink", every(300, NEVER));
         story.member("sink").position(second -> 10 * second - 5);
 
@@ -40,7 +40,7 @@ class NoCommitsTest {
 
     @ParameterizedTest
     @CsvSource({"true, 270", "false, 195"})
-    void aGroupWithoutOffsetsNeverPagesWhileItMayRead(boolean pushes, int second) {
+    void aGroupWithoutOffsetsNeverPagesWhileItMayBeConsuming(boolean pushes, int second) {
         story.group("billing", each -> -1);
         if (pushes) {
             story.member("billing").position(until(NEVER)).with(Signal.RECORDS_CONSUMED, each -> 10 * each);
@@ -69,7 +69,7 @@ class NoCommitsTest {
     }
 
     @Test
-    void aPositionThatRestsIsNoSignOfReading() {
+    void anUnchangedPositionDoesNotCountAsConsuming() {
         story.orders().end(until(150));
         story.group("billing", second -> -1);
         story.member("billing").position(until(150));
@@ -78,7 +78,7 @@ class NoCommitsTest {
     }
 
     @Test
-    void oneWriteIsNoFindingAndAnEmptyTopicNeedsNoSamples() {
+    void oneWriteIsNotReportedAndAnEmptyTopicNeedsNoSamples() {
         story.orders().end(second -> second < 30 ? 0 : 1);
         story.group("billing", second -> -1);
 

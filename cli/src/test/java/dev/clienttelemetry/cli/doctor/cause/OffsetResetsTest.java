@@ -45,13 +45,14 @@ class OffsetResetsTest {
 
         assertThat(resets())
                 .extracting(Finding::evidence)
-                .containsExactly("The offsets of orders-0 jumped back by 50 records. The group reads them again.");
+                .containsExactly("The offsets of orders-0 jumped back by 50 records. The group is consuming these"
+                        + " records again.");
         assertThat(story.to(5000).changes()).containsExactly("930 warning offsets-reset", "4530 resolved");
     }
 
     @ParameterizedTest
     @CsvSource({"300, 0", "301, 1"})
-    void aMembersLateCommitIsNoReset(int back, int expected) {
+    void aMembersLateCommitIsNotAReset(int back, int expected) {
         story.group("billing", second -> second == 915 ? 9000 - back : 10 * second);
         story.to(915);
 
@@ -82,7 +83,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void aJumpIsNoResetWhileTheFetchStillHasRecordsOfAnotherPartition() {
+    void aJumpIsNotAResetWhileTheFetchStillHasRecordsOfAnotherPartition() {
         story.group("billing", second -> second < 930 ? second / 900 : 5100).commits("orders", 1, second -> 0);
         story.orders().end(second -> second < 915 ? second / 900 : 5100);
         story.log("orders", 1).end(second -> second < 915 ? 0 : 5100);
@@ -127,7 +128,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void aGroupWithoutPushesThatCatchesUpIsNoReset() {
+    void catchingUpWithoutPushesIsNotAReset() {
         story.group("billing", pausing(900, 990));
 
         assertThat(story.to(1200).changes()).isEmpty();
@@ -173,7 +174,7 @@ class OffsetResetsTest {
 
     @ParameterizedTest
     @CsvSource({"100, 0, 1", "99, 0, 0", "300, 99, 1", "300, 100, 0"})
-    void aSkipHas100RecordsAndThreeTimesTheCountedOnes(int size, int consumed, int expected) {
+    void aSkipNeeds100RecordsAndThreeTimesTheConsumedCount(int size, int consumed, int expected) {
         jumping(size, consumed);
         story.startAt(300).to(330);
 
@@ -209,7 +210,7 @@ class OffsetResetsTest {
     }
 
     @Test
-    void aDeadGroupBeyondTheEndIsNoWarning() {
+    void anInactiveGroupBeyondTheEndGetsNoWarning() {
         story.orders().end(second -> 100);
         story.group("old", second -> 5000).members(second -> "");
 

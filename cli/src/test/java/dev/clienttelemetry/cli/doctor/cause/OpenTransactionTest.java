@@ -82,7 +82,7 @@ class OpenTransactionTest {
     }
 
     @Test
-    void theCheckpointsOfAWriterAreUsual() {
+    void aProducersRegularCheckpointsAreNormal() {
         story.orders().stable(every(180, NEVER));
         story.group("behind-flink", every(180, NEVER));
 

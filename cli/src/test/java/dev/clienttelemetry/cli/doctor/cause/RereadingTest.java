@@ -18,7 +18,7 @@ class RereadingTest {
 
     @ParameterizedTest
     @CsvSource({"40, 0, critical partition-stuck", "20, 0, warning no-commits", "40, 500, warning no-commits"})
-    void aConsumerThatReadsToTheEndAgainAndAgainIsStuck(int rate, int lag, String expected) {
+    void aConsumerThatRepeatedlyReadsToTheEndIsStuck(int rate, int lag, String expected) {
         story.group("billing", until(900));
         story.member("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
@@ -28,8 +28,8 @@ class RereadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"50, 1, seeks back", "50, 0, pause()", "0, 1, pause()"})
-    void soIsOneThatCountsRecordsAtAFixedPosition(int ahead, int rate, String remedy) {
+    @CsvSource({"50, 1, seeking back", "50, 0, pause()", "0, 1, pause()"})
+    void aConsumerThatCountsRecordsAtAFixedPositionIsStuck(int ahead, int rate, String remedy) {
         story.group("billing", until(0));
         story.member("billing").position(second -> ahead).with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
@@ -46,12 +46,12 @@ class RereadingTest {
                 .with(Signal.RECORDS_CONSUMED, second -> second);
 
         assertThat(story.startAt(300).to(345).verdicts()).isEqualTo("warning partition-stuck");
-        assertThat(story.finding().remedy()).contains("seeks back");
+        assertThat(story.finding().remedy()).contains("seeking back");
     }
 
     @ParameterizedTest
     @CsvSource({"31, 99, true", "30, 99, false", "31, 100, false"})
-    void itCountsMoreThanThreeTimesTheArrivalsWhileItIsAtTheEnd(int rate, int lag, boolean rereads) {
+    void rereadingNeedsThreeTimesTheProduceRateAndAPositionAtTheEnd(int rate, int lag, boolean rereads) {
         story.group("billing", until(0));
         story.member("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)

@@ -17,7 +17,7 @@ class RestorationTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 300, advice lag-grows", "1000, 700, critical lag-grows", "0, 345, warning partition-stuck"})
-    void restoringStateExplainsAPauseButDoesNotLowerItsSeverity(int rate, int last, String expected) {
+    void restoringStateExplainsAStallButDoesNotLowerItsSeverity(int rate, int last, String expected) {
         story.group("app", until(0));
         story.member("app").position(until(0)).with(Signal.RESTORED_RECORDS, second -> rate * second);
 

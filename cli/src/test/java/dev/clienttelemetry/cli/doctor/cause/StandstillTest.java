@@ -26,11 +26,12 @@ class StandstillTest {
         assertThat(story.startAt(300).to(315).verdicts()).isEqualTo("warning partition-stuck");
         assertThat(story.finding().evidence())
                 .isEqualTo(
-                        "orders-0 has stayed at offset 1000 for at least 15 s. The consumer polls, but its position does not move.");
+                        "orders-0 has stayed at offset 1000 for at least 15 s. The consumer is polling, but its"
+                                + " position is not advancing.");
     }
 
     @Test
-    void onceThePausesAreKnownItOnlyExplainsTheStall() {
+    void withABaselineAFrozenPositionOnlyExplainsTheStall() {
         story.group("billing", until(900));
         story.member("billing")
                 .position(until(900))
@@ -66,7 +67,7 @@ class StandstillTest {
     }
 
     @Test
-    void aRebalanceIsNoEvidence() {
+    void aRebalanceDoesNotCountAsEvidence() {
         story.group("billing", until(100)).members(second -> second < 315 ? "m" : "m peer=");
         story.member("billing").position(until(100)).pushes(260, NEVER, 60);
 
@@ -110,7 +111,7 @@ class StandstillTest {
     }
 
     @Test
-    void aPositionAheadOfTheCommitNeedsAnObservedPause() {
+    void aPositionAheadOfTheCommitNeedsObservedTimeWithoutProgress() {
         story.group("billing", until(100));
         story.member("billing").position(0, until(101), second -> 5);
 

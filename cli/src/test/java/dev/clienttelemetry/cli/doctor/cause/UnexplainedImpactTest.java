@@ -19,7 +19,7 @@ class UnexplainedImpactTest {
     @ParameterizedTest
     @CsvSource({
         "0.1, false, 'Process records faster, or add both partitions and members.'",
-        "0.5, false, Either processing or fetching",
+        "0.5, false, Take thread dumps to see whether processing or fetching",
         "0.5, true, 'Process records faster, or add both partitions and instances or threads'"
     })
     void theRemedyForLagFitsTheConsumer(double idle, boolean streams, String remedy) {
@@ -35,7 +35,7 @@ class UnexplainedImpactTest {
     void moreMembersHelpIfOneHasSeveralPartitions() {
         story.group("billing", second -> 5 * second).commits("orders", 1, second -> 4 * second);
 
-        assertThat(story.to(300).finding().remedy()).contains("up to one for each partition");
+        assertThat(story.to(300).finding().remedy()).contains("up to one per partition");
         assertThat(story.finding().partition()).isEqualTo(1);
     }
 
@@ -44,12 +44,12 @@ class UnexplainedImpactTest {
         story.group("old", until(0)).members(second -> "");
 
         assertThat(story.startAt(300).to(3000).verdicts()).isEqualTo("advice group-empty");
-        assertThat(story.finding().evidence()).contains("not been seen to run");
+        assertThat(story.finding().evidence()).contains("not been seen running");
         assertThat(story.diagnosis().suspectGroups()).isEmpty();
     }
 
     @Test
-    void aPauseThatASingleRunCannotJudgeIsAdvice() {
+    void missingProgressThatASingleRunCannotJudgeIsAdvice() {
         story.group("billing", until(100));
 
         assertThat(story.startAt(300).to(330).verdicts()).isEqualTo("advice lag-grows");

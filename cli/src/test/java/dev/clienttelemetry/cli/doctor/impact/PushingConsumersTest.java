@@ -58,7 +58,7 @@ class PushingConsumersTest {
         story.client("spark").position(until(NEVER)).pushes(30, 900, 60);
 
         assertThat(story.to(4000).changes()).containsExactly("1020 warning partition-stuck");
-        assertThat(story.finding().evidence()).contains("Either the application has stopped, or only its telemetry");
+        assertThat(story.finding().evidence()).contains("Either the application or only its telemetry has stopped");
     }
 
     @Test

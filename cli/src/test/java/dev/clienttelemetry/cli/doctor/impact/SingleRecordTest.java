@@ -44,7 +44,7 @@ class SingleRecordTest {
                         .changes())
                 .containsExactly(expected);
         assertThat(story.finding().evidence()).contains("has stayed at offset 5", "transaction marker");
-        assertThat(story.finding().consequences().get(0)).startsWith("1 record ");
+        assertThat(story.finding().consequences().get(0)).startsWith("The lag is 1 record ");
     }
 
     @Test

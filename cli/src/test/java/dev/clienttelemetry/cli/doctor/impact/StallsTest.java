@@ -47,7 +47,7 @@ class StallsTest {
                         "group billing", "billing", "orders", 0, 9000L, Instant.ofEpochMilli(ms(1050)), "127.0.0.1");
         assertThat(story.finding().since()).isEqualTo(Instant.ofEpochMilli(ms(900)));
         assertThat(story.finding().evidence())
-                .contains("orders-0 has stayed at offset 9000", "longest normal time without progress", "No push shows");
+                .contains("orders-0 has stayed at offset 9000", "longest normal time without progress", "No client metrics show");
         assertThat(story.diagnosis().watchedGroups()).containsExactly("billing");
         assertThat(story.to(23_800).step(15).to(24_300).changes())
                 .containsExactly("1050 critical partition-stuck", "24090 resolved");
@@ -67,10 +67,10 @@ class StallsTest {
 
         assertThat(story.to(2400).finding().evidence())
                 .contains("without progress for this consumer is 2 min", "no members")
-                .doesNotContain("not been seen to run");
+                .doesNotContain("not been seen running");
         assertThat(story.finding().remedy()).contains("--delete", "silence");
         assertThat(story.finding().consequences())
-                .containsExactly("6,000 records wait in orders-0, the oldest for about 9 min.");
+                .containsExactly("The lag is 6,000 records in orders-0, and the time lag is about 9 min.");
     }
 
     @ParameterizedTest
@@ -234,7 +234,7 @@ class StallsTest {
 
         assertThat(story.to(1800).changes())
                 .containsExactly("960 warning no-assignment", "1530 critical no-assignment");
-        assertThat(story.finding().evidence()).contains("none has partition 1");
+        assertThat(story.finding().evidence()).contains("no member is assigned partition 1");
     }
 
     @Test
