@@ -130,6 +130,14 @@ public final class Limits {
 
     /** A fall by this share is always enough, which matters for a small lag. */
     public static final double MAX_DRAINED_SHARE = 0.5;
+    /** A falling lag indicates recovery once it is this many times as long or as deep as an earlier dip. */
+    public static final double DIP_FACTOR = 1.5;
+    /** A consumer that needs longer than this for its lag, even without further input, is not draining it. */
+    public static final long MAX_DRAIN_MS = DAY_MS;
+    /** A new level of the time lag is confirmed if the delay has grown by at most this after an hour. */
+    public static final long LEVEL_DRIFT_MS = MINUTE_MS;
+    /** If records arrive at random, the time between two of them stays below this many times the average. */
+    public static final int SPARSE_GAP_FACTOR = 10;
 
     /** The minimum growth of a time lag that confirms an early warning: two sampling intervals of the console. */
     public static final long MIN_GROWTH_MS = 30 * SECOND_MS;

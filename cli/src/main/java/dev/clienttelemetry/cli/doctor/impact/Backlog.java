@@ -14,6 +14,7 @@ import dev.clienttelemetry.cli.finding.Limits;
  */
 final class Backlog {
     private final LagAtCommit first;
+    private final Dips dips;
     private long peakMs;
     private LagAtCommit previous;
     private LagAtCommit last;
@@ -41,6 +42,7 @@ final class Backlog {
         this.first = first;
         this.last = last;
         this.peakMs = peakMs;
+        dips = new Dips(last);
         previous = last;
         currentHigh = last;
         earlierHigh = last;
@@ -62,6 +64,7 @@ final class Backlog {
         previous = last;
         last = commit;
         peakMs = Math.max(peakMs, commit.timeLagMs());
+        dips.add(commit);
         if (!keepsHigh && commit.timeMs() - periodStartMs >= periodMs()) {
             earlierHigh = currentHigh;
             currentHigh = commit;
@@ -88,7 +91,22 @@ final class Backlog {
      * partition and neglects its others.
      */
     boolean isNotCatchingUp(Pace pace) {
-        return wasAtHigh && (isTimeLagFalling() ? pace.fallingBehind() : !pace.isFasterThanInput());
+        return (wasAtHigh && (isTimeLagFalling() ? pace.fallingBehind() : !pace.isFasterThanInput()))
+                || isHardlyDraining(pace);
+    }
+
+    /**
+     * Returns whether the time lag is still growing, and the consumer is so slow that its lag falls only because little
+     * or nothing is being produced.
+     */
+    private boolean isHardlyDraining(Pace pace) {
+        if (msSinceHigh() < Limits.TREND_MS || last.timeLagMs() <= high().timeLagMs()) {
+            return false;
+        }
+        double neededMs = pace.isKnown()
+                ? pace.backlogMs()
+                : msSinceHigh() * last.records() / (last.offset() - high().offset());
+        return neededMs > Math.max(Limits.MAX_DRAIN_MS, Limits.LAG_FACTOR * last.timeLagMs());
     }
 
     private boolean isTimeLagFalling() {
@@ -99,8 +117,10 @@ final class Backlog {
     boolean isCatchingUp(Pace pace) {
         return !pace.fallingBehind()
                 && last.records() < high().records()
+                && !isInDip()
+                && !isHardlyDraining(pace)
                 && (last.records() < previous.records() || pace.isFasterThanInput())
-                && (isTimeLagFalling() || hasPeaked());
+                && (isTimeLagFalling() || last.timeLagMs() < high().timeLagMs() || hasPeaked());
     }
 
     /** Returns whether the consumer has been catching up for long enough, and far enough, to rule out a fluctuation. */
@@ -126,6 +146,20 @@ final class Backlog {
      */
     boolean hasPeaked() {
         return msSinceHigh() >= Math.min(periodMs(), high().timeMs() - first.timeMs());
+    }
+
+    /** Returns whether the lag is below its maximum, but by no more than in earlier dips that ended at a new maximum. */
+    boolean isInDip() {
+        return last.records() < dips.maximum() && !dips.areExceededBy(last);
+    }
+
+    /**
+     * Returns whether the lag was seen both to build up and to drain, as it does under load. A backlog that starts at
+     * its peak follows an outage or an offset reset, and one that ends at its peak was probably skipped.
+     */
+    boolean isCausedByLoad() {
+        return peakMs > Limits.LAG_TOLERANCE * first.timeLagMs()
+                && last.records() <= (1 - Limits.MAX_DRAINED_SHARE) * dips.maximum();
     }
 
     long msSinceHigh() {

@@ -138,7 +138,7 @@ final class Backlogs {
         // A critical finding stays critical while the lag is getting worse, regardless of the rule that opened it.
         if (openSeverity(partition) == Severity.CRITICAL
                 && !(backlog.isClearlyCatchingUp(pace()) && total.hasDrained())
-                && (overLimit || pace().fallingBehind() || backlog.msSinceHigh() < Limits.TREND_MS || total.hasRecentHigh())) {
+                && (overLimit || pace().fallingBehind() || backlog.msSinceHigh() < Limits.TREND_MS || backlog.isInDip() || total.hasRecentHigh())) {
             return Severity.CRITICAL;
         }
         // The measured rates are too imprecise to reveal a consumer that is only slightly too slow.

@@ -61,6 +61,11 @@ record LagAtCommit(long timeMs, double endOffset, double records, long timeLagMs
         return new SavedLag.Commit(timeMs, endOffset, records, timeLagMs, delayMs);
     }
 
+    /** Returns the committed offset. */
+    double offset() {
+        return endOffset - records;
+    }
+
     /** Returns whether the clock has stepped back since an earlier commit, so that no trend can be measured from that commit. */
     boolean isBefore(LagAtCommit earlier) {
         return timeMs < earlier.timeMs;

@@ -25,7 +25,7 @@ final class LagBaseline {
 
     private long levelMs = UNKNOWN;
 
-    /** The commit with the lowest delay so far, from which growth is measured until the level is known. */
+    /** The commit with the lowest delay so far, from which growth is measured until the level is confirmed. */
     private @Nullable LagAtCommit lowest;
 
     /** The start of the period in which the consumer may be holding a level. */
@@ -55,10 +55,18 @@ final class LagBaseline {
             // A much lower level replaces one that was learned during an incident or a slow backfill.
             if (isSteady(periodStart, commit)
                     && (isKnown() ? Limits.LAG_FACTOR * heldMs < levelMs : !hasGrown(commit))) {
+                lowest = isKnown() ? null : lowest;
                 levelMs = heldMs;
-                lowest = null;
             }
             periodStart = commit;
+        }
+        // Slow growth can hide in the noise of one period, so a new level is confirmed or discarded after a longer time.
+        if (isKnown() && lowest != null && commit.timeMs() - lowest.timeMs() >= Limits.MAX_TREND_MS) {
+            if (!commit.hasGrownSince(lowest, Limits.LEVEL_DRIFT_MS)) {
+                lowest = null;
+            } else if (hasGrown(commit)) {
+                levelMs = UNKNOWN;
+            }
         }
     }
 
@@ -85,7 +93,7 @@ final class LagBaseline {
     }
 
     /**
-     * Returns whether the level is still unknown, and the lag in records and the delay have both grown by more than
+     * Returns whether the level is not confirmed yet, and the lag in records and the delay have both grown by more than
      * their estimation error.
      */
     boolean hasGrown(LagAtCommit commit) {
@@ -103,6 +111,11 @@ final class LagBaseline {
         return Math.max(0, levelMs);
     }
 
+    /** Returns the level or, until there is one, the lowest delay so far, which may become the level. */
+    long presumedLevelMs() {
+        return Math.max(levelMs(), lowest == null ? 0 : lowest.delayMs());
+    }
+
     /** Returns the level or, if it is higher, the highest peak that a similar one has confirmed. */
     long normalMs() {
         for (int i = 1; i < peaks.size(); i++) {
@@ -115,7 +128,7 @@ final class LagBaseline {
 
     /** Returns whether a time lag is clearly above what is normal, and above the lowest delay, which may become the level. */
     boolean isExceededBy(long timeLagMs) {
-        long presumedMs = Math.max(normalMs(), lowest == null ? 0 : lowest.delayMs());
+        long presumedMs = Math.max(normalMs(), presumedLevelMs());
         double errorMs = Math.min(Limits.CLEAR_GROWTH_MS, (Limits.LAG_TOLERANCE - 1) * presumedMs);
         return timeLagMs - presumedMs >= Math.max(Limits.MIN_GROWTH_MS, errorMs);
     }

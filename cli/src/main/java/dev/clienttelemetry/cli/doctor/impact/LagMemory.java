@@ -42,10 +42,8 @@ final class LagMemory {
         lastCommitMs = commit.timeMs();
         baseline.add(commit);
         if (commit.timeLagMs() <= Math.max(lagMs, Limits.LAG_TOLERANCE * baseline.levelMs())) {
-            // A backlog that starts at its peak was caused by an outage or an offset reset rather than by load, so its
-            // peak is not learned.
             if (backlog != null
-                    && backlog.peakMs() > Limits.LAG_TOLERANCE * backlog.first().timeLagMs()
+                    && backlog.isCausedByLoad()
                     && Limits.LAG_FACTOR * backlog.peakMs() > criticalMs) {
                 baseline.addPeak(backlog.peakMs(), commit.timeMs());
             }

@@ -155,7 +155,7 @@ final class ProgressGap {
         clear();
         movedMs = sampledMs;
         double next = partition.sampledOffset();
-        expectedMs = Math.min(Limits.LONG_GAP_MS, partition.ageMs(next - 1) - partition.ageMs(next));
+        expectedMs = partition.ageMs(next - 1) - partition.ageMs(next);
     }
 
     private void clear() {

@@ -116,6 +116,98 @@ class FallingBehindTest {
         assertPagesOnceBetween(HOUR + 10 * MINUTE, HOUR + 45 * MINUTE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"15, 8", "30, 8", "60, 5", "60, 8"})
+    void aPageDoesNotFadeBetweenLargeBatches(int minutes, int capacity) {
+        consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : capacity);
+
+        story.step(30).to(6 * HOUR);
+
+        assertPagesOnceBetween(HOUR + 10 * MINUTE, 2 * HOUR + 5 * MINUTE);
+        assertThat(story.to(6 * HOUR + 10 * MINUTE).finding().evidence()).doesNotContain("recovering");
+    }
+
+    @Test
+    void aRepairedConsumerOfBatchesIsSaidToRecoverBeforeTheNextBatch() {
+        consumes(second -> 10 * (second - second % HOUR), second -> second < HOUR ? 1000 : second < 6 * HOUR ? 5 : 50);
+
+        story.step(30).to(6 * HOUR + 15 * MINUTE);
+
+        assertThat(story.finding().evidence()).contains("is recovering");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 300})
+    void aConsumerThatWouldNeedDaysForItsLagPagesEvenIfTheInputStops(int secondsPerRecord) {
+        consumes(
+                produced(second -> second < HOUR ? 10 : second < HOUR + MINUTE ? 1000 : 0),
+                second -> second < HOUR ? 30 : 1.0 / secondsPerRecord);
+
+        story.step(30).to(4 * HOUR);
+
+        assertThat(story.changes()).noneMatch(change -> change.contains("resolved"));
+        assertThat(story.verdicts()).startsWith("critical");
+        assertThat(story.finding().evidence()).doesNotContain("recovering");
+    }
+
+    @Test
+    void aLagThatIsSkippedRepeatedlyDoesNotBecomeNormal() {
+        // The consumer jumps to the end once an hour, keeps up for ten minutes, and then processes half of its input.
+        story.group("billing", second -> 10 * second - 5 * Math.max(0, second % HOUR - 10 * MINUTE));
+
+        for (int hour = 1; hour <= 5; hour++) {
+            assertThat(story.to(hour * HOUR - MINUTE).verdicts()).isEqualTo("critical lag-grows");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aSlightlySlowConsumerThatLooksSteadyAtFirstSightStillPages(int seed) {
+        // Its lag happens to stay level for the first quarter of an hour.
+        double[] noise = new Random(seed).doubles(3 * DAY + 1, -5, 5).toArray();
+        consumes(TEN_A_SECOND, second -> (second / (15 * MINUTE) == 48 ? 10 : 9.7) + noise[(int) second]);
+
+        story.startAt(12 * HOUR).step(30).to(16 * HOUR);
+
+        assertPagesOnceBetween(13 * HOUR, 15 * HOUR + 30 * MINUTE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {25, 40, 600})
+    void aConsumerWithAFixedDelayDoesNotPageAfterAGapInItsInput(int minutes) {
+        LongUnaryOperator end = produced(second -> second > 2 * HOUR && second < 2 * HOUR + minutes * MINUTE ? 0 : 10);
+        story.orders().end(end);
+        story.group("billing", second -> end.applyAsLong(second - 30 * MINUTE));
+
+        story.startAt(HOUR).step(30).to(3 * HOUR + minutes * MINUTE);
+
+        assertThat(pages()).isEmpty();
+    }
+
+    @Test
+    void aConsumerWithALongFixedDelayDoesNotPageOnASparseTopic() {
+        Story.Consumers group = story.group("billing", second -> 0);
+        Random random = new Random(1);
+        for (int partition = 0; partition < 3; partition++) {
+            LongUnaryOperator end = produced(second -> random.nextInt(150) == 0 ? 1 : 0);
+            story.log("orders", partition).end(end);
+            group.commits("orders", partition, second -> end.applyAsLong(second - 2 * HOUR));
+        }
+
+        story.startAt(3 * HOUR).to(7 * HOUR);
+
+        assertThat(pages()).isEmpty();
+    }
+
+    @Test
+    void aConsumerWithAFixedDelayOnABusyTopicPagesPromptlyIfItStops() {
+        story.group("billing", second -> 10 * (Math.min(second, 5 * HOUR) - 2 * HOUR));
+
+        story.startAt(4 * HOUR).to(5 * HOUR + 10 * MINUTE);
+
+        assertPagesOnceBetween(5 * HOUR + 2 * MINUTE, 5 * HOUR + 3 * MINUTE);
+    }
+
     @Test
     void aSlowConsumerThatCommitsRarelyPages() {
         LongUnaryOperator position = consumed(TEN_A_SECOND, second -> second < 2 * HOUR ? 20 : 5);
