@@ -117,7 +117,8 @@ final class Brokers {
                         && point.doubleValue() > 0
                         && connections.size() < MAX_SOFTWARE) {
                     connections.put(software(attributes), (int) point.doubleValue());
-                } else if (name.equals(PREFIX + "broker.throttle.time") && throttles.size() < MAX_QUOTAS) {
+                } else if (name.equals(PREFIX + "broker.throttle.time")
+                        && (throttles.size() < MAX_QUOTAS || throttles.containsKey(quota(attributes)))) {
                     Quota quota = quota(attributes);
                     throttles.put(
                             quota,

@@ -26,6 +26,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -113,10 +114,11 @@ final class PartialResults {
         return results;
     }
 
-    /** Returns whether a resource was deleted after it was listed. */
+    /** Returns whether a resource was deleted after it was listed, or has a name that a member has invented. */
     private static boolean isDeleted(KafkaException failure) {
         return failure instanceof GroupIdNotFoundException
                 || failure instanceof UnknownTopicOrPartitionException
+                || failure instanceof InvalidTopicException
                 || failure instanceof TransactionalIdNotFoundException;
     }
 

@@ -224,7 +224,7 @@ class ServiceIT {
             admin.deleteAcls(ACLS.stream().map(AclBinding::toFilter).toList())
                     .all()
                     .get();
-            awaitAlerts(prometheus, "KafkaClientConsoleDegraded");
+            awaitAlerts(prometheus, "KafkaClientConsolePartlyBlind");
 
             grant();
             awaitAlerts(prometheus);

@@ -52,9 +52,23 @@ final class Backlogs {
 
     /** Measures the total lag of one topic. Call it after {@link #noteCommits} for all members of the group. */
     static void noteTotal(Examination examination, List<ConsumedPartition> topic, Optional<Finding> open) {
-        Backlogs all = new Backlogs(examination, topic, open);
         ConsumedPartition any = topic.get(0);
-        any.memory().totalLag().add(topic, all.lagMs(any), all.openSeverity(any) == Severity.CRITICAL);
+        TotalLag total = any.memory().totalLag();
+        if (topic.stream().allMatch(each -> each.lagMemory().abnormalBacklog().isEmpty())) {
+            total.clear();
+        } else if (topic.stream().allMatch(ConsumedPartition::isCurrent)
+                && topic.stream().anyMatch(ConsumedPartition::hasJustCommitted)) {
+            Backlogs all = new Backlogs(examination, topic, open);
+            total.add(
+                    topic.stream().map(Backlogs::currentLag).toList(),
+                    all.lagMs(any),
+                    all.openSeverity(any) == Severity.CRITICAL);
+        }
+    }
+
+    private static LagAtCommit currentLag(ConsumedPartition partition) {
+        long ageMs = partition.ageMs();
+        return new LagAtCommit(partition.sampleMs(), partition.log().end().latest(), partition.lag(), ageMs, ageMs);
     }
 
     /** Judges the partitions that are not stalled. */

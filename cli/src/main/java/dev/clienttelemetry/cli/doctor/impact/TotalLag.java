@@ -19,42 +19,40 @@ final class TotalLag {
     /** Null unless the time lag of some partition is above normal. */
     private @Nullable Backlog backlog;
 
+    /** Forgets the trend, because the time lag of all partitions is normal. */
+    void clear() {
+        backlog = null;
+    }
+
     /**
-     * Adds the lag of all partitions of the topic, if the consumer has just committed in one of them.
+     * Adds the current lag of all partitions of the topic.
      *
      * @param lagMs the threshold {@code lag-seconds}. Partitions within it are left out, because they only add noise
      * @param critical whether a critical finding is open
      */
-    void add(List<ConsumedPartition> partitions, long lagMs, boolean critical) {
-        if (partitions.stream()
-                .allMatch(each -> each.lagMemory().abnormalBacklog().isEmpty())) {
-            backlog = null;
-        } else if (partitions.stream().allMatch(ConsumedPartition::isCurrent)
-                && partitions.stream().anyMatch(ConsumedPartition::hasJustCommitted)) {
-            LagAtCommit commit = sum(partitions, lagMs);
-            if (backlog == null || commit.isBefore(backlog.last())) {
-                backlog = new Backlog(commit);
-            } else if (backlog.last().isBefore(commit)) {
-                backlog.add(commit, critical);
-            }
+    void add(List<LagAtCommit> partitions, long lagMs, boolean critical) {
+        LagAtCommit commit = sum(partitions, lagMs);
+        if (backlog == null || commit.isBefore(backlog.last())) {
+            backlog = new Backlog(commit);
+        } else if (backlog.last().isBefore(commit)) {
+            backlog.add(commit, critical);
         }
     }
 
-    private static LagAtCommit sum(List<ConsumedPartition> partitions, long lagMs) {
+    private static LagAtCommit sum(List<LagAtCommit> partitions, long lagMs) {
         double endOffsets = 0;
         double records = 0;
         LongSummaryStatistics agesMs = new LongSummaryStatistics();
-        for (ConsumedPartition partition : partitions) {
-            endOffsets += partition.log().end().latest();
-            long ageMs = partition.ageMs();
-            if (ageMs > lagMs) {
-                records += partition.lag();
-                agesMs.accept(ageMs);
+        for (LagAtCommit partition : partitions) {
+            endOffsets += partition.endOffset();
+            if (partition.timeLagMs() > lagMs) {
+                records += partition.records();
+                agesMs.accept(partition.timeLagMs());
             }
         }
         // The highest time lag drops at the start of each turn, while the average is smooth.
         long timeLagMs = (long) agesMs.getAverage();
-        return new LagAtCommit(partitions.get(0).sampleMs(), endOffsets, records, timeLagMs, timeLagMs);
+        return new LagAtCommit(partitions.get(0).timeMs(), endOffsets, records, timeLagMs, timeLagMs);
     }
 
     /** Returns whether both lags have been growing for {@link Limits#TREND_MS}, and still are. */
