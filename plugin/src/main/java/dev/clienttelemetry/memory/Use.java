@@ -8,6 +8,6 @@ package dev.clienttelemetry.memory;
 public enum Use {
     /** The state or the pushes of client instances. */
     INSTANCES,
-    /** The series or the queued intervals of application metrics. */
+    /** Application metrics: the state of their series, or the aggregated values that are waiting to be exported. */
     APPLICATIONS
 }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId the host's cluster id
  * @param nodeId the host's node id
  * @param version the plugin's version
- * @param resourceAttributes {@code otel.resource.attributes}, which override the other attributes; values
- *     percent-encoded, as OpenTelemetry defines it
+ * @param resourceAttributes the entries of {@code otel.resource.attributes}, which override the other attributes. Their
+ *     values are percent-encoded, as OpenTelemetry specifies
  * @param randomId identifies a host whose cluster or node is unknown
  */
 public record ServiceIdentity(

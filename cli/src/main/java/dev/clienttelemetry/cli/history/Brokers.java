@@ -186,7 +186,7 @@ final class Brokers {
         bytes -= removed == null ? 0 : removed.bytes();
     }
 
-    /** Returns the brokers that reported within the window. */
+    /** Returns the brokers that have reported within the last {@link Retention#windowMs} milliseconds. */
     Map<Integer, Broker> current(long nowMs) {
         Map<Integer, Broker> brokers = new TreeMap<>();
         entries.forEach((nodeId, entry) -> brokers.put(nodeId, entry.broker()));

@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 final class TrustedPrincipals {
     private static final int MAX_PRINCIPALS = 16;
 
-    /** The principals with verified pushes, or else the first one that pushed. */
+    /** The principals with verified pushes. Until a push is verified, this is only the first principal that pushed. */
     private final Set<String> principals = new LinkedHashSet<>();
     /** A member id belongs to the first principal that pushed it. Others may have copied it from the Admin API. */
     private final Map<String, String> principalsByMemberId = new HashMap<>();
@@ -37,7 +37,7 @@ final class TrustedPrincipals {
      * Returns the instances whose pushes are trusted for the group.
      *
      * @param instances the instances that pushed the group's id
-     * @param isListed tests whether the Admin API has listed a member id within the window
+     * @param isListed tests whether the Admin API has listed a member id in any sample that the history still covers
      */
     List<Entry> select(List<Entry> instances, Predicate<String> isListed) {
         principalsByMemberId.keySet().removeIf(isListed.negate());

@@ -15,15 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the responses of the Admin API at one time. Kafka omits resources that the principal may not describe. Times
- * are in milliseconds since the epoch.
+ * are in milliseconds since the epoch. Samples are also read from recordings, the files that {@code --record} writes,
+ * and older recordings lack some fields.
  *
  * @param groupIds all consumer, streams and share groups that are not known to be deleted
  * @param topicNames all topics that are not known to be deleted
  * @param gaps the parts that could not be read
  * @param failure why nothing could be read
  * @param clusterId empty if unknown
- * @param deferred the groups and topics that were not due this time. All other groups and topics without a sample could
- *     not be read
+ * @param deferred the groups and topics that were left out on purpose, because they were not due to be sampled. If any
+ *     other group or topic is missing, it could not be read
  * @param selection what the user selected. Excluded groups are omitted. Excluded topics are not sampled, but their
  *     names still appear, including in the groups
  * @param brokers the brokers in the cluster's metadata, which omits stopped and fenced brokers; empty in older
@@ -161,7 +162,8 @@ public record ClusterSample(
      * The offsets of a partition. They are -1 if they could not be read.
      *
      * @param leader -1 if the partition has none
-     * @param earlierEnds estimates of earlier end offsets by time, from the timestamps of records; usually empty
+     * @param earlierEnds maps past times to the end offset at that time, as estimated from the timestamps of records;
+     *     usually empty
      * @param producers present if the producers were described this time
      * @param replicas the ids of the assigned brokers, of which the first is the preferred leader; empty in older
      *     recordings

@@ -34,7 +34,7 @@ public final class Fields {
             Field.text("client_software_name", InstanceRow::clientSoftwareName),
             Field.text("client_software_version", InstanceRow::clientSoftwareVersion)));
 
-    /** Has the fields of applications too, except for those that need the doctor. */
+    /** The fields of a traffic row. They include those of applications, except for the severity and the findings. */
     public static final List<Field<TrafficRow>> TRAFFIC = Stream.concat(
                     Stream.<Field<TrafficRow>>of(
                             Field.number("produced_bytes_per_second", TrafficRow::producedBytesPerSecond),

@@ -87,7 +87,7 @@ public final class PushedPoint extends Attributed {
         return push.metrics.at(metric);
     }
 
-    /** Returns the argument of {@link Push#point} that finds this point. */
+    /** Returns the position of this point in its push. Pass it to {@link Push#point} to get the point again. */
     public int position() {
         return position;
     }
@@ -116,7 +116,7 @@ public final class PushedPoint extends Attributed {
         return time;
     }
 
-    /** Returns whether each key has an ASCII letter or digit. */
+    /** Returns whether each attribute key of this point contains at least one ASCII letter or digit. */
     public boolean hasValidKeys() {
         return !hasInvalidKey;
     }

@@ -120,8 +120,8 @@ public final class Causes {
                 .map(partition -> new Explanation(
                                 rule,
                                 Severity.ADVICE,
-                                "This cause was observed earlier. The group now has no members, and its consumers are"
-                                        + " no longer pushing metrics.",
+                                "This diagnosis is based on earlier evidence. The group now has no members, and its"
+                                        + " consumers are no longer pushing metrics.",
                                 open.remedy())
                         .at(partition));
     }

@@ -54,7 +54,8 @@ final class DeadLetters implements Check {
                 .remedy("Look for the exception in the application's log or in the headers of these"
                         + " records. Fix it, and then send the records to the source topic again.");
         if (!Double.isNaN(input)) {
-            finding.evidence("Its source topic " + source.orElseThrow().name() + " had " + Words.number(input) + ".");
+            String name = source.orElseThrow().name();
+            finding.evidence("Its source topic " + name + " had a volume of " + Words.number(input) + " records.");
         }
         producingGroup.ifPresent(
                 each -> finding.application(each.application().name()).affects(each));

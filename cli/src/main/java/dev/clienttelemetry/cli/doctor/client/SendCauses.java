@@ -57,8 +57,8 @@ final class SendCauses {
                 Rule.THROTTLED_BY_QUOTA,
                 ProduceQuotas.describe(delayMs)
                         + (delivery.isSilencedByQuota()
-                                ? " The producer has since stopped pushing: either its backlog blocks them,"
-                                        + " or the process has ended."
+                                ? " The producer has since stopped pushing: either the queued produce requests"
+                                        + " are blocking its pushes, or the process has ended."
                                 : ""),
                 ProduceQuotas.REMEDY);
     }
@@ -136,7 +136,7 @@ final class SendCauses {
                 "The producer's log has the cause.",
                 "Log the exception that send() passes to its callback. Typical causes are records above"
                         + " max.request.size or the topic's max.message.bytes, invalid records, aborted transactions,"
-                        + " and expiry after delivery.timeout.ms. Records also wait for linger.ms.");
+                        + " and expiry after delivery.timeout.ms. If records are only delayed, check linger.ms.");
     }
 
     private static Optional<Explanation> explainIf(boolean applies, Rule rule, String evidence, String remedy) {

@@ -45,7 +45,7 @@ public record RetentionRisk(boolean lost, String evidence) {
             return Optional.of(new RetentionRisk(
                     false,
                     "The group is only " + Words.count(headroom, "offset") + " ahead of the log start offset of "
-                            + partition.id() + ", which retention is advancing."));
+                            + partition.id() + ", and retention is deleting the oldest records."));
         }
         return Optional.empty();
     }

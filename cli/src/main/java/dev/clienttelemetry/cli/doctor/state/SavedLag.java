@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds what the doctor has learned about a consumer's time lag in one partition. Immutable.
  *
- * @param backlog the current backlog, or null if the time lag was at its baseline level at the last commit
+ * @param backlog the current period in which the time lag is above its baseline level, or null if the time lag was at
+ *     that level at the last commit
  */
 public record SavedLag(
         @JsonProperty("baseline") Baseline baseline,
@@ -25,6 +26,7 @@ public record SavedLag(
      * The time lag that is normal for the consumer.
      *
      * @param levelMs the steady time lag, or -1 until the consumer has held a steady level
+     * @param lowest the commit with the lowest delay so far, from which growth is measured until the level is confirmed
      */
     public record Baseline(
             @JsonProperty("levelMs") long levelMs,
@@ -51,7 +53,12 @@ public record SavedLag(
         }
     }
 
-    /** The lag at one commit. */
+    /**
+     * The lag at one commit.
+     *
+     * @param timeLagMs the age of the oldest unconsumed record
+     * @param delayMs the age of the last consumed record
+     */
     public record Commit(
             @JsonProperty("timeMs") long timeMs,
             @JsonProperty("endOffset") double endOffset,

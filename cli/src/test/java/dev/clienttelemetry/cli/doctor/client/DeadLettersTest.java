@@ -73,7 +73,7 @@ class DeadLettersTest {
                         "stock-failed-eu",
                         "billing",
                         "billing",
-                        "The topic received 110 records. Its source topic stock had 120.");
+                        "The topic received 110 records. Its source topic stock had a volume of 120 records.");
         assertThat(finding.remedy()).contains("exception");
     }
 
