@@ -40,6 +40,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,41 @@ final class ClusterSampler implements AutoCloseable {
     /** The groups that the brokers have listed. The listing is complete if all brokers have responded. */
     private record Listing(Map<String, GroupState> states, boolean complete) {}
 
+    /**
+     * The transactions that the brokers have listed.
+     *
+     * @param failures the failures of individual brokers, by node id
+     * @param lookupFailure why the Admin client could not get the list of brokers, if it could not
+     */
+    private record TransactionListings(
+            Collection<Collection<TransactionListing>> ofBrokers,
+            Map<Integer, KafkaException> failures,
+            @Nullable KafkaException lookupFailure) {
+        static TransactionListings await(ListTransactionsResult result) {
+            Map<Integer, KafkaException> failures = new HashMap<>();
+            try {
+                var byBroker = PartialResults.collect(Connection.get(result.byBrokerId()), failures);
+                return new TransactionListings(byBroker.values(), failures, null);
+            } catch (InterruptException e) {
+                throw e;
+            } catch (KafkaException e) {
+                return new TransactionListings(List.of(), failures, e);
+            }
+        }
+
+        boolean missedBrokers() {
+            return lookupFailure != null || failures.values().stream().anyMatch(TransactionListings::isNotConnected);
+        }
+
+        /**
+         * If a broker disconnects or has only just returned, the Admin client tries to look it up again. That is not
+         * implemented for this request, and fails with "Unexpected key set" instead of an error of Kafka's protocol.
+         */
+        static boolean isNotConnected(KafkaException failure) {
+            return !(failure instanceof ApiException);
+        }
+    }
+
     ClusterSampler(Connection connection, Selection selection, ClusterClock clock) {
         this.connection = connection;
         this.selection = selection;
@@ -128,9 +164,17 @@ final class ClusterSampler implements AutoCloseable {
                 Connection.get(admin.listTopics(results.timed(new ListTopicsOptions().listInternal(true)))
                         .namesToListings());
         Set<String> listedTopics = topicListing.keySet();
-        ListTransactionsResult transactionListing =
-                admin.listTransactions(new ListTransactionsOptions().timeoutMs(timeoutMs));
+        ListTransactionsOptions transactionOptions = new ListTransactionsOptions().timeoutMs(timeoutMs);
+        ListTransactionsResult transactionResult = admin.listTransactions(transactionOptions);
         ListGroupsResult groupListing = admin.listGroups(new ListGroupsOptions().timeoutMs(timeoutMs));
+        // For each listing, the Admin client first asks one broker for the list of brokers, and it may choose a silent
+        // broker. Such a listing is repeated once, when no other request keeps the responsive brokers busy.
+        boolean missedGroups = Connection.get(groupListing.valid()).isEmpty()
+                && !Connection.get(groupListing.errors()).isEmpty();
+        TransactionListings transactionListing = TransactionListings.await(transactionResult);
+        if (transactionListing.missedBrokers()) {
+            transactionListing = TransactionListings.await(admin.listTransactions(transactionOptions));
+        }
         Set<Integer> silent = new TreeSet<>();
         List<Transaction> transactions = transactions(admin, transactionListing, silent, results);
         brokers.stream()
@@ -140,10 +184,7 @@ final class ClusterSampler implements AutoCloseable {
                         "Broker " + broker.id() + " (" + Quoted.text(broker.host()) + ":" + broker.port()
                                 + ") did not answer within " + timeoutMs / 1000
                                 + " s. Its groups, partitions and transactions are not checked.")));
-        if (Connection.get(groupListing.valid()).isEmpty()
-                && !Connection.get(groupListing.errors()).isEmpty()) {
-            // The Admin client first asks one broker for the list of brokers. It may choose a silent one if the others
-            // are busy.
+        if (missedGroups) {
             groupListing = admin.listGroups(new ListGroupsOptions().timeoutMs(timeoutMs));
         }
         Listing listing = listGroups(groupListing, !silent.isEmpty(), results);
@@ -279,21 +320,24 @@ final class ClusterSampler implements AutoCloseable {
 
     /** Returns the transactions, and adds the brokers that did not answer to {@code silent}. */
     private List<Transaction> transactions(
-            Admin admin, ListTransactionsResult listing, Set<Integer> silent, PartialResults results) {
-        Map<Integer, KafkaException> failures = new HashMap<>();
+            Admin admin, TransactionListings listing, Set<Integer> silent, PartialResults results) {
+        if (listing.lookupFailure() != null) {
+            results.failed("the transactions", listing.lookupFailure());
+        }
         Map<String, Transaction> all = new TreeMap<>();
-        for (Collection<TransactionListing> ofBroker : PartialResults.collect(
-                        Connection.get(listing.byBrokerId()), failures)
-                .values()) {
+        for (Collection<TransactionListing> ofBroker : listing.ofBrokers()) {
             ofBroker.forEach(each -> all.put(
                     each.transactionalId(),
                     new Transaction(each.transactionalId(), each.state(), each.producerId(), 0, 0, List.of())));
         }
-        failures.forEach((broker, failure) -> {
+        listing.failures().forEach((broker, failure) -> {
             if (failure instanceof TimeoutException) {
                 silent.add(broker);
             } else if (PartialResults.isUnsupported(failure)) {
                 results.add(Gap.unsupported(Gap.Kind.NO_TRANSACTION_LISTING, "transactions", failure));
+            } else if (TransactionListings.isNotConnected(failure)) {
+                results.failed(
+                        "the transactions of broker " + broker, new KafkaException("the broker is not connected."));
             } else {
                 results.failed("the transactions of broker " + broker, failure);
             }

@@ -12,6 +12,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -23,23 +24,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.admin.ListTransactionsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.internals.KafkaFutureImpl;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the sources on one broker, with an Admin client and a clock that force the races and failures which other tests
@@ -114,6 +122,40 @@ class ClusterSamplerIT {
             assertThat(first).isFalse();
             assertThat(sample.groups()).extracting(GroupSample::id).contains("billing");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lookup, 1, ",
+        "lookup, 2, Cannot read the transactions: ",
+        "broker, 1, ",
+        "broker, 2, Cannot read the transactions of broker 1: the broker is not connected"
+    })
+    void aFailedListingOfTransactionsIsRepeatedAndNeverFailsTheSample(String step, int failures, String message)
+            throws Exception {
+        String name = step + failures;
+        create(name);
+        KafkaFutureImpl<Object> failed = new KafkaFutureImpl<>();
+        boolean inLookup = step.equals("lookup");
+        failed.completeExceptionally(
+                inLookup ? new TimeoutException("Timed out") : new IllegalArgumentException("Unexpected key set"));
+        Constructor<ListTransactionsResult> result =
+                ListTransactionsResult.class.getDeclaredConstructor(KafkaFuture.class);
+        result.setAccessible(true);
+        AtomicInteger calls = new AtomicInteger();
+        Admin unlucky = intercepted((proxy, method, arguments) ->
+                method.getName().equals("listTransactions") && calls.incrementAndGet() <= failures
+                        ? result.newInstance(inLookup ? failed : KafkaFuture.completedFuture(Map.of(1, failed)))
+                        : method.invoke(admin, arguments));
+
+        ClusterSample sample = sampler.sample(unlucky, ALL);
+
+        assertThat(sample.groups()).extracting(GroupSample::id).contains(name);
+        assertThat(partition(sample, name).end()).isEqualTo(10);
+        assertThat(sample.gaps())
+                .filteredOn(Gap::isFailure)
+                .hasSize(failures - 1)
+                .allMatch(gap -> gap.message().startsWith(message));
     }
 
     @Test
