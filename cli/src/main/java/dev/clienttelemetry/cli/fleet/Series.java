@@ -102,9 +102,14 @@ public final class Series {
 
     /** Returns the increase per second over the last minute, or between the last two values if that is longer. */
     public double currentRate() {
+        return current().rate();
+    }
+
+    /** Returns the values of the last minute, or the last two values if they span more time. */
+    public Series current() {
         return isEmpty()
-                ? Double.NaN
-                : last(Math.max(2, since(timeMs(size() - 1) - 60_000).size())).rate();
+                ? this
+                : last(Math.max(2, since(timeMs(size() - 1) - 60_000).size()));
     }
 
     /** Returns the last {@code count} values, or all if there are fewer. */

@@ -14,8 +14,8 @@ import java.util.List;
  */
 public record Traffic(Zones zones, List<Total> totals, double pricePerGb) {
     /**
-     * The largest number of bytes that is accepted from one push. The limit keeps forged values from overflowing a
-     * shared sum.
+     * The largest number of bytes that is accepted from one push, or as the increase behind a current rate. The limit
+     * keeps forged values from overflowing a shared sum.
      */
     public static final double MAX_BYTES = 1e14;
 

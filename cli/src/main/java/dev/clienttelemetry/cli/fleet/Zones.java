@@ -53,6 +53,11 @@ public final class Zones {
         return !byBroker.isEmpty();
     }
 
+    /** Returns whether the Admin API has described a broker, now or earlier. */
+    public boolean hasBroker(int nodeId) {
+        return byBroker.containsKey(nodeId);
+    }
+
     /** Returns the distinct values of {@code broker.rack}. */
     public SortedSet<String> racks() {
         return racks;

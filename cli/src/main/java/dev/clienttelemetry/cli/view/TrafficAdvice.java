@@ -17,13 +17,14 @@ import java.util.List;
  * Explains the cross-zone traffic of one instance, and says what to change. It is not a finding, so it never alerts.
  *
  * @param zone the instance's zone, which can be unknown
+ * @param knowsAllRacks false if a broker is offline and its rack has never been read
  */
-record TrafficAdvice(Instance instance, String zone, Zones zones) {
+record TrafficAdvice(Instance instance, String zone, Zones zones, boolean knowsAllRacks) {
     TrafficReason reason() {
         String rack = instance.rack();
         boolean known = !zone.equals(Zones.UNKNOWN);
         if (known && !zones.racks().contains(zone)) {
-            return TrafficReason.NO_BROKER_IN_ZONE;
+            return knowsAllRacks ? TrafficReason.NO_BROKER_IN_ZONE : TrafficReason.BROKER_RACK_UNKNOWN;
         }
         // A share consumer always fetches from leaders, so its rack matters only as long as its zone is unknown.
         if (known && instance.is(ClientKind.SHARE)) {
@@ -33,7 +34,7 @@ record TrafficAdvice(Instance instance, String zone, Zones zones) {
             return known && isProducer() ? TrafficReason.PRODUCES_TO_OTHER_ZONES : TrafficReason.NO_RACK;
         }
         if (!zones.racks().contains(rack)) {
-            return TrafficReason.RACK_MATCHES_NO_BROKER;
+            return knowsAllRacks ? TrafficReason.RACK_MATCHES_NO_BROKER : TrafficReason.BROKER_RACK_UNKNOWN;
         }
         if (!rack.equals(zone)) {
             return TrafficReason.RACK_DIFFERS_FROM_FILE;
@@ -58,6 +59,9 @@ record TrafficAdvice(Instance instance, String zone, Zones zones) {
             case NO_BROKER_IN_ZONE ->
                 "No broker is in the client's zone: " + placed + ", but " + racks
                         + ". Spell the zone in the file like broker.rack, or move the client to a zone with brokers.";
+            case BROKER_RACK_UNKNOWN ->
+                "The client's rack or zone may be that of an offline broker, whose rack is unknown."
+                        + " Check again when all brokers are online.";
             case FETCHES_FROM_OTHER_ZONES -> forConsumer();
             case PRODUCES_TO_OTHER_ZONES -> forProducer();
         };

@@ -16,6 +16,8 @@ public enum TrafficReason {
     RACK_DIFFERS_FROM_FILE,
     /** The zones file places the client in a zone without a broker. */
     NO_BROKER_IN_ZONE,
+    /** No known broker has the client's rack or zone, but an offline broker may have it. */
+    BROKER_RACK_UNKNOWN,
     /** The consumer's rack is right, but it fetches from brokers in other zones. */
     FETCHES_FROM_OTHER_ZONES,
     /** The producer writes to leaders in other zones. */

@@ -9,6 +9,7 @@ import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
+import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Route;
 import dev.clienttelemetry.cli.fleet.Route.Direction;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -35,6 +36,9 @@ public final class TrafficView {
     /** An application gets advice if a larger share of its traffic crosses zones. */
     private static final double ADVICE_SHARE = 0.1;
 
+    /** An instance counts for advice only above this rate, because the requests of an idle client also cross zones. */
+    private static final double ADVICE_BYTES_PER_SECOND = 200;
+
     private static final double GB_PER_DAY_AT_ONE_BYTE_PER_SECOND = 86_400 / 1e9;
     private static final int DAYS_PER_MONTH = 30;
     private static final Comparator<Route> ROUTE_ORDER = Comparator.comparing(Route::direction)
@@ -47,6 +51,9 @@ public final class TrafficView {
             .thenComparing(TrafficRow::application);
 
     private final Zones zones;
+    /** The brokers that hold replicas but have never been seen online, so that their racks are unknown. */
+    private final List<String> unseenBrokers;
+
     private final double pricePerGb;
     private final Map<ApplicationId, TrafficRow> byId = new TreeMap<>();
     private final List<ApplicationId> unmeasured = new ArrayList<>();
@@ -82,11 +89,20 @@ public final class TrafficView {
         }
     }
 
-    private record Client(TrafficAdvice advice, Rates rates) {}
+    private record Client(TrafficAdvice advice, Rates rates, boolean complete) {}
 
     public TrafficView(FleetView view) {
         Snapshot snapshot = view.snapshot();
         zones = snapshot.traffic().zones();
+        unseenBrokers = snapshot.topics().values().stream()
+                .flatMap(topic -> topic.partitions().values().stream())
+                .filter(Partition::described)
+                .flatMap(partition -> partition.replicas().stream())
+                .filter(id -> !zones.hasBroker(id))
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .toList();
         pricePerGb = snapshot.traffic().pricePerGb();
         if (zones.racks().size() > 1) {
             for (ApplicationRow row : view.applications()) {
@@ -102,10 +118,10 @@ public final class TrafficView {
         List<Client> clients = new ArrayList<>();
         boolean complete = described.membersNotPushing() == 0;
         for (Instance instance : application.instances()) {
-            if (instance.hasCurrentRates() && !instance.is(ClientKind.ADMIN)) {
-                Optional<Client> client = measure(instance);
+            if (instance.state() != Instance.State.TERMINATED && !instance.is(ClientKind.ADMIN)) {
+                Optional<Client> client = instance.hasCurrentRates() ? measure(instance) : Optional.empty();
                 client.ifPresent(clients::add);
-                complete &= client.isPresent();
+                complete &= client.filter(Client::complete).isPresent();
             }
         }
         if (!complete) {
@@ -121,19 +137,24 @@ public final class TrafficView {
         String zone = zones.ofClient(instance.host(), instance.rack());
         Rates rates = new Rates();
         boolean pushesBytes = false;
+        boolean complete = true;
         for (Direction direction : Direction.values()) {
             Map<Integer, Series> byNode = instance.byNode(direction.signal());
             pushesBytes |= !byNode.isEmpty();
-            byNode.forEach((nodeId, bytes) -> {
-                double rate = bytes.currentRate();
-                if (zones.isBroker(nodeId) && rate <= Traffic.MAX_BYTES) {
-                    rates.add(new Route(direction, zone, zones.ofBroker(nodeId)), rate);
+            for (Map.Entry<Integer, Series> node : byNode.entrySet()) {
+                if (!zones.isBroker(node.getKey())) {
+                    continue;
                 }
-            });
+                Series bytes = node.getValue().current();
+                if (Double.isFinite(bytes.rate()) && bytes.increase() <= Traffic.MAX_BYTES) {
+                    rates.add(new Route(direction, zone, zones.ofBroker(node.getKey())), bytes.rate());
+                } else {
+                    complete = false;
+                }
+            }
         }
-        return pushesBytes
-                ? Optional.of(new Client(new TrafficAdvice(instance, zone, zones), rates))
-                : Optional.empty();
+        TrafficAdvice advice = new TrafficAdvice(instance, zone, zones, unseenBrokers.isEmpty());
+        return pushesBytes ? Optional.of(new Client(advice, rates, complete)) : Optional.empty();
     }
 
     private TrafficRow row(ApplicationRow described, List<Client> clients) {
@@ -165,7 +186,7 @@ public final class TrafficView {
                 route -> route.clientZone().equals(Zones.UNKNOWN) || (crossesZones && route.crossesZones());
         ToDoubleFunction<Client> bytes = client -> client.rates().part(needsAdvice);
         Map<TrafficReason, List<Client>> byReason = clients.stream()
-                .filter(client -> bytes.applyAsDouble(client) > 0)
+                .filter(client -> bytes.applyAsDouble(client) > ADVICE_BYTES_PER_SECOND)
                 .collect(Collectors.groupingBy(client -> client.advice().reason(), TreeMap::new, Collectors.toList()));
         return byReason.values().stream()
                 .max(Comparator.comparingDouble(
@@ -191,7 +212,7 @@ public final class TrafficView {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** Returns the applications with a producer or consumer that pushes no bytes by broker. */
+    /** Returns the applications with a producer or consumer whose current traffic is not completely known. */
     public List<ApplicationId> unmeasured() {
         return Collections.unmodifiableList(unmeasured);
     }
@@ -225,23 +246,29 @@ public final class TrafficView {
         if (zones.racks().isEmpty()) {
             return List.of("No broker sets broker.rack, so traffic cannot be attributed to zones.");
         }
+        String unseen = "The racks of these offline brokers are unknown: " + Words.list(unseenBrokers) + ".";
         if (zones.racks().size() == 1) {
-            return List.of("The brokers have only one rack, " + zones.racks().first()
-                    + ", so there is no traffic between zones to compare.");
+            String rack = zones.racks().first();
+            return List.of(
+                    unseenBrokers.isEmpty()
+                            ? "The brokers have only one rack, " + rack
+                                    + ", so there is no traffic between zones to compare."
+                            : "The online brokers have only one rack, " + rack + ". " + unseen);
         }
         List<String> notes = new ArrayList<>();
         if (rows.isEmpty()) {
             notes.add("No client is currently pushing its bytes by broker. Java clients do so under the recommended"
                     + " subscription.");
         }
+        if (!unseenBrokers.isEmpty()) {
+            notes.add(unseen + " Clients in their zones may have no known zone until the brokers return.");
+        }
         addUnknown(notes, Route::clientZone, "clients", "List their addresses in a --zones file, or set client.rack.");
         addUnknown(notes, Route::brokerZone, "brokers", "These brokers are offline or have no broker.rack.");
         if (!unmeasured.isEmpty()) {
-            notes.add(
-                    "Traffic is missing for applications whose clients push no bytes by broker, such as those based on"
-                            + " librdkafka: "
-                            + Words.list(
-                                    unmeasured.stream().map(ApplicationId::name).toList()) + ".");
+            notes.add("Traffic is missing for applications whose clients have stopped pushing, have not pushed enough"
+                    + " valid values for a rate, or push no bytes by broker, such as those based on librdkafka: "
+                    + Words.list(unmeasured.stream().map(ApplicationId::name).toList()) + ".");
         }
         if (!rows.isEmpty()) {
             notes.add("Replication between brokers is not included. These are the clients' own numbers, and not a basis"

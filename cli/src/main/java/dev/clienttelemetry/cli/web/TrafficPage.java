@@ -35,8 +35,8 @@ final class TrafficPage {
                 traffic.notes().stream().map(note -> tag("li", note)).toList();
         return new Page(TITLE, "The bytes between applications and brokers, at their current rates")
                 .total("Cross-zone", percent(traffic.crossZoneShare()))
-                .total("GB/day", Html.number(traffic.crossZoneGbPerDay()))
-                .total("Cost/month", Html.number(traffic.costPerMonth()))
+                .total("GB/day", compact(traffic.crossZoneGbPerDay()))
+                .total("Cost/month", compact(traffic.costPerMonth()))
                 .add(applications(evaluation, "Applications", traffic.rows()).render(location))
                 .add(matrix(traffic.flows()).render(location))
                 .add(Html.card("notes", "Notes", null, tag("div.body", tag("ul.notes", notes))));
@@ -58,9 +58,9 @@ final class TrafficPage {
                 .whole("Consumed B/s", TrafficRow::consumedBytesPerSecond)
                 .whole("No zone B/s", TrafficRow::unknownZoneBytesPerSecond)
                 .number("Cross-zone", TrafficRow::crossZoneShare, row -> percent(row.crossZoneShare()))
-                .number("GB/day", TrafficRow::crossZoneGbPerDay);
+                .number("GB/day", TrafficRow::crossZoneGbPerDay, row -> compact(row.crossZoneGbPerDay()));
         if (!Double.isNaN(evaluation.snapshot().traffic().pricePerGb())) {
-            table.number("Cost/month", TrafficRow::costPerMonth);
+            table.number("Cost/month", TrafficRow::costPerMonth, row -> compact(row.costPerMonth()));
         }
         return table.prose("What to change", row -> Objects.toString(row.advice(), ""), TrafficRow::advice);
     }
@@ -96,6 +96,10 @@ final class TrafficPage {
     private static Element cell(List<Flow> flows) {
         boolean crosses = flows.stream().anyMatch(flow -> flow.route().crossesZones());
         return tag(crosses ? "span.toned.warning" : "span", Html.whole(rate(flows)));
+    }
+
+    private static @Nullable String compact(double number) {
+        return Double.isNaN(number) ? null : Words.compact(number);
     }
 
     private static @Nullable String percent(double share) {

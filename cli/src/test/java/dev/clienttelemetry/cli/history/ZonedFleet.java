@@ -85,6 +85,11 @@ public final class ZonedFleet {
             clients.remove(this);
         }
 
+        /** Stops pushing without a terminating push. */
+        public void fallSilent() {
+            clients.remove(this);
+        }
+
         private void push() {
             // Each series has its own start time, so the pushes of the individual series are concatenated.
             ByteArrayOutputStream all = new ByteArrayOutputStream();

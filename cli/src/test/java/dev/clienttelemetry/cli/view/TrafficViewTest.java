@@ -13,6 +13,7 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.history.Samples;
 import dev.clienttelemetry.cli.history.ZonedFleet;
 import dev.clienttelemetry.cli.history.ZonedFleet.Client;
+import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.label.Label;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,7 +91,8 @@ class TrafficViewTest {
                 "producer | 127.0.0.1 | az2        | produces-to-other-zones | skews"
             })
     void givesOneReason(String kind, String address, String rack, String reason, String advice) {
-        Client client = kind.equals("producer") ? fleet.producer("app", 1, 1, 1) : fleet.consumer("app", 1, 1, 1);
+        Client client =
+                kind.equals("producer") ? fleet.producer("app", 1e3, 1e3, 1e3) : fleet.consumer("app", 1e3, 1e3, 1e3);
         client.label(Label.CLIENT_SOURCE_ADDRESS, address).rack(rack);
         if (kind.equals("share")) {
             client.gauge(Signal.SHARE_LAST_POLL.metric(), 0);
@@ -103,9 +105,9 @@ class TrafficViewTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, false", "101, true"})
+    @CsvSource({"1000, false", "1001, true"})
     void givesAdviceOnlyAboveTenPercent(double remote, boolean advised) {
-        fleet.consumer("billing", 900, remote).label(Label.CLIENT_SOURCE_ADDRESS, "10.1.0.1");
+        fleet.consumer("billing", 9000, remote).label(Label.CLIENT_SOURCE_ADDRESS, "10.1.0.1");
 
         assertThat(view().rows().get(0).advice() != null).isEqualTo(advised);
     }
@@ -113,16 +115,16 @@ class TrafficViewTest {
     @ParameterizedTest
     @CsvSource({"1, true", "0.4, false", "NaN, false"})
     void recommendsCompressionOnlyIfThereIsNone(double ratio, boolean recommended) {
-        fleet.producer("shop", 1, 1, 1).rack("az1").gauge(Signal.COMPRESSION_RATE.metric(), ratio);
+        fleet.producer("shop", 1e3, 1e3, 1e3).rack("az1").gauge(Signal.COMPRESSION_RATE.metric(), ratio);
 
         assertThat(view().rows().get(0).advice().contains("compression.type")).isEqualTo(recommended);
     }
 
     @Test
     void theReasonIsTheOneThatExplainsTheMostBytes() {
-        fleet.producer("billing", 0, 30).rack("az1");
-        fleet.consumer("billing", 20).rack("eu-1a");
-        fleet.consumer("billing", 21).rack("eu-1b");
+        fleet.producer("billing", 0, 3000).rack("az1");
+        fleet.consumer("billing", 2000).rack("eu-1a");
+        fleet.consumer("billing", 2100).rack("eu-1b");
 
         assertThat(view().rows().get(0).advice()).startsWith("client.rack is 'eu-1b'");
     }
@@ -133,7 +135,7 @@ class TrafficViewTest {
                 .topic("orders", "1", 5)
                 .replicas("orders", 2, List.of(2, 3), List.of(2, 3))
                 .group("billing", "orders", List.of("m"), 5));
-        fleet.consumer("billing", 0, 1)
+        fleet.consumer("billing", 0, 1000)
                 .rack("az1")
                 .resource("group_id", "billing")
                 .resource("group_member_id", "m");
@@ -152,6 +154,78 @@ class TrafficViewTest {
 
         assertThat(view.rows()).extracting(TrafficRow::application).containsExactly("streams");
         assertThat(view.notes()).anyMatch(note -> note.endsWith("librdkafka: python, silent."));
+    }
+
+    @Test
+    void namesTheApplicationsWhoseInstancesHaveStoppedPushing() {
+        List<Client> silent = List.of(fleet.producer("shop", 1), fleet.consumer("billing", 1));
+        fleet.consumer("billing", 1);
+        Client closed = fleet.producer("job", 1);
+        fleet.run(3);
+        silent.forEach(Client::fallSilent);
+        closed.close();
+        fleet.run(12);
+
+        TrafficView view = view();
+
+        assertThat(view.unmeasured()).extracting(ApplicationId::name).containsExactly("billing", "shop");
+        assertThat(view.notes()).anyMatch(note -> note.endsWith(": billing, shop."));
+    }
+
+    @Test
+    void namesAnApplicationWhoseBytesGiveNoRate() {
+        Client client = fleet.consumer("billing");
+        fleet.run(2);
+        client.node("node-1", 1000);
+
+        TrafficView view = new TrafficView(new FleetView(fleet.run(1), List.of()));
+
+        assertThat(view.unmeasured()).extracting(ApplicationId::name).containsExactly("billing");
+    }
+
+    @Test
+    void omitsAPushThatIsTooLargeForTheCounter() {
+        Client client = fleet.consumer("forged", 1, 1).rack("az1");
+        fleet.run(3);
+        client.node("node-2", 1e14);
+        fleet.run(1);
+        client.node("node-2", 1);
+
+        TrafficView view = view();
+
+        assertThat(view.rows().get(0).consumedBytesPerSecond()).isEqualTo(1);
+        assertThat(view.unmeasured()).extracting(ApplicationId::name).containsExactly("forged");
+    }
+
+    @Test
+    void idleInstancesGetNoAdvice() {
+        for (int i = 0; i < 50; i++) {
+            fleet.consumer("billing", 40, 40, 40).rack("az1");
+        }
+        fleet.consumer("audit", 12);
+
+        assertThat(view().rows()).hasSize(2).allMatch(row -> row.reason() == null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, az4", "10.4.0.5, az4", "10.4.0.5, ''"})
+    void doesNotBlameARackWhileTheRackOfABrokerIsUnknown(String address, String rack) {
+        fleet.samples(new Samples().topic("orders", "1", 5).replicas("orders", 1, List.of(1, 4), List.of(1)));
+        fleet.consumer("billing", 1000).label(Label.CLIENT_SOURCE_ADDRESS, address).rack(rack);
+
+        TrafficView view = view();
+
+        assertThat(view.rows().get(0).reason()).hasToString("broker-rack-unknown");
+        assertThat(view.rows().get(0).advice()).doesNotContainIgnoringCase("spell");
+        assertThat(view.notes()).anyMatch(note -> note.contains("offline brokers are unknown: 4."));
+    }
+
+    @Test
+    void doesNotClaimASingleZoneWhileTheRackOfABrokerIsUnknown() {
+        fleet.racks("az1");
+        fleet.samples(new Samples().topic("orders", "1", 5).replicas("orders", 1, List.of(1, 2), List.of(1)));
+
+        assertThat(view().notes()).singleElement().asString().contains("offline brokers are unknown: 2.");
     }
 
     @Test

@@ -25,7 +25,7 @@ class TrafficPageTest {
         console = new ChainFleet(0).console();
         viewer = new Viewer(console.address());
         fleet.consumer("billing", 1000, 2000, 1000).rack("az2");
-        fleet.producer("shop", 5, 0, 0).rack("<b>");
+        fleet.producer("shop", 500, 0, 0).rack("<b>");
     }
 
     @AfterEach
@@ -41,12 +41,22 @@ class TrafficPageTest {
 
         assertThat(page.select("#traffic tbody th").eachText()).containsExactly("billing", "shop");
         assertThat(page.select("#traffic").text()).contains("Cost/month", "client.rack is '<b>'");
-        assertThat(page.select("#zones tbody tr").eachText()).containsExactly("az2 1,000 2,000 1,000", "unknown 5 0 0");
+        assertThat(page.select("#zones tbody tr").eachText())
+                .containsExactly("az2 1,000 2,000 1,000", "unknown 500 0 0");
         assertThat(page.select("#zones .warning").eachText()).containsExactly("1,000", "1,000");
         assertThat(viewer.page("application?name=billing").select("#traffic").text())
                 .contains("50 %", "replica.selector.class");
         assertThat(viewer.api("traffic").at("/0/cross_zone_share").asDouble()).isEqualTo(0.5);
         assertThat(viewer.api("findings")).isEmpty();
+    }
+
+    @Test
+    void showsATinyCostAsTheCommandDoes() throws Exception {
+        fleet.consumer("idle", 10, 1, 0).rack("az1");
+        console.update(fleet.run(3));
+
+        assertThat(viewer.page("application?name=idle").select("#traffic").text())
+                .contains("<0.01 <0.01");
     }
 
     @Test

@@ -18,6 +18,8 @@ import picocli.CommandLine.Option;
 
 /** The options that place clients in zones, and put a price on the traffic between zones. */
 final class TrafficOptions {
+    private static final int MAX_PRICE = 1_000_000;
+
     @Option(
             names = "--zones",
             paramLabel = "FILE",
@@ -32,8 +34,8 @@ final class TrafficOptions {
 
     /** Returns the settings with the zones file and the price. */
     FleetSettings apply(FleetSettings settings) {
-        if (price != null && !(Double.isFinite(price) && price >= 0)) {
-            throw new SettingsException("--price-per-gb must be a number >= 0, not " + price);
+        if (price != null && !(price >= 0 && price <= MAX_PRICE)) {
+            throw new SettingsException("--price-per-gb must be a number from 0 to " + MAX_PRICE + ", not " + price);
         }
         return settings.withTraffic(file == null ? ZonesFile.NONE : read(file), price == null ? Double.NaN : price);
     }

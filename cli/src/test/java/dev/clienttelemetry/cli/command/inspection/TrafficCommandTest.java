@@ -65,8 +65,9 @@ class TrafficCommandTest {
         "traffic, --zones=FILE, line 2: ",
         "console, --zones=FILE, line 2: ",
         "traffic, --zones=FILE.missing, cannot read --zones",
-        "traffic, --price-per-gb=-1, must be a number >= 0",
-        "console, --price-per-gb=NaN, must be a number >= 0",
+        "traffic, --price-per-gb=-1, must be a number from 0 to",
+        "console, --price-per-gb=NaN, must be a number from 0 to",
+        "traffic, --price-per-gb=1e308, must be a number from 0 to",
         "traffic, --sort=cross_zone_shar, did you mean cross_zone_share",
         "traffic, --limit=0, must be >= 1"
     })
