@@ -186,6 +186,11 @@ enum Kind {
             return reader;
         }
 
+        @Override
+        String helpfulRules() {
+            return "rules: {partition-stuck: {stall-seconds: 240}}";
+        }
+
         private void scale(Cluster cluster, Reader reader) {
             long delayMs = 30 * SECOND;
             if (reader.isRunning() && reader.hasCaughtUp() && reader.idleMs() >= 5 * MINUTE) {
@@ -293,6 +298,12 @@ enum Kind {
                     cluster,
                     (long) cluster.chance.magnitude(15 * MINUTE, 4 * HOUR),
                     () -> share.value * daily.getAsDouble());
+        }
+
+        /** Until its first records are due, a new consumer cannot be told from one that is stuck. */
+        @Override
+        long headStartMs() {
+            return 5 * HOUR;
         }
     },
 
@@ -418,6 +429,11 @@ enum Kind {
     /** Returns the rules file with which this kind meets the goal for false pages, or "" if the defaults must meet it. */
     String helpfulRules() {
         return "";
+    }
+
+    /** Returns how long the application has been running when the console starts. */
+    long headStartMs() {
+        return 0;
     }
 
     private static Reader billing(Cluster cluster, DoubleSupplier recordsPerSecond) {

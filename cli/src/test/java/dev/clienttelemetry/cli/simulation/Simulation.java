@@ -84,9 +84,15 @@ final class Simulation {
      * The course of a slowdown.
      *
      * @param severities the highest open severity at each step
-     * @param pagedAtMs the true time lag at the first page, or -1 without a page
+     * @param timeLagMs the true time lag at the first page or, without a page, the highest one
      */
-    record Course(List<Severity> severities, long pagedAtMs, List<String> faults) {}
+    record Course(List<Severity> severities, long timeLagMs, List<String> faults) {
+        /** Returns the minutes until the first page, and the time lag in parentheses. */
+        String summary() {
+            int step = severities.indexOf(Severity.CRITICAL);
+            return (step < 0 ? "no page" : (step + 1) * Cluster.STEP_MS / MINUTE) + " (" + timeLagMs / MINUTE + ")";
+        }
+    }
 
     Simulation(Kind kind, long seed, RuleSettings rules) {
         this.rules = rules;
@@ -94,6 +100,9 @@ final class Simulation {
         this.kind = kind;
         this.seed = seed;
         cluster = new Cluster(kind, seed);
+        for (long ms = 0; ms < kind.headStartMs(); ms += Cluster.STEP_MS) {
+            cluster.step();
+        }
         pauses = new Pauses(cluster);
         lags = new Lags(cluster);
         startMs = cluster.time.nowMs();
@@ -178,7 +187,7 @@ final class Simulation {
             faults.add("not critical for %d s, although it was falling behind".formatted(overdueMs / SECOND));
         }
         faults.replaceAll(fault -> "%s, seed %d, at %s of its input: %s".formatted(kind, seed, share, fault));
-        return new Course(severities, pagedAtMs, faults);
+        return new Course(severities, pagedAtMs < 0 ? lags.longestMs() : pagedAtMs, faults);
     }
 
     /** Returns the time that the doctor may need to see a change: ten minutes, and two of the kind's cycles. */

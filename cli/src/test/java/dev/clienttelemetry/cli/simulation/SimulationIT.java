@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.simulation.Simulation.Alarm;
 import dev.clienttelemetry.cli.simulation.Simulation.Course;
 import dev.clienttelemetry.cli.simulation.Simulation.Outcome;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -81,12 +82,13 @@ class SimulationIT {
         }
     }
 
-    /** Kinds that need a setting show their false pages only over many days. */
+    /** Leaves out the kinds that only show which setting helps, because their false pages take days to appear. */
     @Test
     void healthyConsumersDoNotPageAndStoppedOnesDo() {
-        simulate(kinds().filter(kind -> kind.helpfulRules().isEmpty()), 2 * HOUR);
+        simulate(kinds().filter(kind -> kind.helpfulRules().isEmpty() || !kind.stops.isEmpty()), 2 * HOUR);
     }
 
+    /** Also checks that no finding fades while both lags grow, and that no slower consumer gets a milder verdict. */
     @Test
     void slowConsumersPage() {
         slowDown(2 * HOUR, 0.5, 0.01, 0);
@@ -156,7 +158,7 @@ class SimulationIT {
     }
 
     private static void slowDown(long durationMs, double... shares) {
-        System.out.println("| kind | seed | time lag at the page for each speed, s |");
+        System.out.println("| kind | seed | minutes until the page (time lag) at " + Arrays.toString(shares) + " |");
 
         assertThat(kinds().filter(SLOWING_KINDS::contains)
                         .flatMap(kind ->
@@ -185,11 +187,7 @@ class SimulationIT {
         }
         System.out.printf(
                 "| %s | %d | %s |%n",
-                name(kind),
-                seed,
-                courses.stream()
-                        .map(each -> each.pagedAtMs() < 0 ? "no page" : Long.toString(each.pagedAtMs() / SECOND))
-                        .collect(Collectors.joining(", ")));
+                name(kind), seed, courses.stream().map(Course::summary).collect(Collectors.joining(" | ")));
         return faults;
     }
 
