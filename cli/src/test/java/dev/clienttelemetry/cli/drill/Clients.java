@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +45,9 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
-/** Creates the topics and real clients of one scenario. Its sleeps are the work and the pace of these clients. */
+/** Creates the topics and real clients of one scenario. The sleeps simulate their processing time and their rates. */
 final class Clients {
-    /** The environment variable that names a Python with confluent-kafka. */
+    /** The environment variable that names a Python interpreter with confluent-kafka installed. */
     private static final String PYTHON = "CONFLUENT_KAFKA_PYTHON";
 
     static final String VALUE = "x".repeat(100);
@@ -173,7 +172,7 @@ final class Clients {
         return this;
     }
 
-    /** Returns when the records are written, so that a consumer which starts next sees only a falling lag. */
+    /** Writes records and waits for them, so that the lag of a consumer that starts afterwards only falls. */
     Clients backlog(int... recordsByPartition) {
         write(VALUE, recordsByPartition);
         feeder.flush();
@@ -240,7 +239,7 @@ final class Clients {
 
     /** Runs a member that drops its connections at the given second and does not leave its group, like a killed process. */
     void crashAt(int second, String... settings) throws Exception {
-        // Closing may send a last push. A killed process that lives for less than an interval would not push at all.
+        // Closing may send a last push, but a process that is killed within its first interval would never push.
         String pushes = "enable.metrics.push="
                 + (second - seconds() > drill.pushInterval().toSeconds());
         try (KafkaConsumer<String, String> consumer =
@@ -279,7 +278,7 @@ final class Clients {
         drill.closeAtEnd(process::kill);
         while (seconds() < second) {
             if (!process.isAlive()) {
-                throw new IOException("Python ended: " + process.err());
+                throw new IOException("Python has exited: " + process.err());
             }
             idleUntil(seconds() + 1);
         }
@@ -288,11 +287,7 @@ final class Clients {
 
     /** Starts a command-line tool of a Kafka release. */
     JavaProcess tool(String version, String... classAndArguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                JavaProcess.javaCommand(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                KafkaDistribution.of(version).libs() + "/*"));
+        List<String> command = JavaProcess.shortLived("-cp", KafkaDistribution.of(version).libs() + "/*");
         command.addAll(List.of(classAndArguments));
         command.addAll(List.of("--bootstrap-server", drill.clientAddress()));
         JavaProcess process = JavaProcess.start(drill.cluster().directory(), name, command, Map.of());

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A cluster with the plugin and the recommended subscriptions, and the threads of the scenarios that run on it. */
+/** Runs a cluster with the plugin and the recommended subscriptions, and the threads of the scenarios that use it. */
 final class Drill implements AutoCloseable {
     static final int RESTARTED_BROKER = 2;
     static final int SLOW_BROKER = 3;
@@ -56,7 +55,7 @@ final class Drill implements AutoCloseable {
         void run() throws Exception;
     }
 
-    /** Prepares up to three brokers. The third answers its clients late. */
+    /** Prepares up to three brokers. The responses of the third broker to its clients are delayed. */
     Drill(int brokers) throws IOException {
         cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                 .fullSize()
@@ -87,14 +86,14 @@ final class Drill implements AutoCloseable {
         }
     }
 
-    /** Starts the cluster and applies the recommended subscriptions with another push interval. */
+    /** Starts the cluster and applies the recommended subscriptions with the given push interval. */
     void start(Duration interval) throws Exception {
         pushInterval = interval;
         cluster.start();
         admin = Admin.create(Map.of("bootstrap.servers", operatorAddress(), "default.api.timeout.ms", 300_000));
         closeAtEnd(() -> admin.close(Duration.ZERO));
         if (cluster.brokers().size() > 1) {
-            // The restart moves some coordinators. None is on the slow broker.
+            // The restart moves some coordinators. No coordinator is on the slow broker.
             Map<Integer, List<Integer>> replicas = Map.of(0, List.of(1, 2), 1, List.of(2, 1), 2, List.of(1, 2));
             admin.createTopics(List.of(
                             new NewTopic("__consumer_offsets", replicas),
@@ -130,7 +129,7 @@ final class Drill implements AutoCloseable {
         }
     }
 
-    /** Runs {@code client-metrics} on this cluster, and returns the ended process. */
+    /** Runs {@code client-metrics} on this cluster, and returns the process after it has exited. */
     JavaProcess command(String... arguments) throws IOException {
         JavaProcess process = startCommand(arguments);
         await().atMost(Duration.ofMinutes(5)).dontCatchUncaughtExceptions().until(() -> !process.isAlive());
@@ -139,12 +138,8 @@ final class Drill implements AutoCloseable {
 
     /** Starts {@code client-metrics} on this cluster. It runs at most until the drill ends. */
     JavaProcess startCommand(String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                JavaProcess.javaCommand(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                ClientMetrics.class.getName()));
+        List<String> command =
+                JavaProcess.shortLived("-cp", System.getProperty("java.class.path"), ClientMetrics.class.getName());
         command.addAll(List.of(arguments));
         command.addAll(List.of("--bootstrap-server", operatorAddress()));
         JavaProcess process = JavaProcess.start(cluster.directory(), arguments[0], command, Map.of());

@@ -141,9 +141,7 @@ class ExportIT {
             environment.put("OTEL_EXPORTER_OTLP_LOGS_ENDPOINT", startCollector(directory));
         }
         address = URI.create("http://localhost:" + FreePorts.next() + "/");
-        List<String> command = List.of(
-                JavaProcess.javaCommand(),
-                "-XX:TieredStopAtLevel=1",
+        List<String> command = JavaProcess.shortLived(
                 "-cp",
                 System.getProperty("java.class.path"),
                 ClientMetrics.class.getName(),

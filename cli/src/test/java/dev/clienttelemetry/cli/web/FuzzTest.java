@@ -30,10 +30,10 @@ import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.view.TrafficView;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,22 +124,7 @@ class FuzzTest {
 
     @Test
     void aFloodOfInventedTopicsFitsIntoTheDefaultHeap(@TempDir Path directory) throws Exception {
-        Path log = directory.resolve("log");
-        Process flood = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx512m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        FuzzTest.class.getName())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        try {
-            assertThat(flood.waitFor()).as(Files.readString(log)).isZero();
-        } finally {
-            flood.destroyForcibly();
-        }
+        JavaProcess.run(directory, JavaProcess.classPathWithout(), FuzzTest.class, "-Xmx512m");
     }
 
     /** Runs the flood, in a JVM with a small heap. */

@@ -12,7 +12,6 @@ import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -25,8 +24,7 @@ class ExampleIT {
     @Test
     void theExampleReceivesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {
         Path examples = Path.of("..", "examples").toAbsolutePath();
-        List<String> command =
-                new ArrayList<>(List.of(JavaProcess.javaCommand(), "-Xmx256m", "-XX:TieredStopAtLevel=1"));
+        List<String> command = JavaProcess.shortLived("-Xmx256m", JavaProcess.VERIFY_CLASSES);
         String distributions = System.getProperty(KafkaDistribution.DIRECTORY_PROPERTY);
         if (distributions != null) {
             command.add("-D" + KafkaDistribution.DIRECTORY_PROPERTY + "=" + distributions);

@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -55,13 +54,7 @@ record FleetSoftware(String classPath) {
 
     /** Returns the command for a small JVM that starts quickly. */
     List<String> java(String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                JavaProcess.javaCommand(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                classPath));
+        List<String> command = JavaProcess.shortLived("-Xmx256m", "-cp", classPath);
         command.addAll(List.of(arguments));
         return command;
     }
