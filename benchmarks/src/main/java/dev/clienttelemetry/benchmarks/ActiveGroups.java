@@ -29,7 +29,7 @@ import org.awaitility.Awaitility;
 
 /**
  * Simulates consumer groups that keep up with their topics on a real broker. Each group has one member, which commits 30
- * partitions, and ten groups share a topic. The broker needs {@link SyntheticFleet#BROKER_SETTINGS}. For one thread.
+ * partitions, and ten groups share a topic. The broker needs {@link SyntheticFleet#BROKER_SETTINGS}. Not thread-safe.
  */
 final class ActiveGroups implements AutoCloseable {
     static final int PARTITIONS = 30;

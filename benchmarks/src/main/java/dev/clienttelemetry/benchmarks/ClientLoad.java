@@ -42,7 +42,7 @@ public final class ClientLoad implements Callable<Integer> {
             names = "--clients",
             paramLabel = "NUMBER",
             defaultValue = "1000",
-            description = "How many clients; ${DEFAULT-VALUE} by default.")
+            description = "The number of clients; ${DEFAULT-VALUE} by default.")
     private int clients;
 
     @Option(
@@ -136,7 +136,7 @@ public final class ClientLoad implements Callable<Integer> {
                 BrokerCost.Reading loaded = broker.read().since(start);
                 print(loaded, loaded.cpuShare() - idle.cpuShare(), broker.heapAfterCollection() - idleHeap);
                 System.out.printf(
-                        "clients   %,d pushes accepted, %,d refused or not answered%n",
+                        "clients   %,d pushes accepted, %,d rejected or not answered%n",
                         load.accepted(), load.refused());
                 return load.refused() + loaded.dropped() == 0 ? 0 : 1;
             }

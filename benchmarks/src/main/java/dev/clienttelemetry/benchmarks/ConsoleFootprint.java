@@ -48,13 +48,13 @@ import org.awaitility.Awaitility;
  */
 @SuppressWarnings("checkstyle:sleep") // Paces the scrapes.
 public final class ConsoleFootprint {
-    /** One second less than the console's interval, so that the scrapes meet every phase of its cycle. */
+    /** One second less than the console's interval, so that the scrapes hit every phase of its cycle. */
     private static final long SCRAPE_PERIOD_MS = 14_000;
 
     private static final long COMMIT_PERIOD_MS = 15_000;
     private static final long TICK_PERIOD_MS = 200;
     private static final int WARM_UP_SCRAPES = 2;
-    /** The end offset of this topic tells when the console has read it. */
+    /** The end offset of this topic serves as a clock, which shows when the console took its sample. */
     private static final String CLOCK_TOPIC = "clock";
     /** The requests of the simulated clients and of the broker itself. The console sends none of them. */
     private static final Set<String> OTHER_REQUESTS =

@@ -50,9 +50,9 @@ import org.awaitility.Awaitility;
  * <ul>
  *   <li>{@code replay}: the time to read ten minutes of pushes from a real broker;
  *   <li>{@code export [APPLICATIONS]}: the heap and the cost of a scrape with 100 committed offsets for each
- *       application, while OTLP is exported. It fails if the model evicts, or if an output lacks a series;
- *   <li>{@code MINUTES}: the heap over so many simulated minutes, in each of which 100 instances are replaced; then the
- *       time of each view, against 500 instances.
+ *       application, while OTLP is exported. It fails if the model evicts anything, or if an output lacks a series;
+ *   <li>{@code MINUTES}: the heap over that many simulated minutes, in each of which 100 instances are replaced; then the
+ *       time of each view, compared with 500 instances.
  * </ul>
  */
 public final class ConsoleScale {
@@ -140,7 +140,7 @@ public final class ConsoleScale {
                 double seconds = (System.nanoTime() - start) / 1e9;
                 long pushes = snapshot.coverage().pushes();
                 System.out.printf(
-                        "%d pushes of %d instances in %.1f s: %.0f times as fast as the fleet writes%n",
+                        "%d pushes of %d instances in %.1f s: %.0f times as fast as the fleet pushes%n",
                         pushes,
                         snapshot.instances().size(),
                         seconds,
@@ -200,7 +200,7 @@ public final class ConsoleScale {
 
     /**
      * Returns the number of series of lag and traffic. The CPU time is that of the whole process, so it includes
-     * the reader and the garbage collector.
+     * the scraper and the garbage collector.
      */
     private static long scrape(URI metrics) throws IOException {
         Duration before = processCpu();
@@ -246,7 +246,7 @@ public final class ConsoleScale {
                 }
             }
         }
-        // Both fleets have replaced the instances of this application equally long ago.
+        // This application's instances were replaced at the same time in both fleets.
         String instance =
                 fleet.snapshot(startMs + (minutes + 1L) * SyntheticFleet.INTERVAL_MS).instances().values().stream()
                         .filter(each ->

@@ -57,7 +57,7 @@ public final class PushCost {
         this.plugin = plugin;
     }
 
-    /** Measures the recorded consumer, or the payload named by the argument. Exits with 1 above a third of the baseline. */
+    /** Measures the recorded consumer, or the payload named by the argument. Exits with 1 if the ratio exceeds a third. */
     public static void main(String[] args) throws IOException {
         String payload = args.length == 0 ? ConversionBenchmark.CONSUMER : args[0];
         List<Round> rounds = new ArrayList<>();

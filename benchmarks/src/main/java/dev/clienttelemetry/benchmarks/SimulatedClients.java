@@ -99,7 +99,7 @@ final class SimulatedClients implements AutoCloseable {
     @Override
     public void close() throws IOException {
         closed = true;
-        // Wakes the threads from their pauses.
+        // Wakes the threads that are waiting for their next push.
         threads.shutdownNow();
         try {
             threads.awaitTermination(END_SECONDS, TimeUnit.SECONDS);

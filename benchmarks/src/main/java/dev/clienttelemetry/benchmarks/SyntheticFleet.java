@@ -54,7 +54,7 @@ import org.awaitility.Awaitility;
 /**
  * Generates a chain of applications. Each has a group that reads a topic of ten partitions, and writes the topic of the
  * next one. Every third instance is a producer. The pushes are those of recorded Java clients, once a minute, in the
- * form that the plugin writes. Each application runs in three zones, and each instance uses all six brokers. For one thread.
+ * form that the plugin writes. Each application runs in three zones, and each instance uses all six brokers. Not thread-safe.
  */
 final class SyntheticFleet {
     static final String TOPIC = "client-telemetry";
@@ -89,14 +89,14 @@ final class SyntheticFleet {
         this.restarts = new int[applications * instancesPerApplication];
     }
 
-    /** Gives new ids to the next instances, as a rolling restart does. The old ones fall silent. */
+    /** Gives new ids to the next instances, as a rolling restart does. The old instances stop pushing. */
     void replace(int instances) {
         for (int i = 0; i < instances; i++) {
             restarts[nextRestart++ % restarts.length]++;
         }
     }
 
-    /** Generates one push of each instance, spread over the minute that ends at a time. */
+    /** Generates one push of each instance, spread over the minute that ends at the given time. */
     void pushes(long timeMs, Consumer<TelemetryRecord> records) {
         minutes++;
         String consumer = template(ConversionBenchmark.CONSUMER, timeMs);
@@ -261,7 +261,7 @@ final class SyntheticFleet {
                         .toList());
     }
 
-    /** Creates the topics, offsets and members in a real broker, and writes ten minutes of pushes. Every tenth group lags. */
+    /** Creates the topics, offsets and members in a real broker, and writes ten minutes of pushes. Every tenth group has lag. */
     void writeTo(String bootstrap) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap, "default.api.timeout.ms", 600_000))) {
             admin.createTopics(List.of(new NewTopic(TOPIC, 6, (short) 1))).all().get();
@@ -306,7 +306,7 @@ final class SyntheticFleet {
                         .toList())
                 .all()
                 .get();
-        // The broker applies metadata after the controller has answered.
+        // The broker applies metadata only after the controller has responded.
         Awaitility.await()
                 .atMost(Duration.ofMinutes(5))
                 .ignoreExceptions()

@@ -63,7 +63,7 @@ final class ConsumerIncidents {
                 warning("crashing-new-protocol", "crash-loop", c -> crashLoop(c, NEW_PROTOCOL)),
                 warning("crashing-long-session", "crash-loop", c -> crashLoop(c)),
                 warning("never-commits", "no-commits", c -> c.input(10).consume(IGNORE, MANUAL_COMMIT)),
-                // A clean stop may be intended if the reader was not steady for long.
+                // A clean stop may be intended if the consumer had not been running steadily for long.
                 advice("abandoned", "group-empty", c -> c.input(10).consumeUntil(100, IGNORE)),
                 warning("wrong-subscription", "no-assignment", c -> c.consume(IGNORE)),
                 worsening("slow", "lag-grows", c -> c.input(10, 10, 10).consume(work(100), SMALL_BATCHES)),
@@ -124,7 +124,7 @@ final class ConsumerIncidents {
                         MANUAL_COMMIT);
     }
 
-    /** Fails in the middle between two commits, which are 30 s apart. */
+    /** Fails halfway between two commits, which are 30 s apart. */
     private static void endStreams(Clients c) throws Exception {
         int[] firstSecond = {FOREVER};
         c.input(10).streams(StreamThreadExceptionResponse.SHUTDOWN_CLIENT, () -> {

@@ -16,7 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Forwards connections to a broker and delays everything that the broker answers. */
+/** Forwards connections to a broker and delays all of its responses. */
 final class DelayingRelay implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final ExecutorService readers = Executors.newCachedThreadPool();
@@ -46,8 +46,8 @@ final class DelayingRelay implements AutoCloseable {
                 }
             });
             byte[] buffer = new byte[65_536];
-            InputStream answers = broker.getInputStream();
-            for (int length = answers.read(buffer); length >= 0; length = answers.read(buffer)) {
+            InputStream responses = broker.getInputStream();
+            for (int length = responses.read(buffer); length >= 0; length = responses.read(buffer)) {
                 byte[] bytes = Arrays.copyOf(buffer, length);
                 writer.schedule(
                         () -> {

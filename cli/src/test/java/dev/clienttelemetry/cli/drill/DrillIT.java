@@ -51,12 +51,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** Runs incidents and healthy cases with real clients on real brokers, and scores the doctor on them. */
 @Tag("extended")
 class DrillIT {
-    /** A reader that hangs before it has moved three times pages only after ten minutes. */
+    /** A consumer that hangs before its third commit pages only after ten minutes. */
     private static final Duration HISTORY = Duration.ofMinutes(12);
 
     private static final int TOLERATED_MISTAKES = 2;
     private static final Duration FLEET_HISTORY = Duration.ofSeconds(120);
-    /** The build redirects System.out to a file, and passes the process's standard error on. */
+    /** The build redirects System.out to a file, but passes the process's standard error through. */
     private static final PrintStream TERMINAL =
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
 
@@ -168,7 +168,7 @@ class DrillIT {
         assertThat(score.mistakes()).isEmpty();
     }
 
-    /** Runs the doctor again and again while a broker restarts, and then every application of the healthy fleet. */
+    /** Runs the doctor repeatedly while first a broker and then every application of the healthy fleet restarts. */
     @Test
     @EnabledIfSystemProperty(named = "drill", matches = ".+", disabledReason = "the full drill runs with -Ddrill=60,10")
     void healthyFleet() throws Exception {
@@ -224,7 +224,7 @@ class DrillIT {
         }
     }
 
-    /** Records the cluster into a file in {@code target}, for a period and then until an examination has ended. */
+    /** Records the cluster to a file in {@code target}. The examination starts after {@code history}, and ends the recording. */
     private static List<Finding> record(Drill drill, String file, Duration history, Callable<List<Finding>> examination)
             throws Exception {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();

@@ -37,7 +37,7 @@ class DrillReplayTest {
         CONSOLES.clear();
     }
 
-    /** Returns the examinations of one doctor that starts at a second and runs for some seconds. */
+    /** Returns the examinations of one doctor that starts at the given second and runs for the given time. */
     private static List<Diagnosis> examine(Replay replay, int second, int seconds) {
         Doctor doctor = new Doctor(RuleSettings.defaults());
         List<Diagnosis> all =
@@ -84,8 +84,7 @@ class DrillReplayTest {
     void onlyStoppedProcessingAndLostDataPage(int interval) throws IOException {
         Score score = score(last(console(interval)));
 
-        // This recording ends before the stream thread, which has committed only twice, reaches the limit of ten
-        // minutes.
+        // The recording ends before the stream thread, which has committed only twice, reaches the ten-minute limit.
         // With long sessions, dead members can hold one partition for minutes, which is a real stall.
         assertThat(Scenario.all())
                 .filteredOn(scenario -> score.worst(scenario) != scenario.severity())
@@ -107,7 +106,7 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 10})
-    void noRunRaisesAFalseAlarmWheneverItStarts(int interval) throws IOException {
+    void noRunRaisesAFalseAlarmRegardlessOfWhenItStarts(int interval) throws IOException {
         Replay replay = Replay.bundled(interval);
 
         for (int second = 30; second < replay.seconds(); second += 40) {
@@ -139,7 +138,7 @@ class DrillReplayTest {
     }
 
     @Test
-    void findingsNameThePlaceAndTheVictims() throws IOException {
+    void findingsNameThePartitionAndTheAffectedClients() throws IOException {
         Diagnosis diagnosis = last(console(60));
         Map<String, Finding> findings = byRuleAndSubject(diagnosis);
 

@@ -31,14 +31,14 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The cases of the long drill. All are healthy until {@link #FAULT_SECOND}. For an application of a {@link Framework}, the script
+ * Defines the cases of the long drill. All of them are healthy until {@link #FAULT_SECOND}. For an application of a {@link Framework}, the script
  * only writes the input. The other clients keep Kafka's default client ids.
  */
 final class FrameworkCases {
     static final int FAULT_SECOND = 23 * 60;
     static final int END_SECOND = 40 * 60;
 
-    /** A healthy reader leaves after it was steady for more than ten minutes. */
+    /** The time at which healthy consumers leave, after running steadily for more than ten minutes. */
     private static final int DEPLOYMENT_SECOND = 13 * 60;
 
     private static final int RATE = 2;
@@ -92,9 +92,9 @@ final class FrameworkCases {
     }
 
     private static void rejectEveryRecord(Clients c) throws Exception {
-        Supplier<String> usual = onePercentBad();
+        Supplier<String> normal = onePercentBad();
         c.topic(c.name() + "-dlt", List.of(List.of(1))).topic(1);
-        feed(c, () -> isFaulty(c) ? BAD : usual.get());
+        feed(c, () -> isFaulty(c) ? BAD : normal.get());
     }
 
     private static void drain(Clients c) {

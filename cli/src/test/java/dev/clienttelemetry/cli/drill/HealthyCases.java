@@ -125,7 +125,7 @@ final class HealthyCases {
                 "isolation.level=read_committed");
     }
 
-    /** Leaves a lag of 1 for ever, because the consumer commits the offset of the marker. */
+    /** Leaves a permanent lag of 1, because the consumer commits the offset of the marker. */
     private static void transactionMarker(Clients c) throws Exception {
         KafkaProducer<String, String> producer = c.topic(1).producer("transactional.id=" + c.name());
         producer.initTransactions();

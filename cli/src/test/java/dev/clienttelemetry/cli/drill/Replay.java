@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Shows a recording of the drill as a console or a later {@code doctor} would have seen it. */
+/** Replays a recording of the drill as a console, or a {@code doctor} that started later, would have seen it. */
 public final class Replay {
     /** The ages for which a new process looks up offsets by time. */
     private static final long[] LOOKUP_AGES_MS = {15_000, 50_000, 150_000, 420_000};
@@ -69,7 +69,7 @@ public final class Replay {
         }
     }
 
-    /** Keeps a recording small: removes the metrics of clients that are no signal, except one by which Streams is recognized. */
+    /** Keeps a recording small by removing the client metrics that the model does not use, except one that identifies Streams. */
     static Observation trimmed(Observation observation) {
         if (!(observation instanceof TopicRecord record)) {
             return observation;
@@ -98,7 +98,7 @@ public final class Replay {
         return (int) ((samples.get(samples.size() - 1).timeMs() - samples.get(0).timeMs()) / 1000);
     }
 
-    /** Returns all pushes, and the samples from a second on. */
+    /** Returns all pushes, and the samples from the given second on. */
     public List<Observation> from(int second) {
         long startMs = samples.get(0).timeMs() + 1000L * second;
         ClusterSample first = samples.stream()
@@ -111,7 +111,7 @@ public final class Replay {
                 .toList();
     }
 
-    /** Returns the snapshot after each sample of a process that starts at a second and runs for some seconds. */
+    /** Returns the snapshot after each sample of a process that starts at the given second and runs for the given time. */
     List<Snapshot> snapshots(int second, int seconds) {
         Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         List<Snapshot> snapshots = new ArrayList<>();
@@ -127,7 +127,7 @@ public final class Replay {
         return snapshots;
     }
 
-    /** The recorder looked offsets up at its own start only, so its earlier samples answer the lookups of a later start. */
+    /** Answers the offset lookups of a later start from earlier samples, because the recorder made them only at its own start. */
     private ClusterSample withLookups(ClusterSample sample) {
         Set<TopicPartition> consumed = sample.groups().stream()
                 .flatMap(group -> Stream.concat(

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One incident or healthy case of the drill.
  *
- * @param name its topic and group. Its client ids and other topics contain this name
- * @param rule the rule that must name the incident; null for a healthy case
- * @param severity the right severity of an incident; for a healthy case, the highest
- * @param mayTurnCritical whether the incident does real harm if the drill lasts long enough
+ * @param name the name of its topic and its group, which its client ids and other topics also contain
+ * @param rule the rule that must report the incident, or null for a healthy case
+ * @param severity the expected severity of an incident, or the highest acceptable one for a healthy case
+ * @param mayTurnCritical whether the incident becomes critical if the drill lasts long enough
  * @param script creates its topics and runs its clients
  */
 record Scenario(String name, @Nullable String rule, Severity severity, boolean mayTurnCritical, Script script) {
@@ -41,7 +41,10 @@ record Scenario(String name, @Nullable String rule, Severity severity, boolean m
         return new Scenario(name, rule, Severity.WARNING, script);
     }
 
-    /** A slow client first gets a warning. It pages if it falls ten minutes behind, stalls or loses records before the drill ends. */
+    /**
+     * Returns an incident with a slow client, which first gets a warning. It pages if the client falls ten minutes behind,
+     * stalls or loses records before the drill ends.
+     */
     static Scenario worsening(String name, String rule, Script script) {
         return new Scenario(name, rule, Severity.WARNING, true, script);
     }

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 
 /**
  * Compares the findings of one examination with the scenarios that caused them. A warning suffices for a critical incident, because
- * it may be too early for a page; {@link ScoreHistory} demands the right severity.
+ * it may be too early for a page; {@link ScoreHistory} requires the exact severity.
  */
 record Score(List<Scenario> scenarios, List<Finding> findings) {
     static boolean isAlarm(Finding finding) {
         return finding.severity().isAtLeast(Severity.WARNING);
     }
 
-    /** A group, client id or topic belongs to the scenario with the longest name that it contains. */
+    /** Assigns each group, client id and topic to the scenario with the longest name that it contains. */
     private Stream<Scenario> concerned(Finding finding) {
         return Stream.of(finding.groupIds().stream(), finding.clientIds().stream(), Stream.ofNullable(finding.topic()))
                 .flatMap(ids -> ids)
@@ -45,7 +45,7 @@ record Score(List<Scenario> scenarios, List<Finding> findings) {
                 .orElse(Severity.ADVICE);
     }
 
-    /** An incident needs a finding by its rule, and no alarm by another. */
+    /** Returns whether an incident was reported by the expected rule, and no other rule has raised an alarm. */
     boolean passes(Scenario scenario) {
         String rule = scenario.rule();
         boolean needsAlarm = scenario.severity() != Severity.ADVICE;

@@ -24,14 +24,14 @@ import java.util.stream.Stream;
 
 /**
  * Scores the successive examinations of a console. Only a critical incident may page, only once, and not before its fault. At the
- * end, each incident must have its rule and its severity.
+ * end, each incident must be reported with the expected rule and severity.
  */
 final class ScoreHistory {
     private final List<Scenario> scenarios;
     private final int faultSecond;
     private final NavigableMap<Long, Score> scoresByTimeMs = new TreeMap<>();
 
-    /** @param faultSecond the time from the first examination for which all scenarios are healthy */
+    /** @param faultSecond how long all scenarios stay healthy after the first examination */
     ScoreHistory(List<Scenario> scenarios, int faultSecond) {
         this.scenarios = scenarios;
         this.faultSecond = faultSecond;
@@ -81,7 +81,7 @@ final class ScoreHistory {
                         .allMatch(score -> score.worst(scenario) == Severity.CRITICAL && expected == Severity.CRITICAL);
     }
 
-    /** Returns the rows of the wrong scenarios, and the pages that concern no scenario. */
+    /** Returns the rows of the misjudged scenarios, and the pages that concern no scenario. */
     List<String> mistakes() {
         return Stream.concat(
                         scenarios.stream().filter(scenario -> !passes(scenario)).map(this::row),
@@ -101,7 +101,7 @@ final class ScoreHistory {
                 .distinct();
     }
 
-    /** Lists each change of the alarms, with its second. The faults begin at 0. */
+    /** Lists each change of the alarms, with its time in seconds since the faults began. */
     private String changes(Function<Score, Stream<Finding>> findings) {
         List<String> changes = new ArrayList<>();
         List<String> before = List.of();

@@ -10,7 +10,7 @@ import static dev.clienttelemetry.cli.simulation.Timeline.SECOND;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
-import dev.clienttelemetry.cli.simulation.Reader.Protocol;
+import dev.clienttelemetry.cli.simulation.Application.Protocol;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.core.label.ApplicationRules;
 import dev.clienttelemetry.core.label.Label;
@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
-/** One consumer instance, from its start to its end. It pushes what the Java client pushes. */
+/** Simulates one consumer instance, which pushes the same metrics as the Java client. */
 final class Client {
     private static final String PRINCIPAL = "User:shop";
 
     private final Cluster cluster;
-    private final Reader reader;
+    private final Application application;
     private final String groupId;
     private final String clientId;
     private final String memberId;
@@ -37,9 +37,9 @@ final class Client {
     private long rebalances;
     private List<Cursor> assignment = List.of();
 
-    Client(Cluster cluster, Reader reader, String groupId, String clientId) {
+    Client(Cluster cluster, Application application, String groupId, String clientId) {
         this.cluster = cluster;
-        this.reader = reader;
+        this.application = application;
         this.groupId = groupId;
         this.clientId = clientId;
         int number = cluster.nextNumber();
@@ -81,7 +81,7 @@ final class Client {
     void pushIfDue() {
         // The clock advances in steps, so a push goes out in the nearest one.
         if (cluster.time.nowMs() + Cluster.STEP_MS / 2 >= nextPushMs) {
-            nextPushMs = cluster.time.nowMs() + reader.pushGapMs.getAsLong();
+            nextPushMs = cluster.time.nowMs() + application.pushGapMs.getAsLong();
             push();
         }
     }
@@ -92,18 +92,18 @@ final class Client {
     }
 
     private void push() {
-        if (!reader.pushes || !cluster.isUp()) {
+        if (!application.pushes || !cluster.isUp()) {
             return;
         }
         long nowMs = cluster.time.nowMs();
         PushBytes push =
                 PushBytes.delta(lastPushMs, nowMs).resource("group_id", groupId).with(Signal.START_TIME, startMs);
-        if (reader.protocol != Protocol.ASSIGN) {
+        if (application.protocol != Protocol.ASSIGN) {
             push.resource("group_member_id", memberId);
         }
-        if (reader.protocol == Protocol.SHARE) {
+        if (application.protocol == Protocol.SHARE) {
             push.with(Signal.SHARE_RECORDS, consumed)
-                    .gauge("org.apache.kafka.consumer.share.last.poll.seconds.ago", reader.secondsSincePoll());
+                    .gauge("org.apache.kafka.consumer.share.last.poll.seconds.ago", application.secondsSincePoll());
         } else {
             addConsumerMetrics(push);
         }
@@ -117,9 +117,9 @@ final class Client {
     private void addConsumerMetrics(PushBytes push) {
         push.with(Signal.RECORDS_CONSUMED, consumed)
                 .with(Signal.COMMITS, commits)
-                .with(Signal.LAST_POLL, reader.secondsSincePoll())
-                .with(Signal.POLL_IDLE, reader.idleRatio());
-        if (reader.protocol != Protocol.ASSIGN) {
+                .with(Signal.LAST_POLL, application.secondsSincePoll())
+                .with(Signal.POLL_IDLE, application.idleRatio());
+        if (application.protocol != Protocol.ASSIGN) {
             push.with(Signal.REBALANCES, rebalances).with(Signal.ASSIGNED_PARTITIONS, assignment.size());
         }
         for (Cursor cursor : assignment) {

@@ -29,7 +29,7 @@ import java.util.function.DoubleSupplier;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Three brokers with the topics and the reader of one application. They restart every five days on average. */
+/** Simulates three brokers, which restart every five days on average, and the topics and consumers of one application. */
 final class Cluster {
     /** The console's time between samples. */
     static final long STEP_MS = 15 * SECOND;
@@ -48,11 +48,11 @@ final class Cluster {
 
     final Chance chance;
     final Timeline time;
-    final Reader reader;
+    final Application application;
     List<Transaction> transactions = List.of();
 
     /** The previous release's consumers, if they have a group of their own. */
-    final List<Reader> predecessors = new ArrayList<>();
+    final List<Application> predecessors = new ArrayList<>();
 
     private final Map<String, List<Log>> topics = new LinkedHashMap<>();
     private final List<GroupSample> retiredGroups = new ArrayList<>();
@@ -67,7 +67,7 @@ final class Cluster {
         chance = new Chance(31 * seed + kind.name().hashCode());
         time = new Timeline(FIRST_DAY_MS + chance.between(0, DAY));
         time.every(() -> HOUR + chance.exponential(5 * DAY), this::restartBrokers);
-        reader = kind.create(this);
+        application = kind.create(this);
     }
 
     /** Creates a topic with a varying rate of records per second. */
@@ -86,7 +86,7 @@ final class Cluster {
             long downMs = chance.between(MINUTE, 5 * MINUTE);
             downUntilMs = time.nowMs() + downMs;
             // Clients back off, find their coordinator and join again.
-            reader.pause(downMs + chance.between(0, 45 * SECOND));
+            application.pause(downMs + chance.between(0, 45 * SECOND));
             return;
         }
         for (int broker = 0; broker < BROKERS; broker++) {
@@ -95,7 +95,7 @@ final class Cluster {
                 stoppedBroker = stopped;
                 electingUntilMs = time.nowMs() + chance.between(0, 10 * SECOND);
                 loadingUntilMs = time.nowMs() + chance.between(0, 20 * SECOND);
-                reader.pause(chance.between(0, 30 * SECOND));
+                application.pause(chance.between(0, 30 * SECOND));
                 time.after(chance.between(MINUTE, 3 * MINUTE), () -> stoppedBroker = -1);
             });
         }
@@ -113,17 +113,17 @@ final class Cluster {
         observations.add(push);
     }
 
-    /** Lists a group that nobody uses anymore, for a time. */
+    /** Keeps listing a group that is no longer used, for the given time. */
     void retain(GroupSample group, long durationMs) {
         retiredGroups.add(group);
         time.after(durationMs, () -> retiredGroups.remove(group));
     }
 
-    /** Advances to the next sample, and returns all that a console has observed since the last one. */
+    /** Advances to the next sample, and returns everything that a console has observed since the last one. */
     List<Observation> step() {
         produce(STEP_MS - COMMIT_AGE_MS);
-        reader.work();
-        predecessors.forEach(Reader::work);
+        application.work();
+        predecessors.forEach(Application::work);
         // A sample takes a varying time.
         produce(COMMIT_AGE_MS + chance.between(0, 200));
         observations.add(new TopicStatus(time.nowMs(), 0, 0, isUp() ? null : DOWN));
@@ -140,7 +140,7 @@ final class Cluster {
 
     private ClusterSample sample() {
         List<GroupSample> groups = new ArrayList<>(retiredGroups);
-        GroupSample current = reader.sample();
+        GroupSample current = application.sample();
         if (current != null) {
             groups.add(current);
         }

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.simulation;
 
-/** The progress of a reader in one partition. */
+/** Holds the progress of a consumer in one partition. */
 final class Cursor {
     final Log log;
     long position;
@@ -14,10 +14,10 @@ final class Cursor {
     /** The application does not go beyond this offset, because later records are not due yet. */
     long due = Long.MAX_VALUE;
 
-    /** A poll also returns the records that are not due. The consumer measures before the application seeks back. */
+    /** Whether a poll also returns records that are not due. The metrics are taken before the application seeks back. */
     boolean seeksBack;
 
-    /** The application has paused the partition and never resumes it. */
+    /** Whether the application has paused the partition and will never resume it. */
     boolean stuck;
 
     /** The values of the last fetch, which pushes repeat until the next one. */
@@ -38,7 +38,7 @@ final class Cursor {
         lead = position - log.start;
     }
 
-    /** Processes at most so many records, and returns their number. */
+    /** Processes up to the given number of records, and returns how many it has processed. */
     long read(long most) {
         if (stuck || !subscribed) {
             return 0;
@@ -56,7 +56,7 @@ final class Cursor {
         return records;
     }
 
-    /** Commits the offset after the last record, which leaves the markers behind it as lag. */
+    /** Commits the offset after the last record, so the transaction markers that follow it remain as lag. */
     void commit() {
         committed = Math.max(committed, processed);
     }

@@ -29,7 +29,7 @@ final class Lags {
 
     Lags(Cluster cluster) {
         this.cluster = cluster;
-        cluster.reader.cursors.forEach(cursor -> unconsumed.add(new ArrayDeque<>()));
+        cluster.application.cursors.forEach(cursor -> unconsumed.add(new ArrayDeque<>()));
     }
 
     void update() {
@@ -37,7 +37,7 @@ final class Lags {
         long records = 0;
         long timeLagMs = 0;
         for (int i = 0; i < unconsumed.size(); i++) {
-            Cursor cursor = cluster.reader.cursors.get(i);
+            Cursor cursor = cluster.application.cursors.get(i);
             Deque<End> ends = unconsumed.get(i);
             ends.add(new End(nowMs, cursor.log.end));
             while (!ends.isEmpty() && (ends.peek().offset() <= cursor.position || !cursor.subscribed)) {
@@ -55,7 +55,7 @@ final class Lags {
         }
     }
 
-    /** Returns whether both lags are higher than they were each of these times ago. A time is at most an hour. */
+    /** Returns whether both lags are higher than they were at the start of each of these periods, of up to an hour. */
     boolean haveGrownOver(long... periodsMs) {
         for (long periodMs : periodsMs) {
             Lag earlier = recent.get((int) Math.min(recent.size() - 1, periodMs / Cluster.STEP_MS));

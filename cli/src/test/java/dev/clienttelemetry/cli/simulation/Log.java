@@ -14,7 +14,7 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 
-/** A partition, with the producers that write to it. */
+/** Simulates a partition and the producers that write to it. */
 final class Log {
     private static final long RETENTION_MS = 7 * DAY;
     private static final long SEGMENT_MS = 12 * HOUR;
@@ -24,7 +24,7 @@ final class Log {
     long start;
     long end;
 
-    /** The offset after the last record that is no transaction marker. */
+    /** The offset after the last record that is not a transaction marker. */
     long dataEnd;
 
     /** The first offset of the open transaction. */
@@ -48,7 +48,7 @@ final class Log {
         });
     }
 
-    /** Lets so many transaction markers follow each write. */
+    /** Sets the number of transaction markers that follow each write. */
     void endsWritesWith(LongSupplier markers) {
         this.markers = markers;
     }

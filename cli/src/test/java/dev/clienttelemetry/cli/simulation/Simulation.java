@@ -29,23 +29,24 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the real model and doctor watch one simulated application, as the console does. */
+/** Runs the real model and doctor on one simulated application, as the console does. */
 final class Simulation {
     private static final long STEADY_GAP_MS = 90 * SECOND;
     private static final long STEADY_LIMIT_MS = 4 * MINUTE;
     private static final long FIRING_MS = 6 * HOUR;
     private static final FleetSettings SETTINGS = FleetSettings.of(FleetSettings.DEFAULT_WINDOW);
 
-    /** The findings that became critical, and those that became a warning. */
+    /** The findings that became critical. */
     final List<Alarm> pages = new ArrayList<>();
 
+    /** The findings that became a warning. */
     final List<Alarm> warnings = new ArrayList<>();
 
     private final Kind kind;
     private final long seed;
     private final Cluster cluster;
     private final RuleSettings rules;
-    private final Pauses pauses;
+    private final ProgressGaps gaps;
     private final Lags lags;
     private final long startMs;
     private final Deque<Observation> recentPushes = new ArrayDeque<>();
@@ -55,7 +56,7 @@ final class Simulation {
     private long consoleDownUntilMs;
     private long warningMs;
 
-    /** What the doctor has done wrong since the incident began; null before the incident. */
+    /** The doctor's mistakes since the incident began, or null before the incident. */
     private @Nullable List<String> faults;
 
     /** A finding at the time when it reached its severity. */
@@ -74,11 +75,11 @@ final class Simulation {
     /**
      * The outcome of a stop.
      *
-     * @param usualMs the longest pause before the stop
-     * @param pagedAfterMs how long records had waited since the stop, at the first page
-     * @param faults what the doctor did wrong, each with the seed
+     * @param baselineMs the longest time without progress before the stop
+     * @param pagedAfterMs the time without progress from the stop to the first page
+     * @param faults the doctor's mistakes, each with the seed
      */
-    record Outcome(long usualMs, long pagedAfterMs, List<String> faults) {}
+    record Outcome(long baselineMs, long pagedAfterMs, List<String> faults) {}
 
     /**
      * The course of a slowdown.
@@ -103,7 +104,7 @@ final class Simulation {
         for (long ms = 0; ms < kind.headStartMs(); ms += Cluster.STEP_MS) {
             cluster.step();
         }
-        pauses = new Pauses(cluster);
+        gaps = new ProgressGaps(cluster);
         lags = new Lags(cluster);
         startMs = cluster.time.nowMs();
         cluster.time.every(() -> DAY + cluster.chance.exponential(10 * DAY), this::restartConsole);
@@ -116,31 +117,31 @@ final class Simulation {
         }
     }
 
-    /** Returns for how long a warning was open. */
+    /** Returns the total time for which a warning was open. */
     long warningMs() {
         return warningMs;
     }
 
     /**
-     * Stops the reader at a random time, and watches until six hours after the page. The brokers and the console
-     * restart in these hours.
+     * Stops the consumer at a random time, and watches until six hours after the page. The brokers and the console
+     * restart during those hours.
      */
     Outcome stop(Stop stop) {
         run(cluster.chance.between(0, Math.max(HOUR, kind.learningMs / 2)));
-        // A false page that still fires would hide the true one.
+        // A false page that is still firing would hide the real one.
         for (int hours = 0; isFiring() && hours < 24; hours++) {
             run(HOUR);
         }
-        long usualMs = pauses.longestMs();
-        long limitMs = usualMs <= STEADY_GAP_MS ? STEADY_LIMIT_MS : 2 * usualMs + MINUTE;
+        long baselineMs = gaps.longestMs();
+        long limitMs = baselineMs <= STEADY_GAP_MS ? STEADY_LIMIT_MS : 2 * baselineMs + MINUTE;
         int earlierPages = pages.size();
-        cluster.reader.stop(stop);
-        pauses.restart();
+        cluster.application.stop(stop);
+        gaps.restart();
         faults = new ArrayList<>();
-        while (!isFiring() && pauses.currentMs(stop) < limitMs + HOUR) {
+        while (!isFiring() && gaps.currentMs(stop) < limitMs + HOUR) {
             step();
         }
-        long pagedAfterMs = pauses.currentMs(stop);
+        long pagedAfterMs = gaps.currentMs(stop);
         if (!isFiring()) {
             faults.add("no page; open findings: " + open);
         } else {
@@ -158,7 +159,7 @@ final class Simulation {
             }
         }
         faults.replaceAll(fault -> "%s, seed %d, %s: %s".formatted(kind, seed, stop, fault));
-        return new Outcome(usualMs, pagedAfterMs, faults);
+        return new Outcome(baselineMs, pagedAfterMs, faults);
     }
 
     /**
@@ -168,7 +169,7 @@ final class Simulation {
     Course slowDown(double share, long durationMs) {
         long before = produced();
         run(HOUR);
-        cluster.reader.recordsPerSecond = share * (produced() - before) * SECOND / HOUR;
+        cluster.application.recordsPerSecond = share * (produced() - before) * SECOND / HOUR;
         // The doctor measures at commits, and estimates ages to within 20 %.
         long limitMs = (long) (1.2 * Math.max(10 * MINUTE, 2 * lags.longestMs())) + reactionMs();
         cluster.time.after(cluster.chance.between(0, durationMs), this::restartConsole);
@@ -196,7 +197,7 @@ final class Simulation {
     }
 
     private long produced() {
-        return cluster.reader.cursors.stream()
+        return cluster.application.cursors.stream()
                 .mapToLong(cursor -> cursor.log.end)
                 .sum();
     }
@@ -209,7 +210,7 @@ final class Simulation {
         return open.containsValue(Severity.CRITICAL);
     }
 
-    /** Starts a console with the saved state. It reads the pushes of its window again. */
+    /** Restarts the console with its saved state. The new console rereads the pushes within its window. */
     private void restartConsole() {
         byte[] state = doctor.save();
         doctor = new Doctor(rules);
@@ -239,7 +240,7 @@ final class Simulation {
                 && nowMs - recentPushes.peek().timeMs() > SETTINGS.window().toMillis()) {
             recentPushes.remove();
         }
-        pauses.update();
+        gaps.update();
         lags.update();
         if (consoleIsUp) {
             Diagnosis diagnosis = doctor.examine(fleet.snapshot(nowMs));

@@ -26,7 +26,10 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Counts the doctor's false pages on healthy consumers, and then stops them or slows them down. It prints tables of the results. */
+/**
+ * Counts the doctor's false pages for healthy consumers, and then stops the consumers or slows them down. The results are
+ * printed as tables.
+ */
 class SimulationIT {
     private static final List<Long> SEEDS = Stream.of(
                     System.getProperty("simulation.seeds", "1").split(","))
@@ -35,7 +38,7 @@ class SimulationIT {
     private static final String KINDS = System.getProperty("simulation.kinds", ".*");
     private static final int DAYS_PER_FALSE_PAGE = 100;
 
-    /** The kinds that run continuously, with enough input for a rate to mean something. */
+    /** The kinds that run continuously, with enough input for their rates to be meaningful. */
     private static final Set<Kind> SLOWING_KINDS = Set.of(
             Kind.STEADY,
             Kind.STEADY_WITHOUT_PUSHES,
@@ -49,7 +52,7 @@ class SimulationIT {
             Kind.SHARE_GROUP,
             Kind.FIXED_DELAY);
 
-    /** The healthy time and the stops of one kind, over all seeds. */
+    /** The results of one kind for all seeds, both while it was healthy and after it was stopped. */
     private static final class Result {
         private final List<Alarm> pages = new ArrayList<>();
         private final List<Alarm> warnings = new ArrayList<>();
@@ -77,7 +80,7 @@ class SimulationIT {
                     warnings.size(),
                     100.0 * warningMs / totalMs,
                     stops.stream()
-                            .map(each -> each.pagedAfterMs() / SECOND + " (" + each.usualMs() / SECOND + ")")
+                            .map(each -> each.pagedAfterMs() / SECOND + " (" + each.baselineMs() / SECOND + ")")
                             .collect(Collectors.joining(", ")));
         }
     }
@@ -167,7 +170,7 @@ class SimulationIT {
                 .isEmpty();
     }
 
-    /** Slows twins of one application down to descending shares of their input, and returns the faults. */
+    /** Slows identical copies of an application down to descending shares of their input, and returns the doctor's mistakes. */
     private static List<String> slowDown(Kind kind, long seed, long durationMs, double... shares) {
         List<String> faults = new ArrayList<>();
         List<Course> courses = new ArrayList<>();
@@ -191,7 +194,10 @@ class SimulationIT {
         return faults;
     }
 
-    /** Returns the first step at which the slower twin lacks a severity that the faster one has had for some steps, or -1. */
+    /**
+     * Returns the first step at which the slower copy has a milder verdict than the faster copy has had for the given number
+     * of steps, or -1 if there is none.
+     */
     private static int firstMilderStep(Course slower, Course faster, int steps) {
         for (int step = steps; step < slower.severities().size(); step++) {
             Severity held = Collections.max(faster.severities().subList(step - steps, step + 1));

@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.cli.simulation;
 
-/** The ways in which a reader stops for good. */
+/** The ways in which a consumer stops permanently. */
 enum Stop {
     /** All consumers stop polling. */
     HANG,
-    /** All consumers close, and none starts again. */
+    /** All consumers close, and none is restarted. */
     LEAVE,
     /** The first partition is paused and never resumed. */
     ONE_PARTITION

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.LongSupplier;
 
-/** The fake clock. It runs actions at their times, in milliseconds since the epoch. */
+/** Simulates the clock, in milliseconds since the epoch, and runs scheduled actions when they are due. */
 final class Timeline {
     static final long SECOND = 1000;
     static final long MINUTE = 60 * SECOND;

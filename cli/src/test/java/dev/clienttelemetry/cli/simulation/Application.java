@@ -22,13 +22,13 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The consumers of an application. By default, they are members of a classic group and commit after each poll. */
-final class Reader {
+/** Simulates the consumers of an application. By default, they are members of a classic group and commit after each poll. */
+final class Application {
     private static final long SESSION_TIMEOUT_MS = 45 * SECOND;
     private static final long MAX_POLL_INTERVAL_MS = 5 * MINUTE;
     private static final long OFFSETS_RETENTION_MS = 7 * DAY;
 
-    /** One fetch of 1 MiB. The Java consumer hands out all of it before it turns to the next partition. */
+    /** The records in a fetch of 1 MiB. The Java consumer returns all of them before it turns to the next partition. */
     private static final long FETCH_RECORDS = 5000;
 
     final List<Cursor> cursors = new ArrayList<>();
@@ -42,14 +42,14 @@ final class Reader {
     /** Whether a deployment may replace one consumer after the other, instead of all at once. */
     boolean rolls = true;
 
-    /** Replaces the usual deployment. */
+    /** Runs at each deployment. */
     Runnable deployment = this::replaceConsumers;
 
     double recordsPerSecond = 10_000;
     String groupId;
     UnaryOperator<String> clientIdOfGroup = group -> "consumer-" + group + "-1";
 
-    /** Runs before each start, for what a new release changes. */
+    /** Runs before each start, and applies the changes of a new release. */
     Runnable onStart = () -> {};
 
     private final Cluster cluster;
@@ -78,12 +78,12 @@ final class Reader {
 
     enum Commits {
         EACH_POLL,
-        /** Only by {@link #commit} and {@link #close}. */
+        /** Commits only in {@link #commit} and {@link #close}. */
         ON_REQUEST,
         NEVER
     }
 
-    Reader(Cluster cluster, String groupId, List<Log> logs) {
+    Application(Cluster cluster, String groupId, List<Log> logs) {
         this.cluster = cluster;
         this.groupId = groupId;
         time = cluster.time;
@@ -91,8 +91,8 @@ final class Reader {
         logs.forEach(log -> cursors.add(new Cursor(log)));
     }
 
-    /** Starts the reader, and replaces its consumers every other day on average. */
-    Reader runsAsService() {
+    /** Starts the application, and replaces its consumers every other day on average. */
+    Application runsAsService() {
         start();
         time.every(() -> HOUR + chance.exponential(2 * DAY), this::deploy);
         return this;
@@ -123,7 +123,7 @@ final class Reader {
         time.after(downMs, this::start);
     }
 
-    /** Replaces one consumer in a rolling deployment. Some are killed, and stay members until their session ends. */
+    /** Replaces one consumer in a rolling deployment. Some are killed, and stay members until their session times out. */
     private void replace(Client client) {
         if (stop != null || !clients.remove(client)) {
             return;
@@ -176,7 +176,7 @@ final class Reader {
         }
     }
 
-    /** Takes a new group id and starts at the end. The old group stays until its offsets expire. */
+    /** Switches to a new group id and starts at the end offsets. The old group stays until its offsets expire. */
     void moveTo(String newGroupId) {
         GroupSample old = sample();
         if (old != null) {
@@ -198,7 +198,7 @@ final class Reader {
         }
     }
 
-    /** The heartbeat thread of a classic consumer leaves the group, and its pushes end. The process lives on. */
+    /** The heartbeat thread of a classic consumer leaves the group and stops pushing, but the process keeps running. */
     private void leaveAfterHang() {
         if (protocol == Protocol.CLASSIC && isRunning()) {
             clients.clear();
