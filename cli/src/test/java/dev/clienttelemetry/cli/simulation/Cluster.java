@@ -51,6 +51,9 @@ final class Cluster {
     final Application application;
     List<Transaction> transactions = List.of();
 
+    /** Whether the next sample may be the first one of a console, which also looks up the times of records. */
+    boolean consoleIsStarting;
+
     /** The previous release's consumers, if they have a group of their own. */
     final List<Application> predecessors = new ArrayList<>();
 

@@ -134,6 +134,10 @@ final class Simulation {
         }
         long baselineMs = gaps.longestMs();
         long limitMs = baselineMs <= STEADY_GAP_MS ? STEADY_LIMIT_MS : 2 * baselineMs + MINUTE;
+        if (stop == Stop.ONE_PARTITION && kind == Kind.FIXED_DELAY) {
+            // A documented limit: for as long as the delay, a stuck partition seems to be waiting for its turn.
+            limitMs += (long) (1.2 * lags.longestMs());
+        }
         int earlierPages = pages.size();
         cluster.application.stop(stop);
         gaps.restart();
@@ -225,6 +229,7 @@ final class Simulation {
     }
 
     private void step() {
+        cluster.consoleIsStarting = cluster.time.nowMs() <= Math.max(startMs, consoleDownUntilMs);
         List<Observation> observations = cluster.step();
         long nowMs = cluster.time.nowMs();
         boolean consoleIsUp = nowMs >= consoleDownUntilMs;
