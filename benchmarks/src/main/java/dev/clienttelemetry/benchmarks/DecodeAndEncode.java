@@ -14,9 +14,9 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import java.util.List;
 
 /**
- * Implements the conventional approach, which is the baseline of the ratios. It parses the push with the official
- * generated classes, adds attributes to each resource, and serializes the result. It neither coalesces nor converts
- * deltas.
+ * Implements the conventional approach, with which the benchmarks compare the plugin. It parses the push with the
+ * official generated classes, adds attributes to each resource, and serializes the result. Unlike the plugin, it does
+ * not merge repeated resources and metrics, or convert deltas to cumulative values.
  */
 final class DecodeAndEncode {
     private final List<KeyValue> attributes;

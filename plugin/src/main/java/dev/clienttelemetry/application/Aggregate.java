@@ -13,7 +13,7 @@ enum Aggregate {
     MIN(Kind.GAUGE),
     MAX(Kind.GAUGE),
     AVG(Kind.GAUGE),
-    /** The number of samples, which is the weight to give {@link #AVG} when averaging across brokers. */
+    /** The number of data points in {@link #AVG}, which is its weight when averaging across brokers. */
     SAMPLES(Kind.GAUGE),
     HISTOGRAM(Kind.HISTOGRAM),
     INSTANCES(Kind.GAUGE);

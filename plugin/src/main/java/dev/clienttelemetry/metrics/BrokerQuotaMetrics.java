@@ -17,8 +17,8 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.KafkaMetric;
 
 /**
- * Exports the broker's quota throttle times. Client pushes cannot replace them, because a throttled producer's backlog
- * delays its pushes, and librdkafka does not push a throttle time for fetches. Thread-safe.
+ * Exports the broker's quota throttle times. The throttle times that clients push are not enough, because a throttled
+ * producer's backlog delays its pushes, and librdkafka does not push a throttle time for fetches. Thread-safe.
  */
 final class BrokerQuotaMetrics {
     static final int MAX_SERIES = 100;

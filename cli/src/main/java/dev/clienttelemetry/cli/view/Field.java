@@ -22,7 +22,7 @@ public final class Field<T> {
     private final @Nullable ToDoubleFunction<T> number;
     private final Function<T, ? extends Collection<String>> texts;
 
-    /** The possible texts, highest first. Empty if any text is possible. */
+    /** The possible texts from highest to lowest rank, such as critical to advice. Empty if any text is possible. */
     private final List<String> choices;
 
     private Field(
@@ -118,7 +118,10 @@ public final class Field<T> {
         return number != null;
     }
 
-    /** Returns the order of rows: numbers and fixed values descending with unknown ones last, texts ascending. */
+    /**
+     * Returns a comparator that sorts rows by this field. Numbers and fixed sets of values are sorted in descending
+     * order, with unknown values last. Other texts are sorted in ascending order.
+     */
     public Comparator<T> order() {
         return isNumber()
                 ? Comparator.comparingDouble(row -> -number(row))

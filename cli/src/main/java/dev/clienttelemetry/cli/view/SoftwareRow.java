@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version of client software that pushed or is connected.
+ * Describes one version of a client library whose clients have pushed metrics or are connected to a broker.
  *
- * @param instances the number of instances that pushed within the window
+ * @param instances the number of instances that pushed within the period for which history is kept
  * @param active the number of those that still push
  * @param connections the open connections to all brokers
  * @param notPushingReason the likely reason, if the software is connected and no instance pushes

@@ -50,7 +50,7 @@ public final class GatewayQuickstart implements Callable<Integer> {
     @Option(
             names = "--kafka-version",
             paramLabel = "VERSION",
-            description = "The broker's version; ${DEFAULT-VALUE} by default, the last without client telemetry.")
+            description = "The broker's version. The default is ${DEFAULT-VALUE}, which predates client telemetry.")
     private String kafkaVersion = "3.6.2";
 
     @Mixin
@@ -113,7 +113,7 @@ public final class GatewayQuickstart implements Callable<Integer> {
         return true;
     }
 
-    /** Reads from the proxy's metrics what the gateway has sent to the user's own endpoint. */
+    /** Returns how much the gateway has sent to {@code --endpoint}, according to the proxy's metrics. */
     private Delivery sent(URI metrics) throws IOException, InterruptedException {
         String text = http.send(HttpRequest.newBuilder(metrics).build(), HttpResponse.BodyHandlers.ofString())
                 .body();

@@ -114,12 +114,12 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Option(
             names = "--external-url",
             paramLabel = "URL",
-            description = "The URL at which users reach the console. Alerts link to it, and a console that"
-                    + " listens on loopback accepts its host name.")
+            description = "The URL at which users reach the console. Alerts link to this URL. If the console"
+                    + " listens on loopback, it also accepts requests whose Host header names this URL's host.")
     private @Nullable URI externalUrl;
 
     @Override
-    @SuppressWarnings("try") // The termination only has to be closed last.
+    @SuppressWarnings("try") // The body never uses 'termination', which delays the JVM's exit until it is closed.
     public Integer call() throws ClusterException {
         if (interval.compareTo(MAX_INTERVAL) > 0) {
             throw new SettingsException("--interval must be at most 60s");

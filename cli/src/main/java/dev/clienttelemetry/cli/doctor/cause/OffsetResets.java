@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class OffsetResets {
     private static final String REMEDY =
-            "If nobody has reset the offsets on purpose, look for a seek() in the application, a restored checkpoint,"
-                    + " or an automatic reset (auto.offset.reset) in its log. You can restore the offsets with"
-                    + " 'kafka-consumer-groups.sh --reset-offsets'.";
+            "If nobody has reset the offsets on purpose, check whether the application calls seek() or has restored a"
+                    + " checkpoint, and look in its log for an automatic reset (auto.offset.reset). You can restore the"
+                    + " offsets with 'kafka-consumer-groups.sh --reset-offsets'.";
 
     private OffsetResets() {}
 

@@ -55,7 +55,8 @@ final class DeadLetters implements Check {
                         + " records. Fix it, and then send the records to the source topic again.");
         if (!Double.isNaN(input)) {
             String name = source.orElseThrow().name();
-            finding.evidence("Its source topic " + name + " had a volume of " + Words.number(input) + " records.");
+            finding.evidence("For comparison, " + Words.number(input)
+                    + " records were produced to or consumed from its source topic " + name + ".");
         }
         producingGroup.ifPresent(
                 each -> finding.application(each.application().name()).affects(each));

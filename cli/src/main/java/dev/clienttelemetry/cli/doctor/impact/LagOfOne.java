@@ -53,7 +53,7 @@ final class LagOfOne {
         } else {
             wasIdleAtOne |= durationMs >= Limits.STANDSTILL_MS && !wasStalled;
         }
-        // Within an open transaction, the marker is still to come.
+        // A lag of 0 does not count while a transaction is open, because its marker has not been written yet.
         double end = partition.log().end().latest();
         if (partition.committed().latest() == end
                 && partition.log().lastStable().latest() == end) {

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds what the doctor has learned about a consumer group, or about the standalone consumers of one application. The
- * values are documented in the classes of {@code impact} that are restored from these records. Immutable.
+ * Holds what the doctor has learned about a consumer group, or about the standalone consumers of one application.
+ * Classes in {@code doctor.impact} save their fields in these records, and document what each field means. Immutable.
  *
  * @param application the application of standalone consumers, or null for a consumer group
  */
@@ -97,7 +97,7 @@ public record SavedConsumer(
             Objects.requireNonNull(lastCycle, "lastCycle");
             Objects.requireNonNull(lastOutage, "lastOutage");
             if (shortMs.size() != Limits.MEMORY_WEEKS + 1 || longMs.size() != shortMs.size() || activeDays < 0) {
-                throw new IllegalArgumentException("the weekly values of a baseline are invalid");
+                throw new IllegalArgumentException("a baseline has the wrong number of weeks, or negative activeDays");
             }
         }
     }

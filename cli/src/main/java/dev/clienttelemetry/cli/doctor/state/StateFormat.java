@@ -113,7 +113,8 @@ public final class StateFormat {
         if (droppedConsumers + droppedFindings > 0) {
             log.accept("This release cannot understand " + Words.count(droppedFindings, "finding")
                     + " and the baselines of " + Words.count(droppedConsumers, "consumer")
-                    + ", which another release may have written. They were dropped, and the rest was restored.");
+                    + " in the saved state. Another release may have written these entries."
+                    + " They were dropped, and the rest was restored.");
         }
         return new SavedState(root.path("clusterId").asText(""), consumers, open, resolved);
     }

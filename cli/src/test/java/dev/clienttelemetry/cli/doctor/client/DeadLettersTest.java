@@ -73,7 +73,8 @@ class DeadLettersTest {
                         "stock-failed-eu",
                         "billing",
                         "billing",
-                        "The topic received 110 records. Its source topic stock had a volume of 120 records.");
+                        "The topic received 110 records. For comparison, 120 records were produced to or consumed"
+                                + " from its source topic stock.");
         assertThat(finding.remedy()).contains("exception");
     }
 
