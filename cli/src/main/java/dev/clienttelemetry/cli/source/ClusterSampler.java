@@ -21,8 +21,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.DescribeTransactionsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -141,6 +143,8 @@ final class ClusterSampler implements AutoCloseable {
             }
             if (client == null) {
                 client = connection.admin();
+                // The first connection may take the client's whole API timeout.
+                Connection.get(client.describeCluster().nodes());
             }
             return sample(client, request);
         } catch (InterruptException e) {
@@ -154,15 +158,18 @@ final class ClusterSampler implements AutoCloseable {
     }
 
     ClusterSample sample(Admin admin, Request request) {
-        DescribeClusterResult cluster = admin.describeCluster();
-        Collection<Node> brokers = Connection.get(cluster.nodes());
-        clock.ask(admin);
         int timeoutMs = connection.requestTimeoutMs();
+        DescribeClusterResult cluster = fromAnyBroker(() -> {
+            DescribeClusterResult result = admin.describeCluster(new DescribeClusterOptions().timeoutMs(timeoutMs));
+            Connection.get(result.nodes());
+            return result;
+        });
+        Collection<Node> brokers = Connection.get(cluster.nodes());
+        ListTopicsOptions topicOptions =
+                new ListTopicsOptions().listInternal(true).timeoutMs(timeoutMs);
+        Map<String, TopicListing> topicListing = fromAnyBroker(
+                () -> Connection.get(admin.listTopics(topicOptions).namesToListings()));
         PartialResults results = new PartialResults((long) REQUEST_TIMEOUTS * timeoutMs);
-        clock.note().ifPresent(results::add);
-        Map<String, TopicListing> topicListing =
-                Connection.get(admin.listTopics(results.timed(new ListTopicsOptions().listInternal(true)))
-                        .namesToListings());
         Set<String> listedTopics = topicListing.keySet();
         ListTransactionsOptions transactionOptions = new ListTransactionsOptions().timeoutMs(timeoutMs);
         ListTransactionsResult transactionResult = admin.listTransactions(transactionOptions);
@@ -175,6 +182,9 @@ final class ClusterSampler implements AutoCloseable {
         if (transactionListing.missedBrokers()) {
             transactionListing = TransactionListings.await(admin.listTransactions(transactionOptions));
         }
+        // The listings have closed the connections to silent brokers, so later requests prefer the other brokers.
+        clock.ask(admin);
+        clock.note().ifPresent(results::add);
         Set<Integer> silent = new TreeSet<>();
         List<Transaction> transactions = transactions(admin, transactionListing, silent, results);
         brokers.stream()
@@ -266,6 +276,18 @@ final class ClusterSampler implements AutoCloseable {
                 new Resources(deferredGroups, topicsByDue.getOrDefault(false, Set.of())),
                 selection,
                 brokers.stream().map(ClusterSampler::broker).toList());
+    }
+
+    /**
+     * Repeats a request once if it times out. The Admin client can spend the whole timeout on its open connection to a
+     * silent broker. It then closes that connection, and chooses another broker.
+     */
+    private static <T> T fromAnyBroker(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (TimeoutException e) {
+            return request.get();
+        }
     }
 
     /**

@@ -27,9 +27,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.AbstractOptions;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsResult;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListTransactionsResult;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the sources on one broker, with an Admin client and a clock that force the races and failures which other tests
@@ -107,20 +108,25 @@ class ClusterSamplerIT {
                 .get(0);
     }
 
-    @Test
-    void theGroupsAreSampledIfTheFirstListingAsksASilentBroker() throws Exception {
-        create("billing");
+    @ParameterizedTest
+    @ValueSource(strings = {"describeCluster", "listTopics", "listGroups"})
+    void theGroupsAreSampledIfARequestFirstAsksASilentBroker(String request) throws Exception {
+        create(request);
         try (Admin silent = Admin.create(Map.of("bootstrap.servers", "localhost:1"))) {
             AtomicBoolean first = new AtomicBoolean(true);
-            Admin unlucky = intercepted(
-                    (proxy, method, arguments) -> method.getName().equals("listGroups") && first.getAndSet(false)
-                            ? silent.listGroups(new ListGroupsOptions().timeoutMs(1))
-                            : method.invoke(admin, arguments));
+            Admin unlucky = intercepted((proxy, method, arguments) -> {
+                if (method.getName().equals(request) && first.getAndSet(false)) {
+                    var options = (AbstractOptions<?>)
+                            method.getParameterTypes()[0].getConstructor().newInstance();
+                    return method.invoke(silent, options.timeoutMs(1));
+                }
+                return method.invoke(admin, arguments);
+            });
 
             ClusterSample sample = sampler.sample(unlucky, ALL);
 
             assertThat(first).isFalse();
-            assertThat(sample.groups()).extracting(GroupSample::id).contains("billing");
+            assertThat(sample.groups()).extracting(GroupSample::id).contains(request);
         }
     }
 
