@@ -98,14 +98,17 @@ final class Stalls {
         // A consumer that keeps a fixed delay repeats each gap of its input, up to the length of that delay.
         long levelMs = partition.lagMemory().baseline().presumedLevelMs();
         long expectedMs = Math.min(partition.gap().expectedMs(), Math.max(Limits.LONG_GAP_MS, levelMs));
-        long baselineMs = Math.max(baseline.longestMs(), expectedMs);
+        // The length of a repeated gap is known in advance, so a long one does not need to be doubled.
+        long allowedMs = Math.max(
+                Limits.GAP_FACTOR * baseline.longestMs(),
+                Math.min(Limits.GAP_FACTOR * expectedMs, expectedMs + Limits.LONG_GAP_MS));
         // The ages of old records are imprecise, so the gaps of a sparse topic are known only on average.
         double errorShare = Math.min(Limits.TIME_LAG_ERROR_SHARE, Limits.SPARSE_GAP_FACTOR / partition.lag());
         long errorMs = Math.min(Limits.LONG_GAP_MS, (long) (errorShare * partition.delayMs()));
         // A delay that all partitions share is part of both the baseline and the queued time, and must not count twice.
         long limitMs = Math.max(
                 Math.max(minStallMs(partition), errorMs),
-                Limits.GAP_FACTOR * baselineMs - partition.gap().queuedMs());
+                allowedMs - partition.gap().queuedMs());
         // Consumers notice an added partition only after metadata.max.age.ms.
         boolean known = baseline.isKnown() && partition.offsets().mark() != ConsumerOffsets.NO_COMMIT;
         return known ? limitMs : Math.max(limitMs, Limits.LONG_GAP_MS);
