@@ -145,8 +145,11 @@ final class Backlogs {
         LagAtCommit last = backlog.last();
         TotalLag total = partition.memory().totalLag();
         boolean notCatchingUp = backlog.isNotCatchingUp(pace()) || (total.isGrowing() && !pace().isFasterThanInput());
-        boolean overLimit = last.timeLagMs() > Math.max(criticalMs(partition), Limits.LAG_FACTOR * baseline.normalMs());
-        if (overLimit && notCatchingUp && (baseline.isKnown() || baseline.hasGrown(last))) {
+        long limitMs = Math.max(criticalMs(partition), Limits.LAG_FACTOR * baseline.normalMs());
+        boolean overLimit = last.timeLagMs() > limitMs;
+        // A backlog that appears at once, as after an offset reset, has no trend yet.
+        boolean hasTrend = backlog.first().timeLagMs() <= limitMs || last.timeMs() - backlog.first().timeMs() >= Limits.TREND_MS;
+        if (overLimit && hasTrend && notCatchingUp && (baseline.isKnown() || baseline.hasGrown(last))) {
             return Severity.CRITICAL;
         }
         // A critical finding stays critical while the lag is getting worse, regardless of the rule that opened it.

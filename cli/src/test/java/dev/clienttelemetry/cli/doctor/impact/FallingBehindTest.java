@@ -444,6 +444,19 @@ class FallingBehindTest {
     }
 
     @Test
+    void aBackfillThatStartsSlowlyDoesNotPage() {
+        // After the reset, the consumer needs three minutes to reach its full speed.
+        story.group("billing", second -> {
+            long since = second - 2 * HOUR;
+            return since < 0 ? 10 * second : since < 180 ? 1 + since : Math.min(10 * second, 180 + 50 * (since - 180));
+        });
+
+        story.to(3 * HOUR);
+
+        assertThat(pages()).isEmpty();
+    }
+
+    @Test
     void aResetToTheStartDoesNotPage() {
         story.group(
                 "billing", second -> second < 2 * HOUR ? 10 * second : Math.min(10 * second, 15 * (second - 2 * HOUR)));
