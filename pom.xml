@@ -39,9 +39,9 @@
         <module>testing</module>
         <module>core</module>
         <module>plugin</module>
-        <module>cli</module>
         <module>examples</module>
         <!-- These start after the plugin, in this order: the slow ones first. -->
+        <module>cli</module>
         <module>gateway</module>
         <module>dashboards</module>
         <module>benchmarks</module>

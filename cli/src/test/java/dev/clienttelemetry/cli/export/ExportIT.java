@@ -271,10 +271,6 @@ class ExportIT {
     @Test
     @Order(2)
     void thePanelsHaveDataFromOtlpAndFromAScrape() throws Exception {
-        try (InputStream scrape = address.resolve("metrics").toURL().openStream()) {
-            victoria.store("/api/v1/import/prometheus", "text/plain", scrape.readAllBytes());
-        }
-
         for (String naming : List.of("victoriametrics", "prometheus")) {
             Path dashboard = Path.of("../examples/grafana", naming, "overview.json");
             assertThat(Json.mapper().readTree(dashboard.toFile()).findValuesAsText("expr"))
@@ -287,9 +283,18 @@ class ExportIT {
                                 .replace("$cluster", broker.clusterId())
                                 .replace("$window", "5m")
                                 .replace("$application", "invoicing-service");
-                        eventually(
-                                () -> assertThat(query(selecting)).as(selecting).isNotEmpty());
+                        eventually(() -> {
+                            // A rate needs more than one scrape.
+                            importScrape();
+                            assertThat(query(selecting)).as(selecting).isNotEmpty();
+                        });
                     });
+        }
+    }
+
+    private void importScrape() throws Exception {
+        try (InputStream scrape = address.resolve("metrics").toURL().openStream()) {
+            victoria.store("/api/v1/import/prometheus", "text/plain", scrape.readAllBytes());
         }
     }
 

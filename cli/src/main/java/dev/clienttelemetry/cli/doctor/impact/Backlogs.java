@@ -116,6 +116,7 @@ final class Backlogs {
         return byTimeLag
                 .filter(verdict -> verdict.severity() == Severity.CRITICAL || nearRetention.isEmpty())
                 .or(() -> nearRetention)
+                .or(() -> byCurrentTimeLag(partition))
                 .or(() -> byPace(partition, risk.isPresent()));
     }
 
@@ -168,6 +169,28 @@ final class Backlogs {
                         || open.orElseThrow().rule().equals(Rule.LAG_GROWS.toString())
                         || baseline.isExceededBy(last.timeLagMs()));
         return growingSlowly || staysOpen ? Severity.WARNING : Severity.ADVICE;
+    }
+
+    /**
+     * Keeps an open finding from resolving while a partition is waiting for its turn. The time lag of that partition was
+     * normal at its last commit, and has been growing since.
+     */
+    private Optional<Verdict> byCurrentTimeLag(ConsumedPartition partition) {
+        long timeLagMs = partition.ageMs() - partition.baselineGapMs();
+        if (openSeverity(partition) == Severity.ADVICE
+                || partition.isAdvancingWithoutCommits()
+                || !pace().isKnown()
+                || pace().isFasterThanInput()
+                || timeLagMs <= lagMs(partition)
+                || !partition.lagMemory().baseline().isExceededBy(timeLagMs)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Verdict(
+                Impact.BEHIND,
+                Severity.WARNING,
+                Rule.LAG_GROWS,
+                partition.verdict().overdue(),
+                describeTimeLag(partition, partition.ageMs()) + " " + pace().describe()));
     }
 
     /** Gives an early warning from the recent rates, which is all that a single run of the doctor can measure. */

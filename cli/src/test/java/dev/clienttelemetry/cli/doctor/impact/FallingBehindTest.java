@@ -301,6 +301,23 @@ class FallingBehindTest {
     }
 
     @Test
+    void aWarningStaysOpenWhileAnotherPartitionOfADelayedConsumerWaitsForItsTurn() {
+        // Both partitions are kept 30 minutes behind. Then the consumer slows down, and turns to each for 15 minutes.
+        Story.Consumers group = story.group("billing", TEN_A_SECOND);
+        for (int number = 0; number < 2; number++) {
+            int turn = number;
+            group.commits("orders", turn, consumed(second -> 10 * Math.max(0, second - 30 * MINUTE), second -> {
+                boolean hasTurn = second / (15 * MINUTE) % 2 == turn;
+                return second < 2 * HOUR ? 20 : hasTurn ? 18 : 0;
+            }));
+        }
+
+        story.startAt(HOUR).to(4 * HOUR);
+
+        assertThat(story.changes()).isNotEmpty().noneMatch(change -> change.contains("resolved"));
+    }
+
+    @Test
     void aCrashLoopThatCommitsALittlePages() {
         story.group("billing", second -> second / 30).members(second -> "m" + second / 30);
 
