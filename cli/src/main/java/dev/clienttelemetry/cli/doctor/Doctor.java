@@ -136,7 +136,8 @@ public final class Doctor {
         lostOffsets.update(snapshot);
         Examination examination = new Examination(snapshot, settings);
         for (ObservedConsumer consumer : impacts.assess(examination, lifecycle::open)) {
-            examination.guard(consumer.subject(), () -> Causes.explain(examination, consumer, lifecycle.open(consumer.id())));
+            examination.guard(
+                    consumer.subject(), () -> Causes.explain(examination, consumer, lifecycle.open(consumer.id())));
             examination.guard(consumer.subject(), () -> lostOffsets.report(examination, consumer));
         }
         Checks.examine(examination);
@@ -196,7 +197,8 @@ public final class Doctor {
     private Visibility visibility(Examination examination, Finding finding) {
         Rule rule = Rule.named(finding.rule());
         boolean aboutConsumer = Impacts.isAboutConsumer(finding);
-        boolean disabled = !settings.isOn(rule, finding.scope()) && !(aboutConsumer && finding.severity() == Severity.CRITICAL);
+        boolean disabled =
+                !settings.isOn(rule, finding.scope()) && !(aboutConsumer && finding.severity() == Severity.CRITICAL);
         if (disabled || settings.silences(rule, finding.scope()) || (aboutConsumer && !impacts.remembers(finding))) {
             return Visibility.GONE;
         }

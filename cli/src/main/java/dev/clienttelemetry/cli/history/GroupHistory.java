@@ -273,7 +273,8 @@ final class GroupHistory {
             Long consumedMs = topicActiveMs.get(topic);
             boolean recent = consumedMs != null
                     ? lastMs - consumedMs < RETIRED_AFTER_MS
-                    : each.committed().latest() > each.log().start().latest() && each.lastConsumedAgeMs() < INACTIVE_AFTER_MS;
+                    : each.committed().latest() > each.log().start().latest()
+                            && each.lastConsumedAgeMs() < INACTIVE_AFTER_MS;
             recentlyConsumed.merge(topic, recent, Boolean::logicalOr);
         }
         topicActiveMs.keySet().retainAll(recentlyConsumed.keySet());
@@ -351,8 +352,8 @@ final class GroupHistory {
             boolean watched,
             Set<String> droppedTopics,
             long pushClockMs) {
-        List<Entry> trusted =
-                trustedPrincipals.select(instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
+        List<Entry> trusted = trustedPrincipals.select(
+                instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
         if (trusted.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE)) {
             activeMs = lastMs;
         }
@@ -360,7 +361,8 @@ final class GroupHistory {
         MemberJoin join = new MemberJoin(
                 id,
                 trusted,
-                name -> trustedPrincipals.principal()
+                name -> trustedPrincipals
+                        .principal()
                         .map(principal -> new ApplicationId(name, principal))
                         .orElseGet(() -> named.apply(name)),
                 pushClockMs);
@@ -425,9 +427,8 @@ final class GroupHistory {
                         .mapToLong(SeenMember::bytes)
                         .sum()
                 + offsets.values().stream()
-                        .mapToLong(each -> 128
-                                + each.committed().bytes(times)
-                                + each.lag().bytes(times))
+                        .mapToLong(each ->
+                                128 + each.committed().bytes(times) + each.lag().bytes(times))
                         .sum();
     }
 }

@@ -79,7 +79,8 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
                 try {
                     Admin candidate = Admin.create(all);
                     candidates.add(candidate);
-                    answers.add(candidate.describeCluster()
+                    answers.add(candidate
+                            .describeCluster()
                             .nodes()
                             .toCompletionStage()
                             .toCompletableFuture()

@@ -85,8 +85,8 @@ final class Inventory {
         Software library = software.library();
         String omitted = HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).stream()
                 .findFirst()
-                .map(defect ->
-                        "the recommended subscriptions omit this version, because it " + defect.text() + ". To opt in, ")
+                .map(defect -> "the recommended subscriptions omit this version, because it " + defect.text()
+                        + ". To opt in, ")
                 .orElse(null);
         if (library.name().equals(Software.JAVA)) {
             if (omitted != null) {

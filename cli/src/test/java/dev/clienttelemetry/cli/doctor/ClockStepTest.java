@@ -35,7 +35,8 @@ class ClockStepTest {
         "600, 600, 900, false",
         "600, 600, 900, true"
     })
-    void aConsumerThatStopsAfterAClockStepStillPages(long ahead, long from, long to, boolean restart) throws IOException {
+    void aConsumerThatStopsAfterAClockStepStillPages(long ahead, long from, long to, boolean restart)
+            throws IOException {
         story.clockAhead(second -> second >= from && second <= to ? ahead : 0);
         story.group("billing", until(1200)).leavesAt(1200);
         story.group("slow-commits", every(300, NEVER));

@@ -287,7 +287,8 @@ final class Clients {
 
     /** Starts a command-line tool of a Kafka release. */
     JavaProcess tool(String version, String... classAndArguments) throws IOException {
-        List<String> command = JavaProcess.shortLived("-cp", KafkaDistribution.of(version).libs() + "/*");
+        List<String> command =
+                JavaProcess.shortLived("-cp", KafkaDistribution.of(version).libs() + "/*");
         command.addAll(List.of(classAndArguments));
         command.addAll(List.of("--bootstrap-server", drill.clientAddress()));
         JavaProcess process = JavaProcess.start(drill.cluster().directory(), name, command, Map.of());

@@ -268,10 +268,12 @@ enum Kind {
             application.protocol = Protocol.ASSIGN;
             application.commits = Commits.NEVER;
             application.pushGapMs = () -> cluster.chance.between(MINUTE, 3 * MINUTE);
-            application.onStart = () -> application.groupId = "spark-kafka-source-" + cluster.chance.uuid() + "-1-executor";
+            application.onStart =
+                    () -> application.groupId = "spark-kafka-source-" + cluster.chance.uuid() + "-1-executor";
             // A micro-batch reads up to the end offsets that the driver saw when it planned the batch.
             long triggerMs = cluster.chance.between(10, 60) * SECOND;
-            cluster.time.every(() -> triggerMs, () -> application.cursors.forEach(cursor -> cursor.due = cursor.log.end));
+            cluster.time.every(
+                    () -> triggerMs, () -> application.cursors.forEach(cursor -> cursor.due = cursor.log.end));
             return application.runsAsService();
         }
     },

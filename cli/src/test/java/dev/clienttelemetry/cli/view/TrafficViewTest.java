@@ -211,7 +211,9 @@ class TrafficViewTest {
     @CsvSource({"127.0.0.1, az4", "10.4.0.5, az4", "10.4.0.5, ''"})
     void doesNotBlameARackWhileTheRackOfABrokerIsUnknown(String address, String rack) {
         fleet.samples(new Samples().topic("orders", "1", 5).replicas("orders", 1, List.of(1, 4), List.of(1)));
-        fleet.consumer("billing", 1000).label(Label.CLIENT_SOURCE_ADDRESS, address).rack(rack);
+        fleet.consumer("billing", 1000)
+                .label(Label.CLIENT_SOURCE_ADDRESS, address)
+                .rack(rack);
 
         TrafficView view = view();
 

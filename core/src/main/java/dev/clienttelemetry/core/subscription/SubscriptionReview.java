@@ -261,7 +261,8 @@ public final class SubscriptionReview {
     private static Stream<Release> affectedReleases(String software) {
         return HarmfulVersions.all().stream()
                 .filter(defect -> defect.software().equals(software) && defect.trigger() == Trigger.SUBSCRIPTION)
-                .flatMap(defect -> IntStream.range(0, 4 * (Release.of(defect.last()).minor() + 1))
+                .flatMap(defect -> IntStream.range(
+                                0, 4 * (Release.of(defect.last()).minor() + 1))
                         .mapToObj(i -> new Release(Release.of(defect.last()).major(), i / 4, i % 4))
                         .filter(defect::affects));
     }

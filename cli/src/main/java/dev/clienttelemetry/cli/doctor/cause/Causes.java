@@ -141,7 +141,8 @@ public final class Causes {
                 ? symptoms.impacted()
                 : !symptoms.stopped().isEmpty() ? symptoms.stopped() : Symptoms.lagging(consumer);
         Optional<ConsumedPartition> place = Optional.ofNullable(explanation.partition())
-                .filter(each -> symptoms.impacted().isEmpty() || symptoms.impacted().contains(each))
+                .filter(each ->
+                        symptoms.impacted().isEmpty() || symptoms.impacted().contains(each))
                 .or(() -> affected.stream().findFirst());
         FindingBuilder finding =
                 start(symptoms, explanation.rule(), explanation.minSeverity()).impact();

@@ -33,7 +33,8 @@ final class CrashLoop implements Cause {
         if (symptoms.changedWithin(Limits.MINUTE_MS)) {
             symptoms.suspect();
         }
-        return withoutProgress(symptoms).or(() -> symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group)));
+        return withoutProgress(symptoms)
+                .or(() -> symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group)));
     }
 
     /** Counts the consumers that have started and stopped since the last progress. */
@@ -116,7 +117,8 @@ final class CrashLoop implements Cause {
                                     : each.lastMs() - Trends.startMs(each) >= Limits.RECENT_MS)
                             .count();
                     return Trends.rises(rebalances).spanMs() >= Limits.SHORT_LIFE_MS
-                            && rebalances.increase() >= Limits.REBALANCES_PER_CHANGE * changes + Limits.MIN_SHORT_LIVED_MEMBERS;
+                            && rebalances.increase()
+                                    >= Limits.REBALANCES_PER_CHANGE * changes + Limits.MIN_SHORT_LIVED_MEMBERS;
                 })
                 .findFirst()
                 .map(rebalances -> new Explanation(

@@ -30,8 +30,8 @@ final class Standstill implements Cause {
         return symptoms.stopped().stream()
                 .flatMap(partition -> explain(symptoms, partition).stream())
                 .min(Comparator.comparing(Explanation::minSeverity))
-                .filter(each ->
-                        each.minSeverity() != Severity.ADVICE || symptoms.impacted().isEmpty());
+                .filter(each -> each.minSeverity() != Severity.ADVICE
+                        || symptoms.impacted().isEmpty());
     }
 
     private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
@@ -97,7 +97,10 @@ final class Standstill implements Cause {
     private static boolean isUnusual(Symptoms symptoms, ConsumedPartition partition) {
         Position position = partition.pushed().orElseThrow();
         long frozenMs = frozenMs(partition, position);
-        return frozenMs >= Math.min(Limits.EARLY_WARNING_MS, Limits.GAP_FACTOR * longestEarlierStandstillMs(position.lead()))
+        return frozenMs
+                        >= Math.min(
+                                Limits.EARLY_WARNING_MS,
+                                Limits.GAP_FACTOR * longestEarlierStandstillMs(position.lead()))
                 && symptoms.justifiesWarning(partition, position.instance().lastMs() - frozenMs);
     }
 

@@ -103,7 +103,8 @@ record Symptoms(
         if (is(Impact.STALLED)) {
             return impacted.get(0).hasLag();
         }
-        return stopped.stream().anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
+        return stopped.stream()
+                        .anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
                 && consumer.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS));
     }
 
@@ -121,8 +122,7 @@ record Symptoms(
 
     /** Returns whether a standstill that is visible only in the committed offset justifies a warning. */
     boolean justifiesWarning(ConsumedPartition partition) {
-        boolean startWasSampled =
-                partition.gapStartMs() > partition.log().end().timeMs(0);
+        boolean startWasSampled = partition.gapStartMs() > partition.log().end().timeMs(0);
         return justifiesWarning(
                 partition, partition.sampleMs() - (startWasSampled ? partition.gapMs() : partition.ageMs()));
     }

@@ -96,9 +96,8 @@ final class UnexplainedImpact {
                 Rule.PARTITION_STUCK,
                 "No client metrics show the cause.",
                 ConnectTasks.remedy(symptoms)
-                                .orElse(
-                                        "Take a thread dump and check the consumer's log to see whether it is"
-                                                + " hanging, is failing on this record, or has paused the partition.")
+                                .orElse("Take a thread dump and check the consumer's log to see whether it is"
+                                        + " hanging, is failing on this record, or has paused the partition.")
                         + " If this much time without progress is normal for the consumer, set its max-lag in the"
                         + " rules file.");
     }
@@ -106,10 +105,9 @@ final class UnexplainedImpact {
     private static Explanation groupEmpty(Symptoms symptoms, ConsumedPartition partition) {
         ObservedConsumer consumer = symptoms.consumer();
         String start = ConnectTasks.remedy(symptoms)
-                        .orElse(
-                                "If the process has exited, check its last log lines and start it again. If it is"
-                                        + " still running, take a"
-                                        + " thread dump.")
+                        .orElse("If the process has exited, check its last log lines and start it again. If it is"
+                                + " still running, take a"
+                                + " thread dump.")
                 + " ";
         if (consumer.group().isEmpty()) {
             return advice(
@@ -153,8 +151,10 @@ final class UnexplainedImpact {
         return advice(
                 Rule.LAG_GROWS,
                 peersKeepUp ? "The other members are keeping up." : "",
-                (peersKeepUp ? "Compare this member's host, dependencies and partitions with those of the other"
-                        + " members. " : "")
+                (peersKeepUp
+                                ? "Compare this member's host, dependencies and partitions with those of the other"
+                                        + " members. "
+                                : "")
                         + speedRemedy(symptoms, partition));
     }
 

@@ -103,9 +103,8 @@ final class Backlog {
         if (msSinceHigh() < Limits.TREND_MS || last.timeLagMs() <= high().timeLagMs()) {
             return false;
         }
-        double neededMs = pace.isKnown()
-                ? pace.backlogMs()
-                : msSinceHigh() * last.records() / (last.offset() - high().offset());
+        double neededMs =
+                pace.isKnown() ? pace.backlogMs() : msSinceHigh() * last.records() / (last.offset() - high().offset());
         return neededMs > Math.max(Limits.MAX_DRAIN_MS, Limits.LAG_FACTOR * last.timeLagMs());
     }
 

@@ -38,7 +38,9 @@ final class Backlogs {
     /** Measures the lag in the partitions in which the consumer has just committed. */
     void noteCommits() {
         for (ConsumedPartition partition : partitions) {
-            if (partition.isCurrent() && partition.hasJustCommitted() && LagAtCommit.isMeasurable(partition.offsets())) {
+            if (partition.isCurrent()
+                    && partition.hasJustCommitted()
+                    && LagAtCommit.isMeasurable(partition.offsets())) {
                 partition
                         .lagMemory()
                         .add(
@@ -149,14 +151,19 @@ final class Backlogs {
         long limitMs = Math.max(criticalMs(partition), Limits.LAG_FACTOR * baseline.normalMs());
         boolean overLimit = last.timeLagMs() > limitMs;
         // A backlog that appears at once, as after an offset reset, has no trend yet.
-        boolean hasTrend = backlog.first().timeLagMs() <= limitMs || last.timeMs() - backlog.first().timeMs() >= Limits.TREND_MS;
+        boolean hasTrend = backlog.first().timeLagMs() <= limitMs
+                || last.timeMs() - backlog.first().timeMs() >= Limits.TREND_MS;
         if (overLimit && hasTrend && notCatchingUp && (baseline.isKnown() || baseline.hasGrown(last))) {
             return Severity.CRITICAL;
         }
         // A critical finding stays critical while the lag is getting worse, regardless of the rule that opened it.
         if (openSeverity(partition) == Severity.CRITICAL
                 && !(backlog.isClearlyCatchingUp(pace()) && total.hasDrained())
-                && (overLimit || pace().fallingBehind() || backlog.msSinceHigh() < Limits.TREND_MS || backlog.isInDip() || total.hasRecentHigh())) {
+                && (overLimit
+                        || pace().fallingBehind()
+                        || backlog.msSinceHigh() < Limits.TREND_MS
+                        || backlog.isInDip()
+                        || total.hasRecentHigh())) {
             return Severity.CRITICAL;
         }
         // The measured rates are too imprecise to reveal a consumer that is only slightly too slow.
@@ -227,7 +234,9 @@ final class Backlogs {
                 Severity.ADVICE,
                 Rule.LAG_GROWS,
                 overdue,
-                pace().isKnown() ? pace().describe() : "Too few commits were sampled to tell whether the consumer is catching up."));
+                pace().isKnown()
+                        ? pace().describe()
+                        : "Too few commits were sampled to tell whether the consumer is catching up."));
     }
 
     private String describeTimeLag(ConsumedPartition partition, long timeLagMs) {

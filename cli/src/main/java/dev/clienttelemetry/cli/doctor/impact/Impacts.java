@@ -61,7 +61,8 @@ public final class Impacts {
         Coverage.SourceState admin = examination.snapshot().coverage().admin();
         // A sample that is merely late does not indicate an outage, so it must not interrupt the time without progress.
         if (admin.current() || admin.failure() != null) {
-            all.forEach(consumer -> examination.guard(consumer.subject(), () -> update(examination.snapshot(), consumer)));
+            all.forEach(
+                    consumer -> examination.guard(consumer.subject(), () -> update(examination.snapshot(), consumer)));
         }
         Stalls stalls = new Stalls(examination);
         Takeovers takeovers = new Takeovers(all);

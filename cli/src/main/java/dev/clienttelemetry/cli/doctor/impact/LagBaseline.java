@@ -60,7 +60,8 @@ final class LagBaseline {
             }
             periodStart = commit;
         }
-        // Slow growth can hide in the noise of one period, so a new level is confirmed or discarded after a longer time.
+        // Slow growth can hide in the noise of one period, so a new level is confirmed or discarded after a longer
+        // time.
         if (isKnown() && lowest != null && commit.timeMs() - lowest.timeMs() >= Limits.MAX_TREND_MS) {
             if (!commit.hasGrownSince(lowest, Limits.LEVEL_DRIFT_MS)) {
                 lowest = null;

@@ -42,9 +42,7 @@ final class LagMemory {
         lastCommitMs = commit.timeMs();
         baseline.add(commit);
         if (commit.timeLagMs() <= Math.max(lagMs, Limits.LAG_TOLERANCE * baseline.levelMs())) {
-            if (backlog != null
-                    && backlog.isCausedByLoad()
-                    && Limits.LAG_FACTOR * backlog.peakMs() > criticalMs) {
+            if (backlog != null && backlog.isCausedByLoad() && Limits.LAG_FACTOR * backlog.peakMs() > criticalMs) {
                 baseline.addPeak(backlog.peakMs(), commit.timeMs());
             }
             backlog = null;

@@ -93,7 +93,9 @@ final class LostRecords {
         long timeMs = committed.timeMs(sample);
         Series later = committed.since(timeMs + CONFIRMATION_MS);
         if (later.isEmpty()) {
-            return committed.spanMs() < CONFIRMATION_MS ? mayBeProcessedWithoutRate(partition) : Double.POSITIVE_INFINITY;
+            return committed.spanMs() < CONFIRMATION_MS
+                    ? mayBeProcessedWithoutRate(partition)
+                    : Double.POSITIVE_INFINITY;
         }
         long laterMs = later.timeMs(0);
         double end = Trends.valueAt(partition.log().end(), timeMs);

@@ -85,13 +85,14 @@ final class ObservedConsumers {
             }
         }
         Set<ApplicationId> withGroups = observed.stream()
-                .filter(consumer ->
-                        consumer.hasOffsets() && consumer.partitions().stream().anyMatch(ConsumedPartition::isEstablished))
+                .filter(consumer -> consumer.hasOffsets()
+                        && consumer.partitions().stream().anyMatch(ConsumedPartition::isEstablished))
                 .map(ObservedConsumer::application)
                 .collect(Collectors.toSet());
         consumers.forEach((id, instances) -> examination.guard(
                 subject(id),
-                () -> addApplication(examination, id, instances, withGroups.contains(id), trackedPartitions, observed)));
+                () -> addApplication(
+                        examination, id, instances, withGroups.contains(id), trackedPartitions, observed)));
         return observed;
     }
 
@@ -234,7 +235,8 @@ final class ObservedConsumers {
             if (log == null || log.end().isEmpty()) {
                 consumer.unknownPartitions().add(partition);
             } else if (memory.has(partition)
-                    || trackedPartitions.merge(application.principal(), 1, Integer::sum) <= Limits.MAX_PUSHED_PARTITIONS) {
+                    || trackedPartitions.merge(application.principal(), 1, Integer::sum)
+                            <= Limits.MAX_PUSHED_PARTITIONS) {
                 add(examination, consumer, memory, log, null, positions.get(partition), log.current() && judged);
             }
         }

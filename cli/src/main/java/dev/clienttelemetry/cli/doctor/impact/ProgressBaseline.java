@@ -6,14 +6,14 @@ package dev.clienttelemetry.cli.doctor.impact;
 
 import static dev.clienttelemetry.cli.finding.Limits.CONTINUOUS_MS;
 import static dev.clienttelemetry.cli.finding.Limits.DAY_MS;
+import static dev.clienttelemetry.cli.finding.Limits.GAP_FACTOR;
 import static dev.clienttelemetry.cli.finding.Limits.LONG_GAP_MS;
 import static dev.clienttelemetry.cli.finding.Limits.MEMORY_WEEKS;
 import static dev.clienttelemetry.cli.finding.Limits.MIN_ADVANCES;
 import static dev.clienttelemetry.cli.finding.Limits.MIN_RESTARTS;
-import static dev.clienttelemetry.cli.finding.Limits.GAP_FACTOR;
 import static dev.clienttelemetry.cli.finding.Limits.PROMPT_START_MS;
-import static dev.clienttelemetry.cli.finding.Limits.STEADY_MS;
 import static dev.clienttelemetry.cli.finding.Limits.STEADY_GAP_MS;
+import static dev.clienttelemetry.cli.finding.Limits.STEADY_MS;
 
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;

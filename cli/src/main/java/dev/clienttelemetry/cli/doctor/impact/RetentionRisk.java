@@ -35,8 +35,8 @@ public record RetentionRisk(boolean lost, String evidence) {
         if (isPeriod(retention) && partition.ageMs() >= Limits.RETENTION_SHARE * Double.parseDouble(retention)) {
             return Optional.of(new RetentionRisk(
                     false,
-                    "The oldest unconsumed record of " + partition.id() + " is about " + Words.duration(partition.ageMs())
-                            + " old, and retention.ms is " + retention + "."));
+                    "The oldest unconsumed record of " + partition.id() + " is about "
+                            + Words.duration(partition.ageMs()) + " old, and retention.ms is " + retention + "."));
         }
         double headroom = committed.latest() - start.latest();
         if (start.increase() > 0

@@ -151,9 +151,7 @@ final class Stalls {
                 partition.describeGap(partition.gap().lagOfOne().durationMs())
                         + " The lag of 1 is unlikely to be a transaction marker, because the group usually reaches a lag of 0"
                         + " in this partition."
-                        + maxLag
-                                .map(limit -> " " + describe(limit.toMillis()))
-                                .orElse(""));
+                        + maxLag.map(limit -> " " + describe(limit.toMillis())).orElse(""));
     }
 
     private boolean hasOverdueRecord(ConsumedPartition partition) {

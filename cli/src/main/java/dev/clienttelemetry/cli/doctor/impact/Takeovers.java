@@ -61,6 +61,7 @@ final class Takeovers {
                 && consumer.members().stream()
                         .allMatch(member -> member.firstSeenMs()
                                 > Math.max(
-                                        deployedMs, consumer.group().orElseThrow().firstSampleMs()));
+                                        deployedMs,
+                                        consumer.group().orElseThrow().firstSampleMs()));
     }
 }

@@ -43,7 +43,8 @@ final class TopicMemory {
         gaps.forEach((number, gap) -> partitions.put(number, gap.save()));
         Map<Integer, SavedLag> savedLags = new TreeMap<>();
         lags.forEach((number, lag) -> savedLags.put(number, lag.save()));
-        return new SavedConsumer.Topic(baseline.save(), partitions, savedLags, lostRecords.save(), hasActiveConsumer, handedOver);
+        return new SavedConsumer.Topic(
+                baseline.save(), partitions, savedLags, lostRecords.save(), hasActiveConsumer, handedOver);
     }
 
     /**

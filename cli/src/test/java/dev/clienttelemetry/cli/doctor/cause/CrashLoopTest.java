@@ -86,7 +86,8 @@ class CrashLoopTest {
     @ParameterizedTest
     @CsvSource({"task, false, warning crash-loop", "task%d, false, advice group-empty", "task, true, advice group-empty"
     })
-    void pushesAloneWarnIfOneClientIdStartsThreeTimesWithoutProgress(String clientId, boolean earlier, String expected) {
+    void pushesAloneWarnIfOneClientIdStartsThreeTimesWithoutProgress(
+            String clientId, boolean earlier, String expected) {
         story.group("flink", until(10)).members(second -> "");
         IntStream.rangeClosed(1, 3).forEach(i -> story.client(clientId.formatted(i))
                 .group("flink", second -> "")

@@ -135,7 +135,8 @@ class LatePollsTest {
 
     @ParameterizedTest
     @CsvSource({"30, 3, true", "30, 2, false", "330, 3, false"})
-    void threeRebalancesAreAttributedToTheConsumerUnlessAPeerStartedLater(int peerStart, int rebalances, boolean warns) {
+    void threeRebalancesAreAttributedToTheConsumerUnlessAPeerStartedLater(
+            int peerStart, int rebalances, boolean warns) {
         story.group("billing", until(NEVER)).type(GroupType.CONSUMER).members(second -> "m peer=");
         story.member("billing")
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)

@@ -25,9 +25,8 @@ class StandstillTest {
 
         assertThat(story.startAt(300).to(315).verdicts()).isEqualTo("warning partition-stuck");
         assertThat(story.finding().evidence())
-                .isEqualTo(
-                        "orders-0 has stayed at offset 1000 for at least 15 s. The consumer is polling, but its"
-                                + " position is not advancing.");
+                .isEqualTo("orders-0 has stayed at offset 1000 for at least 15 s. The consumer is polling, but its"
+                        + " position is not advancing.");
     }
 
     @Test

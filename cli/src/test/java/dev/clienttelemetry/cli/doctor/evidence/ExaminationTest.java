@@ -101,7 +101,9 @@ class ExaminationTest {
                 .affects(group);
         examination.report(rule, severity, "group billing").affects(group).impact();
 
-        assertThat(examination.impactReport(groupId, Severity.WARNING, Rule.NO_COMMITS).isPresent())
+        assertThat(examination
+                        .impactReport(groupId, Severity.WARNING, Rule.NO_COMMITS)
+                        .isPresent())
                 .isEqualTo(expected);
     }
 

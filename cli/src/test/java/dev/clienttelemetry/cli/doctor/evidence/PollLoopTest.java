@@ -28,8 +28,11 @@ class PollLoopTest {
 
     @ParameterizedTest
     @CsvSource({"19, NaN, false", "20, NaN, true", "29, 20000, false", "30, 20000, true"})
-    void aPollIsOverdueAfter20SecondsAndOneAndAHalfTimesTheNormalInterval(int seconds, double normalMs, boolean expected) {
-        story.client("app").with(Signal.LAST_POLL, second -> seconds).with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
+    void aPollIsOverdueAfter20SecondsAndOneAndAHalfTimesTheNormalInterval(
+            int seconds, double normalMs, boolean expected) {
+        story.client("app")
+                .with(Signal.LAST_POLL, second -> seconds)
+                .with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
 
         assertThat(PollLoop.isOverdue(instanceAt(30))).isEqualTo(expected);
     }

@@ -488,7 +488,8 @@ class FallingBehindTest {
     void aBurstThatDrainsDoesNotPage(int seconds) {
         LongUnaryOperator baseline = noisy(1, 10);
         consumes(
-                second -> baseline.applyAsLong(second) + 100_000 * Math.max(0, Math.min(seconds, second - HOUR)) / seconds,
+                second -> baseline.applyAsLong(second)
+                        + 100_000 * Math.max(0, Math.min(seconds, second - HOUR)) / seconds,
                 second -> 25);
 
         story.to(4 * HOUR);

@@ -47,7 +47,10 @@ class StallsTest {
                         "group billing", "billing", "orders", 0, 9000L, Instant.ofEpochMilli(ms(1050)), "127.0.0.1");
         assertThat(story.finding().since()).isEqualTo(Instant.ofEpochMilli(ms(900)));
         assertThat(story.finding().evidence())
-                .contains("orders-0 has stayed at offset 9000", "longest normal time without progress", "No client metrics show");
+                .contains(
+                        "orders-0 has stayed at offset 9000",
+                        "longest normal time without progress",
+                        "No client metrics show");
         assertThat(story.diagnosis().watchedGroups()).containsExactly("billing");
         assertThat(story.to(23_800).step(15).to(24_300).changes())
                 .containsExactly("1050 critical partition-stuck", "24090 resolved");

@@ -94,7 +94,8 @@ class LifecycleTest {
         assertThat(at(120, warning)).containsExactly("CHANGED warning lag-grows");
         at(130, impact(Rule.LAG_GROWS, Severity.ADVICE));
         assertThat(lifecycle.findings()).extracting(Finding::severity).containsExactly(Severity.WARNING);
-        assertThat(at(220, impact(Rule.LAG_GROWS, Severity.ADVICE))).containsExactly("RESOLVED critical partition-stuck");
+        assertThat(at(220, impact(Rule.LAG_GROWS, Severity.ADVICE)))
+                .containsExactly("RESOLVED critical partition-stuck");
         assertThat(lifecycle.findings()).extracting(Finding::severity).containsExactly(Severity.ADVICE);
     }
 
