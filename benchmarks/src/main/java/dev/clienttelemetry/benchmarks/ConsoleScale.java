@@ -35,6 +35,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Predicate;
@@ -167,9 +168,11 @@ public final class ConsoleScale {
             Map<String, String> settings = Map.of(
                     "otel.exporter.otlp.metrics.endpoint",
                     receiver.grpcEndpoint().toString());
+            Snapshot last;
             try (OtlpExport export = new OtlpExport(settings, System.out::println)) {
                 export.observe(console::reading);
                 simulate(console, applications, EXPORTED_PARTITIONS, 12, EXPORT_EVALUATION_PERIOD);
+                last = Objects.requireNonNull(console.reading().snapshot());
                 Map<Long, Long> laterExports = pointsByTime.tailMap(System.currentTimeMillis() * 1_000_000);
                 Coverage coverage = console.reading().coverage();
                 require("evictions", coverage.evicted(), 0);
@@ -187,6 +190,8 @@ public final class ConsoleScale {
             }
             System.out.println("Without the OTLP export, whose CPU time would be counted too:");
             for (int i = 0; i < 3; i++) {
+                // On a slow machine the last evaluation would become stale, and the console would omit all lag.
+                console.update(last);
                 require("scraped series", scrape(console.address().resolve("metrics")), expected);
             }
         }
