@@ -231,6 +231,9 @@
                 <configuration>
                     <!-- The jar's manifest would put its libraries on the class path a second time. -->
                     <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                    <systemPropertyVariables>
+                        <matrix.full>${matrix.full}</matrix.full>
+                    </systemPropertyVariables>
                 </configuration>
             </plugin>
         </plugins>
