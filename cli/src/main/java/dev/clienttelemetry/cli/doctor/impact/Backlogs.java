@@ -153,7 +153,8 @@ final class Backlogs {
         // A backlog that appears at once, as after an offset reset, has no trend yet.
         boolean hasTrend = backlog.first().timeLagMs() <= limitMs
                 || last.timeMs() - backlog.first().timeMs() >= Limits.TREND_MS;
-        if (overLimit && hasTrend && notCatchingUp && (baseline.isKnown() || baseline.hasGrown(last))) {
+        boolean comparable = baseline.isKnown() || baseline.hasGrown(last);
+        if (overLimit && hasTrend && notCatchingUp && comparable) {
             return Severity.CRITICAL;
         }
         // A critical finding stays critical while the lag is getting worse, regardless of the rule that opened it.
@@ -167,9 +168,8 @@ final class Backlogs {
             return Severity.CRITICAL;
         }
         // The measured rates are too imprecise to reveal a consumer that is only slightly too slow.
-        boolean growingSlowly = notCatchingUp
-                && last.hasGrownSince(backlog.first(), Limits.CLEAR_GROWTH_MS)
-                && (baseline.isKnown() || baseline.hasGrown(last));
+        boolean growingSlowly =
+                notCatchingUp && comparable && last.hasGrownSince(backlog.first(), Limits.CLEAR_GROWTH_MS);
         // A delay that may turn out to be normal does not prolong the warning of another rule.
         boolean staysOpen = openSeverity(partition) != Severity.ADVICE
                 && (openSeverity(partition) == Severity.CRITICAL
