@@ -23,6 +23,17 @@
         <gpg.skip>true</gpg.skip>
     </properties>
 
+    <dependencies>
+        <!-- Only for the build order: the modules that are built next leave a core idle while they compile. -->
+        <dependency>
+            <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry-testing</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+
     <build>
         <directory>target/lint</directory>
         <plugins>

@@ -82,6 +82,8 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.summary.phase>verify</test.summary.phase>
+        <!-- Surefire and Failsafe read this. The profiles that select tests in another way clear it. -->
+        <excludedGroups>extended</excludedGroups>
         <skipTests>false</skipTests>
         <unit.tests.skip>${skipTests}</unit.tests.skip>
         <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -604,6 +606,7 @@
             </activation>
             <properties>
                 <test.summary.phase>test</test.summary.phase>
+                <excludedGroups/>
             </properties>
         </profile>
         <profile>
@@ -615,11 +618,27 @@
             </activation>
             <properties>
                 <unit.tests.skip>true</unit.tests.skip>
+                <excludedGroups/>
+            </properties>
+        </profile>
+        <profile>
+            <!-- -Dextended adds the tests with that tag. -->
+            <id>extended</id>
+            <activation>
+                <property>
+                    <name>extended</name>
+                </property>
+            </activation>
+            <properties>
+                <excludedGroups/>
             </properties>
         </profile>
         <profile>
             <!-- mvn test -Pcoverage writes target/site/jacoco in each module. -->
             <id>coverage</id>
+            <properties>
+                <excludedGroups/>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -659,6 +678,7 @@
                 <matrix.clients>3.7.2,3.8.0,3.8.1,3.9.1,3.9.2,4.0.0,4.0.1,4.4.0</matrix.clients>
                 <unit.tests.skip>true</unit.tests.skip>
                 <it.test>MatrixIT,ClientVersionsIT,LimitedClusterIT</it.test>
+                <excludedGroups/>
                 <matrix.full>true</matrix.full>
             </properties>
         </profile>

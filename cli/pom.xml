@@ -22,8 +22,8 @@
         <gpg.skip>true</gpg.skip>
         <!-- Jetty is built against SLF4J 2. The plugin uses the broker's SLF4J 1. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
-        <!-- The gateway is built at the same time, and both should finish together. -->
-        <it.forks>2</it.forks>
+        <!-- The gateway is built at the same time. -->
+        <it.forks>3</it.forks>
     </properties>
 
     <dependencies>
@@ -246,6 +246,7 @@
             <properties>
                 <mutation.classes>dev.clienttelemetry.cli.doctor.*</mutation.classes>
                 <mutation.tests>dev.clienttelemetry.cli.doctor.*Test</mutation.tests>
+                <excludedGroups/>
             </properties>
             <build>
                 <plugins>

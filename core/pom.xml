@@ -20,6 +20,8 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
+        <!-- Another module is built at the same time. -->
+        <test.forks>1</test.forks>
     </properties>
 
     <dependencies>

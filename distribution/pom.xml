@@ -22,6 +22,9 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
+        <!-- FleetIT starts at once. The other classes run one after the other while it waits. -->
+        <it.forks>2</it.forks>
+        <test.order>reversealphabetical</test.order>
         <archive.plugin>kafka-client-telemetry-${project.version}</archive.plugin>
         <archive.gateway>kafka-client-telemetry-gateway-${project.version}</archive.gateway>
         <archive.cli>client-metrics-${project.version}</archive.cli>
@@ -234,6 +237,7 @@
                                 <java classname="dev.clienttelemetry.testing.junit.TestSummary" classpathref="maven.test.classpath" fork="true" failonerror="true" taskname="tests">
                                     <arg value="${maven.multiModuleProjectDirectory}"/>
                                     <arg value="${build.start}"/>
+                                    <arg value="${excludedGroups}"/>
                                 </java>
                             </target>
                         </configuration>

@@ -26,7 +26,8 @@
         <snappy-java.version>1.1.10.5</snappy-java.version>
         <micrometer.version>1.14.6</micrometer.version>
         <!-- Another module is built at the same time. -->
-        <it.forks>3</it.forks>
+        <test.forks>1</test.forks>
+        <it.forks>1</it.forks>
     </properties>
 
     <dependencies>

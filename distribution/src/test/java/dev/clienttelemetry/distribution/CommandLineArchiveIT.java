@@ -27,12 +27,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs every command from the unpacked archive, without a Kafka installation, against a SASL_SSL listener. */
+@Tag("extended")
 class CommandLineArchiveIT {
     private static final Path PAGE = Path.of("../src/site/markdown/command-line.md");
 

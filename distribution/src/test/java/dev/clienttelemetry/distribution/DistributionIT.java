@@ -101,6 +101,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("extended")
     void theArchivesReadmeInstallsThePluginOnAnOlderKafka(@TempDir Path archive) throws Exception {
         KafkaDistribution kafka = KafkaDistribution.of("3.9.2");
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));

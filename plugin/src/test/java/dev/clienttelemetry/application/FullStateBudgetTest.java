@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ class FullStateBudgetTest {
     /** With 50 applications, their series need more than half of the budget. */
     @ParameterizedTest(name = "{0} with {1} applications")
     @CsvSource({"User:alice, 10", "User:ANONYMOUS, 1", "User:ANONYMOUS, 10", "User:ANONYMOUS, 50"})
+    @Tag("extended")
     void totalsStayExact(String principal, int applications) {
         runFleet(principal, applications);
 

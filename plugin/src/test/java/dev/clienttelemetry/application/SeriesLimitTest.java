@@ -20,6 +20,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class SeriesLimitTest {
     }
 
     @Test
+    @Tag("extended")
     void madeUpTopicsAreCappedAtTheLimitCountedAndLogged() {
         try (CapturedLog log = new CapturedLog()) {
             flood();
@@ -129,6 +131,7 @@ class SeriesLimitTest {
         "0, 0, 0, 330, 1",
         "660, 1000, 330, 330, 1"
     })
+    @Tag("extended")
     void anOwnersIntervalStaysBelow64MiB(int name, int key, int value, int labels, int series) {
         String attribute = "k".repeat(1 + key);
         String label = "€".repeat(labels);
@@ -163,6 +166,7 @@ class SeriesLimitTest {
 
     /** operations.md documents this capacity. */
     @Test
+    @Tag("extended")
     void tenThousandInstancesOfAThousandApplicationsFitUnderOnePrincipal() {
         List<byte[]> pushes =
                 List.of(TestPush.recorded("java-4.4.0-producer-2"), TestPush.recorded("java-4.4.0-consumer-1"));

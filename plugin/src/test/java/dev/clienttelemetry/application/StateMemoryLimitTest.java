@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ class StateMemoryLimitTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LONG_NAMES", "HISTOGRAMS", "COUNTERS", "LONG_TOPICS", "NEW_GROUPS", "NEW_CLIENT_IDS"})
+    @Tag("extended")
     void aFloodStaysWithinItsChargedBytesAndDoesNotAffectOtherPrincipals(HostilePushes attack) {
         fixture.maxBytes = SMALL_BUDGET;
         fixture.histograms = List.of("h");
@@ -65,6 +67,7 @@ class StateMemoryLimitTest {
     }
 
     @Test
+    @Tag("extended")
     void theLongestLabelsAreCounted() {
         fixture.maxBytes = SMALL_BUDGET;
         fixture.labels = EnumSet.allOf(Label.class);

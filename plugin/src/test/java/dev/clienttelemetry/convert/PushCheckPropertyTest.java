@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the structural validation with protobuf's own parser and with rules derived from the schema. */
@@ -86,6 +87,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
+    @Tag("extended")
     void everySequenceOfFieldsIsValidatedCorrectly() {
         for (FieldSequences place : FieldSequences.values()) {
             for (byte[] push : place.pushes()) {
@@ -101,6 +103,7 @@ class PushCheckPropertyTest {
     }
 
     @Test
+    @Tag("extended")
     void theFastPathsValidateEveryByteOfAField() {
         byte[] changes = {1, 2, 0x10, 0x7F, (byte) 0x80, (byte) 0xFF};
         for (FieldSequences place : FieldSequences.values()) {

@@ -35,6 +35,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the converter with a simple reference implementation. */
@@ -81,6 +82,7 @@ class PushConverterPropertyTest {
     }
 
     @Test
+    @Tag("extended")
     void everySequenceOfFieldsMatchesTheReference() throws InvalidProtocolBufferException {
         for (FieldSequences place : FieldSequences.values()) {
             for (int times = 1; times <= 2; times++) {

@@ -38,6 +38,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +117,7 @@ class DeliveryTest {
 
     @ParameterizedTest
     @EnumSource(Transport.class)
+    @Tag("extended")
     void pushesArriveOnceAndInOrderDespiteFailures(Transport protocol) throws IOException {
         AtomicInteger requests = new AtomicInteger();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {})) {

@@ -22,9 +22,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker starts in an environment that hinders the plugin, and the log names each cause once. */
+@Tag("extended")
 class BrokerEnvironmentIT {
     private static final byte GZIP = 1;
     private static final byte ZSTD = 4;

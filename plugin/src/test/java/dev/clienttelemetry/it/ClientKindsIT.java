@@ -45,6 +45,7 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,6 +58,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks for each kind of client that the exported counters equal the client's own values. */
 @ExtendWith(SharedBroker.class)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("extended")
 class ClientKindsIT {
     private static final int RECORDS = 23;
     private static final String CONSUMED = "records-consumed-total";

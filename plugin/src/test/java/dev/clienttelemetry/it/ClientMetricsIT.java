@@ -28,9 +28,12 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests the exported metrics of real clients and of a client that forges labels. Only the endpoint is configured. */
 @ExtendWith(SharedBroker.class)
+@Execution(ExecutionMode.CONCURRENT)
 class ClientMetricsIT {
     private static final Duration ID_TIMEOUT = Duration.ofSeconds(30);
     private static final int RECORDS = 137;

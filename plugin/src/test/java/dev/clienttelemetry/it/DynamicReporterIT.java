@@ -34,12 +34,14 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests removing the reporter from a running broker and adding it again, and its effect on the rest of the broker's
  * JVM.
  */
+@Tag("extended")
 class DynamicReporterIT {
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
     private static final String STARTED = "Kafka Client Telemetry ";

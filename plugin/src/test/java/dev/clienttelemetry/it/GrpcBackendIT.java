@@ -28,9 +28,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests gRPC-specific backend responses and the number of concurrent requests, with a real broker. */
+@Tag("extended")
 class GrpcBackendIT {
     private static final int IN_FLIGHT = 8;
     private static final int BATCH_BYTES = 64 * 1024;

@@ -20,12 +20,14 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests a misbehaving HTTP backend with a real broker. The cluster has a separate controller, and uses KIP-714's
  * reporter on a Kafka that also supports KIP-1217.
  */
+@Tag("extended")
 class HttpBackendIT {
     private static BrokerWithPlugin broker;
 

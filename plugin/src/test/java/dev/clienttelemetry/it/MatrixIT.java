@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * build runs the oldest and the newest version. {@code -Pmatrix} runs all versions, and also updates
  * {@code compatibility.md}.
  */
+@Tag("extended")
 class MatrixIT {
     private static final Pattern COUNTED = Pattern.compile("counted (\\d+) (\\d+)\\R");
 
@@ -181,7 +182,6 @@ class MatrixIT {
     }
 
     @Test
-    @Tag("extended")
     void theRecommendedSnappyJavaRemovesTheRiskAndTheWarning() throws Exception {
         Path fixed = MavenArtifacts.jar("org.xerial.snappy", "snappy-java", FIXED_SNAPPY);
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()

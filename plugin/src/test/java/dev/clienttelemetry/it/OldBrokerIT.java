@@ -17,11 +17,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests Kafka 3.7, the first version with client telemetry. It passes pushes to the plugin without decompressing them.
  */
+@Tag("extended")
 class OldBrokerIT {
     private static final byte GZIP = 1;
     private static final byte SNAPPY = 2;

@@ -56,8 +56,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the plugin's own metrics in JMX and at the OTLP receiver under known traffic. The tests are ordered and share
- * one broker, so that they wait only once for the minute after which client instances expire.
+ * Tests the plugin's own metrics in JMX and at the OTLP receiver under known traffic. The tests share one broker,
+ * and are ordered because the later ones disturb it.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OwnMetricsIT {
@@ -352,10 +352,10 @@ class OwnMetricsIT {
         assertThat(resource.get("kafka.cluster.id")).hasSize(22);
     }
 
-    /** This test runs while the other broker's instances are waiting to expire. */
     @ParameterizedTest
     @Order(7)
     @CsvSource({"3.7.2, false", "3.9.2, true"})
+    @Tag("extended")
     void metricsThatTheBrokerDoesNotProvideAreAbsent(String version, boolean hasGroup) throws Exception {
         try (BrokerWithPlugin older = BrokerWithPlugin.builder()
                         .version(version)
@@ -394,6 +394,10 @@ class OwnMetricsIT {
     @Order(8)
     @Tag("extended")
     void silentInstancesExpireAfterAMinute() throws Exception {
+        for (int i = 0; i <= 20; i++) {
+            assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
+        }
+
         await().atMost(BrokerWithPlugin.ARRIVAL.plusMinutes(1))
                 .untilAsserted(() ->
                         assertThat(jmx.ours("ClientMetricsActiveInstanceCount")).isZero());

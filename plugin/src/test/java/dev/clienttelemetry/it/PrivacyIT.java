@@ -35,9 +35,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the recipe for privacy in {@code data.md} with authenticated Java clients that have their default client ids. */
+@Tag("extended")
 class PrivacyIT {
     private static final String OPEN = "OPEN";
     private static final String LOGIN = "org.apache.kafka.common.security.plain.PlainLoginModule required";

@@ -14,10 +14,12 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a broker with a second plugin that consumes the buffer that Kafka passes to both plugins. */
+@Tag("extended")
 class SecondPluginIT {
     @TempDir
     Path directory;

@@ -41,6 +41,7 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a broker whose listeners require SCRAM over TLS or client certificates. It has an authorizer, and only the
  * documented ACLs. The test uses the plaintext listener for administration.
  */
+@Tag("extended")
 class SecuredClusterIT {
     private static final String OPEN = "OPEN";
     private static final String SCRAM = "SCRAM";

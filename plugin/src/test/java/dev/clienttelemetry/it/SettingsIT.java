@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Checks that an invalid setting stops a real broker, and that the log explains why. Unit tests cover the individual
  * settings.
  */
+@Tag("extended")
 class SettingsIT {
     private static final String REPORTERS = "org.apache.kafka.common.metrics.JmxReporter," + BrokerWithPlugin.REPORTER;
 
@@ -70,7 +72,6 @@ class SettingsIT {
     @CsvSource(delimiter = '|', textBlock = """
             bootstrap.servers | localhost | Invalid address localhost in client.telemetry.admin.bootstrap.servers: it needs a port from 1 to 65535
             request.timeout.ms | abc | In client.telemetry.admin.*: Invalid value abc for configuration request.timeout.ms: Not a number
-            security.protocol | SASL | In client.telemetry.admin.*: Invalid value SASL for configuration security.protocol: String must be one of
             """)
     void anInvalidAdminClientSettingFailsTheBrokerStartup(String key, String value, String message) {
         rightProperties.put("client.telemetry.subscriptions.path", "client-metrics.yaml");

@@ -11,45 +11,87 @@ import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
+import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the sources of subscriptions, and how the plugin connects to a secured cluster. */
+/** Tests the sources of subscriptions. {@link SecuredClusterIT} tests how the plugin applies them on a secured cluster. */
 class SubscriptionSourcesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
     private static final String OURS = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
     private static final String FILE = "org.apache.kafka.common.config.provider.FileConfigProvider";
     private static final String DIRECTORY = "org.apache.kafka.common.config.provider.DirectoryConfigProvider";
-    private static final String LOGIN =
-            "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\" password=\"%s-secret\"";
 
     @TempDir
     private Path dir;
 
+    /** Uses OTLP over HTTP and KIP-714's reporter class, so that the default build also covers them with a real broker. */
+    @Test
+    void anEditReachesTheClusterAndRunningClients() throws Exception {
+        Path file = Files.writeString(
+                dir.resolve("s.yaml"),
+                "subscriptions: [{name: all, metrics: [org.apache.kafka.producer.record.], interval: 1s}]");
+        try (BrokerWithPlugin broker = builder("4.4.0", OURS, file)
+                        .protocol("http/protobuf")
+                        .reporter(BrokerWithPlugin.RECEIVER_REPORTER)
+                        .property("config.providers.telemetry.param.poll.ms", "500")
+                        .start();
+                Admin admin = broker.admin()) {
+            awaitSubscriptions(
+                    admin,
+                    Map.of("all", Map.of("metrics", "org.apache.kafka.producer.record.", "interval.ms", "1000")));
+            broker.awaitRequestedMetrics(KafkaCluster.DEFAULT_LISTENER, List.of("org.apache.kafka.producer.record."));
+            try (KafkaProducer<String, String> producer = broker.producer("edited")) {
+                producer.send(new ProducerRecord<>("edited", "x")).get();
+                Uuid id = producer.clientInstanceId(SOON);
+                broker.awaitPoint(id, "org.apache.kafka.producer.record.send.total");
+                assertThat(broker.points(id))
+                        .allSatisfy(point -> assertThat(point.name()).startsWith("org.apache.kafka.producer.record."));
+
+                Files.writeString(
+                        file,
+                        "subscriptions: [{name: all, metrics: [org.apache.kafka.producer.batch.], interval: 2s}]");
+
+                awaitSubscriptions(
+                        admin,
+                        Map.of("all", Map.of("metrics", "org.apache.kafka.producer.batch.", "interval.ms", "2000")));
+                // This uses a counter, because an average has no value if no batch was sent for a minute.
+                broker.awaitPoint(id, "org.apache.kafka.producer.batch.split.total");
+                KafkaDistribution.ToolRun described = KafkaDistribution.of("4.4.0")
+                        .run(
+                                "org.apache.kafka.tools.ClientMetricsCommand",
+                                "--bootstrap-server",
+                                broker.cluster().bootstrapServers(),
+                                "--describe");
+                assertThat(described.output())
+                        .contains("org.apache.kafka.producer.batch.")
+                        .contains("interval.ms=2000")
+                        .doesNotContain("org.apache.kafka.producer.record.");
+            }
+        }
+    }
+
     /** Uses Kafka's built-in providers on the oldest version with client telemetry and on the newest. */
     @ParameterizedTest
     @CsvSource({"3.7.2," + FILE, "4.4.0," + DIRECTORY})
+    @Tag("extended")
     void kafkasBuiltInProvidersSupplySubscriptions(String version, String provider) throws Exception {
         Path path = dir;
         if (provider.equals(FILE)) {
@@ -81,6 +123,7 @@ class SubscriptionSourcesIT {
 
     /** In this case Kafka passes parsed values instead of the strings from server.properties. */
     @Test
+    @Tag("extended")
     void aReporterAddedToARunningBrokerAppliesSubscriptions() throws Exception {
         Path file = Files.writeString(
                 dir.resolve("s.yaml"), "subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
@@ -99,47 +142,6 @@ class SubscriptionSourcesIT {
                     .get();
             awaitSubscriptions(admin, Map.of("one", Map.of("metrics", "org.apache.kafka.producer.")));
         }
-    }
-
-    @Test
-    void connectsToASaslListenerWithTheConfiguredCredentials() throws Exception {
-        Path file = Files.writeString(
-                dir.resolve("s.yaml"), "subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
-        String login = String.format(LOGIN, "admin", "admin");
-        Map<String, Object> client = Map.of(
-                "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN", "sasl.jaas.config", login + ";");
-        try (BrokerWithPlugin broker = builder("4.4.0", OURS, file)
-                .cluster(cluster -> cluster.listener("SECURE", "SASL_PLAINTEXT")
-                        .jvmOptions("-Dorg.apache.kafka.automatic.config.providers=" + OURS))
-                .property("sasl.enabled.mechanisms", "PLAIN")
-                .property("sasl.mechanism.inter.broker.protocol", "PLAIN")
-                .property(
-                        "listener.name.secure.plain.sasl.jaas.config",
-                        login + " user_admin=\"admin-secret\" user_telemetry=\"telemetry-secret\";")
-                .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .property("super.users", "User:admin;User:ANONYMOUS")
-                .property("client.telemetry.admin.sasl.mechanism", "PLAIN")
-                .property(
-                        "client.telemetry.admin.sasl.jaas.config", String.format(LOGIN, "telemetry", "telemetry") + ";")
-                .start()) {
-            Map<String, Object> configs = new HashMap<>(client);
-            configs.put("bootstrap.servers", broker.cluster().bootstrapServers());
-            try (Admin admin = Admin.create(configs)) {
-                await().atMost(SOON).until(() -> broker.node().log().contains("Access is denied"));
-                assertThat(subscriptions(admin)).isEmpty();
-                admin.createAcls(List.of(acl(AclOperation.DESCRIBE_CONFIGS), acl(AclOperation.ALTER_CONFIGS)))
-                        .all()
-                        .get();
-                awaitSubscriptions(admin, Map.of("one", Map.of("metrics", "org.apache.kafka.producer.")));
-                assertThat(broker.node().log()).doesNotContain("telemetry-secret");
-            }
-        }
-    }
-
-    private static AclBinding acl(AclOperation operation) {
-        return new AclBinding(
-                new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL),
-                new AccessControlEntry("User:telemetry", "*", operation, AclPermissionType.ALLOW));
     }
 
     private static BrokerWithPlugin.Builder builder(String version, String provider, Path path) {

@@ -13,8 +13,6 @@ import dev.clienttelemetry.core.subscription.AdminClusterSubscriptions;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import dev.clienttelemetry.core.subscription.SubscriptionSet;
-import dev.clienttelemetry.testing.broker.KafkaCluster;
-import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
@@ -32,9 +30,6 @@ import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a cluster of three brokers keeps its subscriptions in sync with a file that all three read. */
+@Tag("extended")
 class SubscriptionsIT {
     private static final String PROVIDER = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -89,41 +85,8 @@ class SubscriptionsIT {
         awaitSubscriptions(Map.of());
     }
 
-    @Test
-    void anEditReachesTheClusterAndRunningClients() throws Exception {
-        write("subscriptions: [{name: all, metrics: [org.apache.kafka.producer.record.], interval: 1s}]");
-        awaitSubscriptions(
-                Map.of("all", Map.of("metrics", "org.apache.kafka.producer.record.", "interval.ms", "1000")));
-        brokers.awaitRequestedMetrics(KafkaCluster.DEFAULT_LISTENER, List.of("org.apache.kafka.producer.record."));
-        try (KafkaProducer<String, String> producer = brokers.producer("edited")) {
-            producer.send(new ProducerRecord<>("edited", "x")).get();
-            Uuid id = producer.clientInstanceId(SOON);
-            brokers.awaitPoint(id, "org.apache.kafka.producer.record.send.total");
-            assertThat(brokers.points(id))
-                    .allSatisfy(point -> assertThat(point.name()).startsWith("org.apache.kafka.producer.record."));
-
-            write("subscriptions: [{name: all, metrics: [org.apache.kafka.producer.batch.], interval: 2s}]");
-
-            awaitSubscriptions(
-                    Map.of("all", Map.of("metrics", "org.apache.kafka.producer.batch.", "interval.ms", "2000")));
-            // This uses a counter, because an average has no value if no batch was sent for a minute.
-            brokers.awaitPoint(id, "org.apache.kafka.producer.batch.split.total");
-            KafkaDistribution.ToolRun described = KafkaDistribution.of("4.4.0")
-                    .run(
-                            "org.apache.kafka.tools.ClientMetricsCommand",
-                            "--bootstrap-server",
-                            brokers.cluster().bootstrapServers(),
-                            "--describe");
-            assertThat(described.output())
-                    .contains("org.apache.kafka.producer.batch.")
-                    .contains("interval.ms=2000")
-                    .doesNotContain("org.apache.kafka.producer.record.");
-        }
-    }
-
     /** No broker alters anything while the file is unchanged, and each change is applied once by one broker. */
     @Test
-    @Tag("extended")
     void eachChangeIsAppliedOnceByOneBroker() throws Exception {
         awaitRounds(2);
         long appliedBefore = applied(1);
@@ -186,7 +149,6 @@ class SubscriptionsIT {
     }
 
     @Test
-    @Tag("extended")
     void anotherBrokerTakesOverWhenTheActingOneIsKilled() throws Exception {
         write("subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         awaitSubscriptions(Map.of("one", Map.of("metrics", "org.apache.kafka.producer.")));

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the exported metrics in a third-party backend. The test is skipped without {@link VictoriaMetrics}. */
+@Tag("extended")
 class VictoriaMetricsIT {
     /** Long enough for the broker to stop and start between two pushes of each client. */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -42,7 +43,6 @@ class VictoriaMetricsIT {
     private static final int RECORDS_OF_KILLED = 70;
 
     @Test
-    @Tag("extended")
     void increasesMatchThePushesAcrossAKilledClientAndABrokerRestart(@TempDir Path directory) throws Exception {
         Path binary = VictoriaMetrics.binary();
         assumeTrue(binary != null, "skipped: no victoria-metrics on the path and VICTORIA_METRICS names none");

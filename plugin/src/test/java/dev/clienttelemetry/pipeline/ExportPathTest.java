@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -156,6 +157,7 @@ class ExportPathTest {
     }
 
     @Test
+    @Tag("extended")
     void ownMetricsBypassAFullBufferAndHungRequests() {
         settings.put("client.telemetry.buffer.max.bytes", "1048576");
         settings.put("client.telemetry.batch.max.bytes", "65536");
@@ -172,6 +174,7 @@ class ExportPathTest {
     }
 
     @Test
+    @Tag("extended")
     void anIntervalThatIsLargerThanTheBufferWaitsForTheBackend() {
         settings.put("client.telemetry.buffer.max.bytes", "1048576");
         settings.put("client.telemetry.batch.max.bytes", "65536");

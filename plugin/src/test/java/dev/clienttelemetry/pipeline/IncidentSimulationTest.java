@@ -36,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.slf4j.helpers.NOPLogger;
 
 /**
@@ -57,6 +58,7 @@ class IncidentSimulationTest {
     }
 
     @Property(runs = 1)
+    @Tag("extended")
     void applicationDeltasAddUpToTheAcceptedDeltas(Generator random) {
         new Simulation(random, Temporality.DELTA).runAndCheck();
     }

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +80,7 @@ class LargeArraysTest {
     /** The numbers of series are close enough that one of the tables is wasteful, whatever the size of a row. */
     @ParameterizedTest
     @ValueSource(ints = {6_000, 8_200, 11_000})
+    @Tag("extended")
     void seriesTablesAreCounted(int series) {
         pushFromEachInstance(counters(series));
         pipeline.drain();

@@ -43,6 +43,7 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -212,6 +213,7 @@ class PushAccountingTest {
     }
 
     @Test
+    @Tag("extended")
     void theCountersBalanceIfThePluginIsClosedDuringABufferOverflow() throws Exception {
         topicAnswers = false;
         start(1 << 20);

@@ -29,6 +29,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,8 +42,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>For a longer search, set {@code -Dfuzz.seed} to the first seed and {@code -Dfuzz.runs} to the number of seeds.
  */
 class PushFloodFuzzTest {
-    private static final int ROUNDS = 6;
-    private static final int PUSHES_PER_ROUND = 20_000;
     private static final int NEIGHBOUR_PUSHES_PER_ROUND = 10;
     private static final int STATE_BYTES = 4 << 20;
     private static final int BUFFER_BYTES = 16 << 20;
@@ -62,9 +62,20 @@ class PushFloodFuzzTest {
                 .limit(Long.getLong("fuzz.runs", 1));
     }
 
+    /** The first round stalls the workers, and the second stalls the backend. */
+    @Test
+    void aShortFloodStaysWithinTheBudgetsAndDoesNotAffectAnotherOwner() {
+        flood(1, 2, 2_500);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("extended")
     void aFloodStaysWithinTheBudgetsAndDoesNotAffectAnotherOwner(long seed) {
+        flood(seed, 6, 20_000);
+    }
+
+    private void flood(long seed, int rounds, int pushesPerRound) {
         Map<String, String> settings = new HashMap<>(HostilePushes.SETTINGS);
         settings.put("client.telemetry.state.max.bytes", String.valueOf(STATE_BYTES));
         settings.put("client.telemetry.buffer.max.bytes", String.valueOf(BUFFER_BYTES));
@@ -76,7 +87,7 @@ class PushFloodFuzzTest {
             pipeline.drain();
             long idleHeap = Heap.retainedBytes();
 
-            for (int round = 0; round < ROUNDS; round++) {
+            for (int round = 0; round < rounds; round++) {
                 if (round % 3 != 0) {
                     pipeline.stallBackend();
                 }
@@ -85,7 +96,7 @@ class PushFloodFuzzTest {
                 }
                 Attack attack = new Attack(random, round);
                 for (int i = 0; i < NEIGHBOUR_PUSHES_PER_ROUND; i++) {
-                    attack.push(pipeline, PUSHES_PER_ROUND / NEIGHBOUR_PUSHES_PER_ROUND);
+                    attack.push(pipeline, pushesPerRound / NEIGHBOUR_PUSHES_PER_ROUND);
                     pipeline.push(NEIGHBOUR, ALICE, false, PRODUCER.push(neighboursPushes++));
                 }
                 assertThat(Heap.retainedBytes() - idleHeap)

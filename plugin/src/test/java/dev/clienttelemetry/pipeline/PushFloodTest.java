@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -65,6 +66,7 @@ class PushFloodTest {
     }
 
     @Test
+    @Tag("extended")
     void droppedTerminatingPushesRetainNothing() {
         fillTheBacklog();
         long before = Heap.retainedBytes();
@@ -153,6 +155,7 @@ class PushFloodTest {
     }
 
     @Test
+    @Tag("extended")
     void inFlightRequestsOfAFloodLeaveRoomForAnotherOwner() {
         pipeline.stallBackend();
         flood(i -> MALLORY, PushDropReason.BUFFER_FULL, HostilePushes.MANY_TOPICS.payload(0));

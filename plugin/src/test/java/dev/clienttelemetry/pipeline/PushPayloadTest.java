@@ -20,6 +20,7 @@ import java.util.Random;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -137,6 +138,7 @@ public class PushPayloadTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("extended")
     void aDecompressionBombStopsAtTheLimit(Codec codec) throws Exception {
         byte[] compressed = compress(codec, new byte[200_000_000]);
 

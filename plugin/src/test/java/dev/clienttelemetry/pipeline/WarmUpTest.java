@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Map;
 import org.apache.kafka.common.metrics.KafkaMetricsContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
@@ -62,6 +63,7 @@ class WarmUpTest {
     }
 
     @Test
+    @Tag("extended")
     void theWarmUpIgnoresTheIncludedPrefixes() throws Exception {
         ClientTelemetryConfig config =
                 new ClientTelemetryConfig(Map.of(IncludedMetrics.KEY, "org.apache.kafka.producer."));
@@ -113,6 +115,7 @@ class WarmUpTest {
     }
 
     @Test
+    @Tag("extended")
     void aReporterStartsItsWarmUpAndStopsIt() {
         try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {
             reporter.configure(Map.of("otel.exporter.otlp.endpoint", "http://127.0.0.1:1", "process.roles", "broker"));

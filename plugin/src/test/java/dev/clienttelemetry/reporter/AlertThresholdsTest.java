@@ -22,9 +22,11 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Fills the plugin's memory until it drops data, and compares the usage with the thresholds of the shipped alerts. */
+@Tag("extended")
 class AlertThresholdsTest {
     private static final Path RULES = Path.of("../examples/prometheus/client-telemetry-prometheus.rules.yaml");
     private static final int MAX_BYTES = 1024 * 1024;

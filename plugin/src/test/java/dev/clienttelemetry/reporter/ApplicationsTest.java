@@ -39,12 +39,14 @@ import org.apache.kafka.common.metrics.KafkaMetricsContext;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Pushes recorded payloads from thousands of client instances of fifty applications through the interface that Kafka
  * uses. It compares the exported values with totals that it computes from the payloads with the official classes.
  */
+@Tag("extended")
 class ApplicationsTest {
     private static final int APPLICATIONS = 50;
     private static final int PUSHES_PER_INSTANCE = 2;

@@ -21,9 +21,11 @@ import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many instances push repeatedly within the state budget. {@code StateMemoryLimitTest} exceeds it. */
+@Tag("extended")
 class ManyClientsTest {
     private static final int INSTANCES = 20_000;
     private static final int ROUNDS = 4;

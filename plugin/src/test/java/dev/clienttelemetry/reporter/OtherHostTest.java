@@ -10,10 +10,12 @@ import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a host such as the gateway, which has Kafka's clients but not the broker's own libraries. */
+@Tag("extended")
 class OtherHostTest {
     private static final String JMX = "dev.clienttelemetry.metrics.JmxExposition";
     private static final String OPEN_TELEMETRY = "dev.clienttelemetry.metrics.OpenTelemetryExposition";

@@ -45,7 +45,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.metrics.KafkaMetricsContext;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryContext;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,7 +58,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>For a longer search, set {@code -Dfuzz.seed} to the first seed and {@code -Dfuzz.runs} to the number of seeds.
  */
 class ReporterFuzzTest {
-    private static final int STEPS = 120;
+    private static final int APPLICATIONS = 6;
     private static final int STATE_BYTES = 4 << 20;
     /** The workers' readers and caches, and buffers of the HTTP libraries on both sides. */
     private static final int WORKING_BYTES = 4 << 20;
@@ -71,7 +72,8 @@ class ReporterFuzzTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
-    private static Output undisturbed;
+    /** The victim's output without an attack, by the number of steps. */
+    private static final Map<Integer, Output> UNDISTURBED = new HashMap<>();
 
     /** How often each point of the victim's instances occurs, the latest values of its applications in OTLP, and its lines of a scrape. */
     private record Output(Map<List<Object>, Long> instances, Map<String, Double> applications, List<String> scraped) {}
@@ -79,15 +81,16 @@ class ReporterFuzzTest {
     private record Context(AuthorizableRequestContext authorizableRequestContext, int pushIntervalMs)
             implements ClientTelemetryContext {}
 
-    @BeforeAll
-    static void runWithoutAnAttack() throws Exception {
-        try (Run run = new Run()) {
-            IntStream.range(0, STEPS).forEach(run::victimStep);
+    private static Output runWithoutAnAttack(int steps) throws Exception {
+        Output undisturbed;
+        try (Run run = new Run(steps)) {
+            IntStream.range(0, steps).forEach(run::victimStep);
             undisturbed = run.output();
         }
         assertThat(undisturbed.instances()).hasSizeGreaterThan(1000);
         assertThat(undisturbed.applications()).hasSizeGreaterThan(500);
         assertThat(undisturbed.scraped()).hasSizeGreaterThan(500);
+        return undisturbed;
     }
 
     static LongStream seeds() {
@@ -95,23 +98,37 @@ class ReporterFuzzTest {
                 .limit(Long.getLong("fuzz.runs", 1));
     }
 
+    @Test
+    void aShortAttackStaysWithinItsBoundsAndChangesNothingForAnotherPrincipal() throws Exception {
+        attack(1, 24);
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
+    @Tag("extended")
     void anAttackStaysWithinItsBoundsAndChangesNothingForAnotherPrincipal(long seed) throws Exception {
+        attack(seed, 120);
+    }
+
+    private static void attack(long seed, int steps) throws Exception {
+        if (!UNDISTURBED.containsKey(steps)) {
+            UNDISTURBED.put(steps, runWithoutAnAttack(steps));
+        }
+        Output undisturbed = UNDISTURBED.get(steps);
         Random random = new Random(seed);
         RandomPushes pushes = new RandomPushes(random);
         HostilePushes[] known = HostilePushes.values();
         try (CapturedLog log = new CapturedLog();
-                Run run = new Run()) {
+                Run run = new Run(steps)) {
             long idleHeap = Heap.retainedBytes();
-            for (int step = 0; step < STEPS; step++) {
+            for (int step = 0; step < steps; step++) {
                 run.victimStep(step);
                 HostilePushes attack = known[step / 4 % known.length];
                 byte[] payload = step % 4 == 3 ? attack.payload(step) : pushes.next();
                 // The second attacker arrives at a full budget, so that it is entitled to the reserve.
-                String principal = step < STEPS / 3 || (step % 4 != 3 && random.nextBoolean()) ? "mallory" : "eve";
+                String principal = step < steps / 3 || (step % 4 != 3 && random.nextBoolean()) ? "mallory" : "eve";
                 String clientId = random.nextInt(4) == 0 ? "orders0" : attack.clientId(step);
-                Uuid id = random.nextInt(10) == 0 ? new Uuid(1, 0) : new Uuid(2, random.nextInt(STEPS / 2));
+                Uuid id = random.nextInt(10) == 0 ? new Uuid(1, 0) : new Uuid(2, random.nextInt(steps / 2));
 
                 long allocated = run.push(
                         principal, clientId, random.nextInt(10) == 0 ? Push.last(id, payload) : Push.of(id, payload));
@@ -163,8 +180,10 @@ class ReporterFuzzTest {
         private final OtlpReceiver receiver = OtlpReceiver.start(this::received);
         private final int port = FreePorts.next();
         private final long[] threadIds;
+        private final int steps;
 
-        Run() throws IOException {
+        Run(int steps) throws IOException {
+            this.steps = steps;
             Map<String, String> settings = new HashMap<>(HostilePushes.SETTINGS);
             settings.put("otel.exporter.otlp.protocol", "http/protobuf");
             settings.put("otel.exporter.otlp.endpoint", receiver.httpEndpoint().toString());
@@ -184,10 +203,10 @@ class ReporterFuzzTest {
             assertThat(threadIds).isNotEmpty();
         }
 
-        /** Pushes as the first instance and as a new one. Every fifth new one starts an application. */
+        /** Pushes as the first instance and as a new one. The new ones are spread over all applications. */
         void victimStep(int step) {
             if (step % 4 == 0) {
-                push(VICTIM, "orders" + step / 20, Push.of(new Uuid(1, step + 1), CONSUMER.push(0)));
+                push(VICTIM, "orders" + step * APPLICATIONS / steps, Push.of(new Uuid(1, step + 1), CONSUMER.push(0)));
                 push(VICTIM, "orders0", Push.of(new Uuid(1, 0), CONSUMER.push(step / 4)));
             }
         }
@@ -246,7 +265,7 @@ class ReporterFuzzTest {
             long after = TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
             for (int i = 0; i < 2; i++) {
                 long previous = after;
-                await().until(() -> intervals.size() == STEPS / 20 && Collections.min(intervals.values()) > previous);
+                await().until(() -> intervals.size() == APPLICATIONS && Collections.min(intervals.values()) > previous);
                 after = Collections.max(intervals.values());
             }
             HttpRequest request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/metrics"))

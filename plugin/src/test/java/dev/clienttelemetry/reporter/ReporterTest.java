@@ -43,6 +43,7 @@ import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.apache.kafka.server.telemetry.ClientTelemetryReceiver;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -316,6 +317,7 @@ class ReporterTest {
     }
 
     @Test
+    @Tag("extended")
     void repeatedlyRemovingAndAddingTheReporterLeaksNothing() {
         for (int i = 0; i < 20; i++) {
             try (ClientTelemetryReporter reporter = new ClientTelemetryReporter()) {

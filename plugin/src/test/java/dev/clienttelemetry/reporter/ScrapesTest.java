@@ -40,6 +40,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.requests.RequestContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,6 +182,7 @@ class ScrapesTest {
     }
 
     @Test
+    @Tag("extended")
     void scrapersThatDoNotReadHoldLittleMemory() throws Exception {
         BrokerReceiver pushes = start("prometheus", Map.of("client.telemetry.state.max.bytes", "100000000"));
         for (int i = 0; i < 12; i++) {

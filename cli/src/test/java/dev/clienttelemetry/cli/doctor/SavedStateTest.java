@@ -21,6 +21,7 @@ import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -167,6 +168,7 @@ class SavedStateTest {
     }
 
     @Test
+    @Tag("extended")
     void aStateThatIsTooLargeIsTruncatedSoThatItCanBeRead() throws IOException {
         Story story = new Story();
         story.group("stuck", until(60));

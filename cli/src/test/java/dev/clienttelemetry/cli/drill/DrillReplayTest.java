@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,9 +70,20 @@ class DrillReplayTest {
                 .collect(Collectors.toMap(each -> each.rule() + " " + each.subject(), each -> each));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {60, 10})
-    void theConsoleNamesEveryIncidentAndNeverRaisesAFalseAlarm(int interval) throws IOException {
+    @Test
+    void theVerdictsAreRightAtTheRecommendedPushInterval() throws IOException {
+        assertEveryIncidentIsNamedWithoutAFalseAlarm(60);
+        assertOnlyStoppedProcessingAndLostDataPage(60);
+    }
+
+    @Test
+    @Tag("extended")
+    void theVerdictsAreRightAtAShortPushInterval() throws IOException {
+        assertEveryIncidentIsNamedWithoutAFalseAlarm(10);
+        assertOnlyStoppedProcessingAndLostDataPage(10);
+    }
+
+    private static void assertEveryIncidentIsNamedWithoutAFalseAlarm(int interval) throws IOException {
         List<Diagnosis> all = console(interval);
 
         assertThat(all.stream().flatMap(each -> score(each).falseAlarms().stream()))
@@ -79,9 +91,7 @@ class DrillReplayTest {
         assertThat(score(last(all)).mistakes()).isEmpty();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {60, 10})
-    void onlyStoppedProcessingAndLostDataPage(int interval) throws IOException {
+    private static void assertOnlyStoppedProcessingAndLostDataPage(int interval) throws IOException {
         Score score = score(last(console(interval)));
 
         // The recording ends before the stream thread, which has committed only twice, reaches the ten-minute limit.
@@ -94,6 +104,7 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 10})
+    @Tag("extended")
     void aSingleRunNamesNearlyEveryIncidentAtLeastAsAdvice(int interval) throws IOException {
         Score score = score(last(singleRun(interval)));
 
@@ -106,6 +117,7 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 10})
+    @Tag("extended")
     void noRunRaisesAFalseAlarmRegardlessOfWhenItStarts(int interval) throws IOException {
         Replay replay = Replay.bundled(interval);
 
@@ -119,6 +131,7 @@ class DrillReplayTest {
 
     /** The recording is from {@link DrillIT#healthyFleet}. */
     @Test
+    @Tag("extended")
     void theHealthyFleetGetsOnlyAdviceAtEveryMomentOfItsRestarts() throws IOException {
         Replay replay = new Replay(Replay.class.getResourceAsStream("fleet-60s.recording"));
 
@@ -169,6 +182,7 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("extended")
     void oneSourceAloneRaisesNoFalseAlarm(boolean samples) throws IOException {
         Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         Doctor doctor = new Doctor(RuleSettings.defaults());

@@ -53,6 +53,7 @@ import java.util.stream.LongStream;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -373,6 +374,7 @@ class ExportTest {
     }
 
     @Test
+    @Tag("extended")
     void longNamesMergeNoSeriesAndKeepEachRequestBelowFourMebibytes() {
         long[] offsets = LongStream.range(0, 2500).toArray();
         String topic = "t".repeat(249);

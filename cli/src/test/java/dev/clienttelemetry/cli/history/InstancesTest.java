@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +145,7 @@ class InstancesTest {
 
     @ParameterizedTest
     @CsvSource({"true,User:ANONYMOUS", "false,User:flood"})
+    @Tag("extended")
     void terminatedInstancesAndFloodsDoNotEvictActiveInstances(String terminating, String principal) {
         at(T);
         for (int i = 0; i < 20_000; i++) {

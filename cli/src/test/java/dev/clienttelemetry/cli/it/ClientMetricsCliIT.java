@@ -39,6 +39,7 @@ class ClientMetricsCliIT {
     @ParameterizedTest
     @ValueSource(strings = {"3.7.2", "4.4.0"})
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("extended")
     void theExamplesOfTheDocumentationDoWhatItSays(String version) throws Exception {
         KafkaDistribution kafka = KafkaDistribution.of(version);
         try (KafkaCluster cluster = KafkaCluster.builder(kafka).start()) {
@@ -250,6 +251,7 @@ class ClientMetricsCliIT {
     }
 
     @Test
+    @Tag("extended")
     void theOptionsOfTheUserSelectTheGarbageCollector() throws Exception {
         for (String variable : List.of("CLIENT_METRICS_OPTS", "JAVA_TOOL_OPTIONS")) {
             assertThat(start(Map.of(variable, "-Xmx300m -XX:+UseG1GC"), "console", "--help")
@@ -259,6 +261,7 @@ class ClientMetricsCliIT {
     }
 
     @Test
+    @Tag("extended")
     void theConsoleStartsWithASmallHeapThatCanGrowAndTheUserCanOverrideTheDefaults() throws Exception {
         String print = "-XX:+PrintCommandLineFlags";
 

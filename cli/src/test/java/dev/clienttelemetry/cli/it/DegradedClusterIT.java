@@ -71,6 +71,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the commands against an aged cluster of three brokers, of which parts cannot be read. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("extended")
 class DegradedClusterIT {
     private static final String TELEMETRY = "client-telemetry";
     private static final long HOUR_MS = 3_600_000;
@@ -357,7 +358,6 @@ class DegradedClusterIT {
      */
     @Test
     @Order(6)
-    @Tag("extended")
     void aSilentBrokerIsAlsoNamedIfTheClusterCannotListTransactions() throws Exception {
         Duration window = FleetSettings.DEFAULT_WINDOW;
         try (ApiVersionsProxy proxy =

@@ -25,10 +25,14 @@ import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -68,6 +72,7 @@ import org.apache.kafka.streams.StreamsConfig;
 import org.apache.kafka.streams.kstream.Consumed;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -293,6 +298,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag("extended")
     void readsStreamsAndShareGroups() throws Exception {
         String bootstrap = broker.cluster().bootstrapServers();
         StreamsBuilder topology = new StreamsBuilder();
@@ -379,6 +385,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag("extended")
     void topicsNamesProducersAndConsumers() {
         assertThat(run("operator", "topics", ORDERS).out())
                 .contains("written by shop")
@@ -391,6 +398,66 @@ class LiveIT {
         assertThat(run("operator", "clients").out())
                 .containsPattern("3.6.2 .* harmful, not pushing")
                 .contains("too old", "KAFKA-19012", "legacy-erp");
+    }
+
+    @Test
+    void thePackagedDoctorReportsTheGroupThatIsTooFarBehind() throws Exception {
+        ClientMetricsScript.Run doctor = ClientMetricsScript.in(dir)
+                .run("doctor", "--command-config=operator", "--rules=" + maxLagRules(), "--for=0", "--format=json");
+
+        assertThat(doctor.exitCode()).as("%s", doctor).isEqualTo(1);
+        assertThat(Json.mapper().readTree(doctor.out()).get("findings"))
+                .as(doctor.out())
+                .filteredOn(finding -> finding.get("subject").asText().matches("group (billing|shipping)"))
+                .filteredOn(finding -> finding.get("severity").asText().equals("critical"))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.get("group_id").asText()).isEqualTo("billing");
+                    assertThat(finding.get("offset").asInt()).isEqualTo(100);
+                    assertThat(finding.get("instance_ids"))
+                            .as("from the telemetry topic")
+                            .hasSize(1);
+                });
+    }
+
+    @Test
+    void thePackagedConsoleShowsProducersLagAndFindings() throws Exception {
+        int port = FreePorts.next();
+        Process console = ClientMetricsScript.in(dir)
+                .start(
+                        dir.resolve("console.out"),
+                        "console",
+                        "--command-config=operator",
+                        "--rules=" + maxLagRules(),
+                        "--port=" + port,
+                        "--interval=1s");
+        try {
+            await().atMost(BrokerWithPlugin.ARRIVAL)
+                    .failFast(() -> !console.isAlive())
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .untilAsserted(() -> {
+                        assertThat(get(port, "")).contains(">shop<", ">billing<");
+                        assertThat(get(port, "metrics"))
+                                .containsPattern("client_metrics_group_lag_records\\{.*group_id=\"billing\".*} 900.0")
+                                .containsPattern("client_metrics_findings\\{.*\"critical\".*\"group billing\"");
+                    });
+        } finally {
+            console.destroyForcibly().waitFor();
+        }
+    }
+
+    /** When the tests start, the time lag of billing is 900 s, and that of shipping is 100 s. */
+    private static Path maxLagRules() throws IOException {
+        return Files.writeString(
+                dir.resolve("rules.yaml"),
+                "overrides: [{group: billing, max-lag: 10m}, {group: shipping, max-lag: 1h}]");
+    }
+
+    private static String get(int port, String path) throws IOException {
+        try (InputStream in =
+                URI.create("http://localhost:" + port + "/" + path).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test
@@ -416,6 +483,7 @@ class LiveIT {
     }
 
     @Test
+    @Tag("extended")
     void topEndsIfItsOutputCannotBeWritten() throws Exception {
         Process top = ClientMetricsScript.in(dir).start(Path.of("/dev/full"), "top", "--command-config", "operator");
         try {

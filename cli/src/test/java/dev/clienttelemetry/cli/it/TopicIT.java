@@ -45,11 +45,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the telemetry topic on real clusters, and reads it with the command line's own code. */
+@Tag("extended")
 class TopicIT {
     private static final String TOPIC = "client-telemetry";
 
     @Test
-    @Tag("extended")
     void bothExportersHaveEveryPointAndNoAcknowledgedRecordIsLostWithABroker() throws Exception {
         try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
                 .property("client.telemetry.exporters", "otlp,topic")
@@ -83,7 +83,6 @@ class TopicIT {
 
     /** The first broker of a rolling restart creates the topic while the second one is down. */
     @Test
-    @Tag("extended")
     void aBrokerThatIsDownGetsAReplicaToo() throws Exception {
         try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
                 .cluster(cluster -> cluster.separate(2, 1))

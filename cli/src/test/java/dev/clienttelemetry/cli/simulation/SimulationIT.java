@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -85,26 +86,37 @@ class SimulationIT {
         }
     }
 
+    /** Is a short version of the next two tests, with kinds whose baseline is known after minutes. */
+    @Test
+    void commonKindsPageOnlyIfTheyStopOrSlowDown() {
+        simulate(Stream.of(Kind.STEADY, Kind.JOB_EVERY_5_MINUTES), HOUR / 4);
+        assertThat(slowDown(Kind.STEADY_WITHOUT_PUSHES, 1, HOUR / 2, 0.5, 0)).isEmpty();
+    }
+
     /** Leaves out the kinds that only show which setting helps, because their false pages take days to appear. */
     @Test
+    @Tag("extended")
     void healthyConsumersDoNotPageAndStoppedOnesDo() {
         simulate(kinds().filter(kind -> kind.helpfulRules().isEmpty() || !kind.stops.isEmpty()), 2 * HOUR);
     }
 
     /** Also checks that no finding fades while both lags grow, and that no slower consumer gets a milder verdict. */
     @Test
+    @Tag("extended")
     void slowConsumersPage() {
         slowDown(2 * HOUR, 0.5, 0.01, 0);
     }
 
     @Test
     @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=DAYS")
+    @Tag("extended")
     void manyDays() {
         simulate(kinds(), Long.getLong("simulation") * DAY);
     }
 
     @Test
     @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=DAYS")
+    @Tag("extended")
     void manySpeeds() {
         slowDown(8 * HOUR, 0.9, 0.5, 0.1, 0.01, 0);
     }

@@ -40,6 +40,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.internals.KafkaFutureImpl;
+import org.apache.kafka.common.metrics.JmxReporter;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -231,6 +232,47 @@ class ClusterSamplerIT {
             ahead = Duration.ZERO;
 
             awaitRecord(follower, record -> record.timeMs() < time.millis() + DAY.toMillis() / 2);
+        }
+    }
+
+    /** Counts the Kafka clients, each of which creates its own reporter. */
+    public static final class ClientCounter extends JmxReporter {
+        private static final AtomicInteger CLIENTS = new AtomicInteger();
+
+        @Override
+        public void configure(Map<String, ?> configs) {
+            CLIENTS.incrementAndGet();
+            super.configure(configs);
+        }
+    }
+
+    @Test
+    void theFollowerWaitsForAMissingTopicWithoutReconnecting() throws Exception {
+        Connection counted = new Connection(
+                Map.of(
+                        "bootstrap.servers",
+                        cluster.bootstrapServers(),
+                        "metric.reporters",
+                        ClientCounter.class.getName()),
+                Throwable::toString);
+        try (TopicFollower follower = new TopicFollower(counted, "client-telemetry", Duration.ofMinutes(10), clock)) {
+            follower.poll();
+            int clients = ClientCounter.CLIENTS.get();
+
+            for (int i = 0; i < 5; i++) {
+                follower.poll();
+            }
+
+            // One more client checks for the plugin, once a minute.
+            assertThat(ClientCounter.CLIENTS.get() - clients).isLessThanOrEqualTo(1);
+
+            admin.createTopics(List.of(new NewTopic("client-telemetry", 1, (short) 1)))
+                    .all()
+                    .get();
+            await().pollInSameThread().atMost(Duration.ofMinutes(2)).until(() -> {
+                follower.poll();
+                return follower.isConnected();
+            });
         }
     }
 

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.clienttelemetry.testing.backend.Prometheus;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("extended")
 class ConsoleRulesTest {
     @Test
     void promtoolConfirmsTheAlerts() throws Exception {

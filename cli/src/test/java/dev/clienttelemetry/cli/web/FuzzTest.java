@@ -50,6 +50,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,11 +101,21 @@ class FuzzTest {
     private long nowMs = 1_800_000_000_000L;
     private int step;
 
+    @Test
+    void nothingThrowsInAShortRun() throws IOException {
+        run(0, 15);
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("extended")
     void nothingThrows(int seed) throws IOException {
+        run(seed, 60);
+    }
+
+    private void run(int seed, int steps) throws IOException {
         random = new Random(seed);
-        for (step = 0; step < 60; step++) {
+        for (step = 0; step < steps; step++) {
             nowMs += random.nextInt(15) == 0 ? random.nextInt(4_000_000) : 1 + random.nextInt(40_000);
             for (int instance = 0; instance < 10; instance++) {
                 if (random.nextInt(4) > 0) {
@@ -123,6 +134,7 @@ class FuzzTest {
     }
 
     @Test
+    @Tag("extended")
     void aFloodOfInventedTopicsFitsIntoTheDefaultHeap(@TempDir Path directory) throws Exception {
         JavaProcess.run(directory, JavaProcess.classPathWithout(), FuzzTest.class, "-Xmx512m");
     }

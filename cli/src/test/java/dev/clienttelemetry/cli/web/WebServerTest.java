@@ -30,6 +30,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,7 @@ class WebServerTest {
     }
 
     @Test
+    @Tag("extended")
     void answersAgainAfterMoreConnectionsThanItsLimitHaveSentHeadersSlowly() throws Exception {
         start(ServerSettings.loopback(0));
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -168,6 +170,7 @@ class WebServerTest {
     }
 
     @Test
+    @Tag("extended")
     void answersAgainAfterMoreClientsThanThreadsHaveStalled() throws Exception {
         CountDownLatch busy = new CountDownLatch(25);
         Reply endless = new Reply(200, "text/plain", out -> {

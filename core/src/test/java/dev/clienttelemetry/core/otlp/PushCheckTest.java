@@ -22,6 +22,7 @@ import io.opentelemetry.proto.common.v1.KeyValueList;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,6 +71,7 @@ class PushCheckTest {
     }
 
     @Test
+    @Tag("extended")
     void rejectsEverySingleByteChangeThatTheOfficialParserRejects() {
         byte[] payload = everyField().toByteArray();
         for (int at = 0; at < payload.length; at++) {

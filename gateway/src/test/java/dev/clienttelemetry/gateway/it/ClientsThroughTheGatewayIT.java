@@ -9,10 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.gateway.it.RunningGateway.TrafficResult;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
-import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +18,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,35 +40,23 @@ class ClientsThroughTheGatewayIT {
     private static final String APPLICATION = "kafka.application.";
     private static final int PAUSE_MICROS = 25_000;
 
-    /** One broker for each version. */
-    private static final Map<String, KafkaCluster> UPSTREAMS = new ConcurrentHashMap<>();
-
     private static final AtomicInteger TESTS = new AtomicInteger();
 
     /** Names the clients, the group and the topic of a test. */
     private final String app = "app" + TESTS.incrementAndGet();
 
-    @AfterAll
-    static void stopUpstreams() {
-        UPSTREAMS.values().forEach(KafkaCluster::close);
-    }
-
-    private static KafkaCluster upstream(String version) {
-        return UPSTREAMS.computeIfAbsent(version, missing -> {
-            try {
-                return KafkaCluster.builder(KafkaDistribution.of(version)).start();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+    @Test
+    void clientMetricsArriveWithTheNewestVersions(@TempDir Path directory) throws Exception {
+        clientMetricsArriveAndTrafficIsUnaffected("4.4.0", "4.4.0", true, directory);
     }
 
     @ParameterizedTest(name = "upstream {0}, clients {1}, header rule {2}")
-    @CsvSource({"4.4.0, 4.4.0, true", "3.6.2, 4.4.0, false", "4.4.0, 3.7.2, false", "3.6.2, 3.7.2, true"})
+    @CsvSource({"3.6.2, 4.4.0, false", "3.6.2, 3.7.2, true"})
+    @Tag("extended")
     void clientMetricsArriveAndTrafficIsUnaffected(
             String upstreamVersion, String clientVersion, boolean headerRule, @TempDir Path directory)
             throws Exception {
-        KafkaCluster upstream = upstream(upstreamVersion);
+        KafkaCluster upstream = SharedUpstreams.of(upstreamVersion);
         try (RunningGateway gateway = RunningGateway.startWithTopic(directory, upstream, "headerRule: " + headerRule)) {
 
             TrafficResult result = gateway.traffic(
@@ -111,7 +94,7 @@ class ClientsThroughTheGatewayIT {
     @Test
     @Tag("extended")
     void aVersionThatFailsWithoutZstdPushesWithoutATemporaryDirectory(@TempDir Path directory) throws Exception {
-        KafkaCluster upstream = upstream("4.4.0");
+        KafkaCluster upstream = SharedUpstreams.of("4.4.0");
         try (RunningGateway gateway = RunningGateway.startWithTopic(directory, upstream, "")) {
             gateway.clientsTemporaryDirectory = directory.resolve("missing");
 
@@ -129,7 +112,7 @@ class ClientsThroughTheGatewayIT {
     void clientsPushToAProxyThatCannotLoadZstd(@TempDir Path directory) throws Exception {
         // The path is below a regular file, because Netty would create a missing directory.
         Path impossible = Files.createFile(directory.resolve("file")).resolve("tmp");
-        KafkaCluster upstream = upstream("4.4.0");
+        KafkaCluster upstream = SharedUpstreams.of("4.4.0");
         try (RunningGateway gateway =
                 RunningGateway.startWithTopic(directory, upstream, "", "-Djava.io.tmpdir=" + impossible)) {
 

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.gateway.PushedGauge;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
-import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -38,6 +37,7 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests KIP-1313 on the wire, with a client that sends the new header, a real proxy, and an upstream that does not
  * support it.
  */
+@Tag("extended")
 class HeaderIdIT {
     private static final Uuid ID = Uuid.randomUuid();
     private static final Uuid OTHER = Uuid.randomUuid();
@@ -58,7 +59,7 @@ class HeaderIdIT {
 
     @BeforeAll
     static void start() throws Exception {
-        upstream = KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
+        upstream = SharedUpstreams.of("4.4.0");
         gateway = RunningGateway.start(directory, upstream, "headerRule: true");
     }
 
@@ -66,9 +67,6 @@ class HeaderIdIT {
     static void stop() {
         if (gateway != null) {
             gateway.close();
-        }
-        if (upstream != null) {
-            upstream.close();
         }
     }
 

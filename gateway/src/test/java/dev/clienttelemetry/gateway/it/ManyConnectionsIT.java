@@ -7,8 +7,6 @@ package dev.clienttelemetry.gateway.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.testing.broker.KafkaCluster;
-import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -56,15 +54,13 @@ class ManyConnectionsIT {
         byte[] payload = gzip(payload());
         ExecutorService threads = Executors.newFixedThreadPool(THREADS);
         List<RawConnection> connections = new ArrayList<>();
-        try (KafkaCluster upstream =
-                        KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
-                RunningGateway gateway = RunningGateway.startWithBuffer(
-                        directory,
-                        upstream,
-                        BUFFER_BYTES,
-                        "waitingMaxBytes: 16777216",
-                        HEAP,
-                        "-XX:+ExitOnOutOfMemoryError")) {
+        try (RunningGateway gateway = RunningGateway.startWithBuffer(
+                directory,
+                SharedUpstreams.of("4.4.0"),
+                BUFFER_BYTES,
+                "waitingMaxBytes: 16777216",
+                HEAP,
+                "-XX:+ExitOnOutOfMemoryError")) {
             String firstScrape = gateway.prometheus();
             for (int i = 0; i < CONNECTIONS; i++) {
                 connections.add(new RawConnection(gateway.port, "client-" + i));

@@ -36,6 +36,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -245,6 +246,7 @@ class ClientTelemetryFilterTest {
     }
 
     @Test
+    @Tag("extended")
     void aPushThatWaitsTooLongForAWorkerIsThrottled() throws Exception {
         try (FilterHost host = host(true)) {
             PushTelemetryRequestData push = subscribed(host);

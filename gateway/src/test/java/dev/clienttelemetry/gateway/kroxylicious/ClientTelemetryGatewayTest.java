@@ -248,6 +248,7 @@ class ClientTelemetryGatewayTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("extended")
     void aHangingProviderDoesNotDelayResponses() throws Exception {
         values.put(
                 "subscriptions",

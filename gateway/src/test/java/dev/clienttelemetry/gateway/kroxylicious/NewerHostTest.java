@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class NewerHostTest {
     Path directory;
 
     @Test
+    @Tag("extended")
     void theSameClassesServeANewerHost() throws Exception {
         assertThat(JavaProcess.run(directory, newerClassPath(), NewerHostProbe.class)
                         .lines())

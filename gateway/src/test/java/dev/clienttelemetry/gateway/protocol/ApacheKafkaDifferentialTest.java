@@ -44,6 +44,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.server.ClientMetricsManager;
 import org.apache.kafka.server.metrics.ClientMetricsReceiverPlugin;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,7 +57,6 @@ import org.junit.jupiter.api.Test;
  * and so do later versions of Kafka and the gateway.
  */
 class ApacheKafkaDifferentialTest {
-    private static final int SEQUENCES = 1_200;
     private static final int STEPS = 28;
     private static final int MAX_BYTES = 1_000;
     // No prefix is redundant, and no selector uses an attribute that the gateway cannot know. All steps together take
@@ -82,9 +82,19 @@ class ApacheKafkaDifferentialTest {
     };
 
     @Test
+    void someGeneratedSequencesAreAnsweredAsApacheKafkaDoes() throws Exception {
+        compare(200);
+    }
+
+    @Test
+    @Tag("extended")
     void generatedSequencesAreAnsweredAsApacheKafkaDoes() throws Exception {
+        compare(1_200);
+    }
+
+    private static void compare(int sequences) throws Exception {
         Map<Errors, Integer> seen = new EnumMap<>(Errors.class);
-        for (long seed = 0; seed < SEQUENCES; seed++) {
+        for (long seed = 0; seed < sequences; seed++) {
             try (Sequence sequence = new Sequence(seed, seen)) {
                 for (int step = 0; step < STEPS; step++) {
                     sequence.step();

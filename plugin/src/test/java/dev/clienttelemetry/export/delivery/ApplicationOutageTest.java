@@ -35,6 +35,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,8 +53,14 @@ class ApplicationOutageTest extends DeliveryFixture {
     private final Map<String, List<Integer>> arrived = new HashMap<>();
     private boolean down = true;
 
+    @Test
+    void allIntervalsArriveInOrderAfterHalfAnHour() {
+        allIntervalsArriveInOrderAfterAnOutage("User:alice", 30, 1);
+    }
+
     @ParameterizedTest(name = "{0} for {1} minutes, applications first seen on {2} addresses")
-    @CsvSource({"User:alice, 30, 1", "User:alice, 44, 1", "User:ANONYMOUS, 44, 50", "User:ANONYMOUS, 44, 1"})
+    @CsvSource({"User:alice, 44, 1", "User:ANONYMOUS, 44, 50", "User:ANONYMOUS, 44, 1"})
+    @Tag("extended")
     void allIntervalsArriveInOrderAfterAnOutage(String principal, int minutes, int firstAddresses) {
         List<ClientInstance> fleet =
                 IntStream.range(0, 1000).mapToObj(i -> instance(principal, i)).toList();

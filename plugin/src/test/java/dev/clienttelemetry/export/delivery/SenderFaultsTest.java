@@ -16,6 +16,7 @@ import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
 import java.util.Random;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
@@ -119,6 +120,7 @@ class SenderFaultsTest {
 
     @ParameterizedTest
     @EnumSource(Place.class)
+    @Tag("extended")
     void anUnexpectedExceptionLeaksNoMemory(Place place) {
         int faultAt = 0;
         Course course;

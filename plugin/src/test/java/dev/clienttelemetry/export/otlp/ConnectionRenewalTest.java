@@ -25,6 +25,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * and OTLP/HTTP uses HTTP/1.1.
  */
 @Timeout(180)
+@Tag("extended")
 class ConnectionRenewalTest extends OtlpTransportFixture {
     private static final long MAX_AGE_MS = 300_000;
     private static final long FAILING_MAX_AGE_MS = 10_000;

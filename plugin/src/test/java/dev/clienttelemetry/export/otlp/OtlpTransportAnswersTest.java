@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -189,6 +190,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     }
 
     @Test
+    @Tag("extended")
     void aMessageAboveTheServersLimitIsReportedAsTooLarge() {
         // The server stops reading, and OkHttp reads the response only after the write has timed out, at 90% of the
         // request timeout.

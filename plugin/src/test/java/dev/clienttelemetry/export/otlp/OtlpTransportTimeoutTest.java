@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -97,6 +98,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     /** All requests on an HTTP/2 connection wait for a write that hangs. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("extended")
     void allRequestsTimeOutIfTheServerStopsReading() throws IOException {
         try (RawServer deaf = hungServer();
                 OtlpExporter connection =
@@ -153,6 +155,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     /** Without a ping, every later request would hang on the dead connection until TCP gives up, some 15 minutes. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("extended")
     void anHttp2ConnectionThatDiedSilentlyIsReplaced() throws IOException {
         try (SilentRelay relay = new SilentRelay(receiver.grpcPort())) {
             try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, relay.endpoint(), SHORT_TIMEOUT)) {

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import okhttp3.tls.HeldCertificate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,7 @@ class TlsRenewalTest extends OtlpTransportFixture {
         "CERTIFICATE, EMPTY",
         "CERTIFICATE, MISSING"
     })
+    @Tag("extended")
     void usesAnInheritedFileAsSoonAsItIsValid(String option, Fault fault, @TempDir Path directory) throws Exception {
         Certificates authority = new Certificates(directory);
         Map<String, String> environment = environment(authority);

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -441,6 +442,7 @@ class SendQueueTest {
      * order.
      */
     @Test
+    @Tag("extended")
     void randomOperationsKeepBoundsAndCounts() {
         for (long seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);

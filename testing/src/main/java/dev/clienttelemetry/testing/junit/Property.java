@@ -25,6 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("property")
 @ExtendWith(PropertyRuns.class)
 public @interface Property {
-    /** The number of runs if {@code fuzz.runs} is not set. */
+    /** The number of runs with {@code -Dextended}. The default build makes a tenth as many, and {@code fuzz.runs} overrides both. */
     int runs() default 100;
 }

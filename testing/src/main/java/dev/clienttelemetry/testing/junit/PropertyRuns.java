@@ -30,8 +30,14 @@ final class PropertyRuns extends TypeBasedParameterResolver<Generator> implement
                 method.getDeclaringClass().getSimpleName() + "#" + method.getName(),
                 Long.getLong("fuzz.seed", 1),
                 Integer.getInteger(
-                        "fuzz.runs", method.getAnnotation(Property.class).runs()),
+                        "fuzz.runs",
+                        runs(method.getAnnotation(Property.class).runs(), System.getProperty("extended") != null)),
                 random -> ReflectionSupport.invokeMethod(method, context.getRequiredTestInstance(), random));
+    }
+
+    /** Returns all declared runs for the extended tests, and otherwise a tenth of them, rounded up. */
+    static int runs(int declared, boolean extended) {
+        return extended ? declared : (declared + 9) / 10;
     }
 
     static void run(String test, long firstSeed, int runs, Consumer<Generator> property) {

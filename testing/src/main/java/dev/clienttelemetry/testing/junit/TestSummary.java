@@ -4,80 +4,48 @@
  */
 package dev.clienttelemetry.testing.junit;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.clienttelemetry.testing.junit.TestResult.Outcome;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilder;
-import javax.xml.parsers.DocumentBuilderFactory;
-import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 /** Prints the totals of a build's test reports, and each skipped test class with the reason. */
 public final class TestSummary {
-    private final Map<String, String> skipReasons = new TreeMap<>();
-    private int passed;
-    private int failed;
-    private int skipped;
-
     private TestSummary() {}
 
     /**
      * Exits with 1 if no test was found, so that a misspelt {@code -Dtest} fails the build.
      *
-     * @param arguments the checkout, and the start of the build in ISO 8601; older reports are ignored
+     * @param arguments the checkout; the start of the build in ISO 8601, before which reports are ignored; and the tags that
+     *     the build has excluded, which may be empty
      */
     public static void main(String[] arguments) throws Exception {
-        TestSummary summary = new TestSummary();
-        DocumentBuilder parser = DocumentBuilderFactory.newInstance().newDocumentBuilder();
-        for (Path report : reports(Path.of(arguments[0]), Instant.parse(arguments[1]))) {
-            NodeList tests = parser.parse(report.toFile()).getElementsByTagName("testcase");
-            for (int i = 0; i < tests.getLength(); i++) {
-                summary.add((Element) tests.item(i));
-            }
-        }
-        if (summary.passed + summary.failed + summary.skipped == 0) {
+        List<TestResult> results = TestResult.readAll(Path.of(arguments[0]), Instant.parse(arguments[1]));
+        if (results.isEmpty()) {
             System.out.println("No test was found. Check the name after -Dtest or -Dit.test.");
             System.exit(1);
         }
-        summary.print();
-    }
-
-    private static List<Path> reports(Path checkout, Instant start) throws IOException {
-        try (Stream<Path> files = Files.find(
-                checkout,
-                4,
-                (file, attributes) -> file.getFileName().toString().matches("TEST-.*\\.xml")
-                        && attributes.lastModifiedTime().toInstant().isAfter(start))) {
-            return files.toList();
+        print(results);
+        if (List.of(arguments).subList(2, arguments.length).contains("extended")) {
+            System.out.println(
+                    "To run the extended tests too, add -Dextended, or use .ci/run, which also installs the programs that they need.");
         }
     }
 
-    private void add(Element test) {
-        if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
-            skipped++;
-            String reason = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
-            skipReasons.put(
-                    test.getAttribute("classname").replaceAll(".*\\.", ""),
-                    reason.lines().findFirst().orElse(""));
-        } else if (Stream.of("failure", "error")
-                .anyMatch(tag -> test.getElementsByTagName(tag).getLength() > 0)) {
-            failed++;
-        } else {
-            passed++;
-        }
-    }
-
-    private void print() {
-        System.out.printf("%d passed, %d failed, %d skipped%n", passed, failed, skipped);
-        skipReasons.forEach((name, reason) -> System.out.printf("  skipped in %s: %s%n", name, reason));
-        if (skipped > 0) {
-            System.out.println(".ci/run installs the other software and runs all tests.");
-        }
+    private static void print(List<TestResult> results) {
+        System.out.printf(
+                "%d passed, %d failed, %d skipped%n",
+                count(results, Outcome.PASSED), count(results, Outcome.FAILED), count(results, Outcome.SKIPPED));
+        results.stream()
+                .filter(result -> result.outcome() == Outcome.SKIPPED)
+                .map(result -> "  skipped in " + result.simpleClassName() + ": " + result.skipReason())
+                .distinct()
+                .sorted()
+                .forEach(System.out::println);
         System.out.println("Logs: */target/*-reports/*-output.txt");
+    }
+
+    private static long count(List<TestResult> results, Outcome outcome) {
+        return results.stream().filter(result -> result.outcome() == outcome).count();
     }
 }

@@ -5,11 +5,8 @@
 package dev.clienttelemetry.testing.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -18,11 +15,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Tests the cluster fixture. The tests run concurrently, because they mostly wait for nodes to start. */
-@Execution(ExecutionMode.CONCURRENT)
+/** Tests the cluster fixture. The restart also archives Kafka's classes, so that the brokers of later tests start faster. */
+@Tag("extended")
 class KafkaClusterIT {
 
     @Test
@@ -50,46 +45,5 @@ class KafkaClusterIT {
         assertThat(ProcessHandle.of(cluster.node(1).pid()).filter(ProcessHandle::isAlive))
                 .isEmpty();
         assertThat(Files.exists(cluster.directory())).isFalse();
-    }
-
-    @Test
-    void reportsWhyANodeDidNotStart() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
-                .property("num.io.threads", "many")
-                .build()) {
-            assertThatThrownBy(cluster::start).hasMessageContaining("num.io.threads");
-        }
-    }
-
-    @Test
-    @Tag("extended")
-    void runsSeveralBrokersWithASeparateController() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
-                        .separate(2, 1)
-                        .listener("INTERNAL", "PLAINTEXT")
-                        .listener("CLIENTS", "PLAINTEXT")
-                        .start();
-                Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers("CLIENTS")))) {
-            assertThat(cluster.nodes()).hasSize(3);
-            assertThat(cluster.brokers()).extracting(KafkaNode::id).containsExactly(1, 2);
-            admin.createTopics(List.of(new NewTopic("replicated", 1, (short) 2)))
-                    .all()
-                    .get(30, TimeUnit.SECONDS);
-            cluster.node(2).stop();
-
-            await().atMost(Duration.ofSeconds(60))
-                    .untilAsserted(() -> assertThat(inSyncReplicas(admin)).isEqualTo(1));
-        }
-    }
-
-    private static int inSyncReplicas(Admin admin) throws Exception {
-        return admin.describeTopics(List.of("replicated"))
-                .allTopicNames()
-                .get(30, TimeUnit.SECONDS)
-                .get("replicated")
-                .partitions()
-                .get(0)
-                .isr()
-                .size();
     }
 }

@@ -46,14 +46,14 @@ class PropertyTest {
     class Annotation {
         private final AtomicInteger runs = new AtomicInteger();
 
-        @Property(runs = 5)
+        @Property(runs = 41)
         void runsOnceForEachSeed(Generator random) {
             runs.incrementAndGet();
         }
 
         @AfterEach
         void countRuns() {
-            assertThat(runs).hasValue(Integer.getInteger("fuzz.runs", 5));
+            assertThat(runs).hasValue(Integer.getInteger("fuzz.runs", System.getProperty("extended") == null ? 5 : 41));
         }
     }
 }

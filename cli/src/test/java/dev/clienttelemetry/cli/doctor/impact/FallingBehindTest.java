@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerThatCommitsOneRecordAMinutePages() {
         story.group("billing", second -> second / MINUTE);
 
@@ -87,6 +89,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerThatIsThreePercentTooSlowWarnsAndThenPages() {
         story.group("billing", second -> 97 * second / 10);
 
@@ -98,6 +101,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"1, 5", "2, 5", "3, 8", "4, 9"})
+    @Tag("extended")
     void noisyInputCausesNoSecondPage(int seed, int capacity) {
         consumes(noisy(seed, 10), second -> second < HOUR ? 30 : capacity);
 
@@ -108,6 +112,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 10})
+    @Tag("extended")
     void inputThatArrivesInBatchesCausesNoSecondPage(int minutes) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : 5);
 
@@ -118,6 +123,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"15, 8", "30, 8", "60, 5", "60, 8"})
+    @Tag("extended")
     void aPageDoesNotFadeBetweenLargeBatches(int minutes, int capacity) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : capacity);
 
@@ -128,6 +134,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aRepairedConsumerOfBatchesIsSaidToRecoverBeforeTheNextBatch() {
         consumes(second -> 10 * (second - second % HOUR), second -> second < HOUR ? 1000 : second < 6 * HOUR ? 5 : 50);
 
@@ -138,6 +145,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, 300})
+    @Tag("extended")
     void aConsumerThatWouldNeedDaysForItsLagPagesEvenIfTheInputStops(int secondsPerRecord) {
         consumes(
                 produced(second -> second < HOUR ? 10 : second < HOUR + MINUTE ? 1000 : 0),
@@ -151,6 +159,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aLagThatIsSkippedRepeatedlyDoesNotBecomeNormal() {
         // The consumer jumps to the end once an hour, keeps up for ten minutes, and then processes half of its input.
         story.group("billing", second -> 10 * second - 5 * Math.max(0, second % HOUR - 10 * MINUTE));
@@ -162,6 +171,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("extended")
     void aSlightlySlowConsumerThatLooksSteadyAtFirstSightStillPages(int seed) {
         // Its lag happens to stay level for the first quarter of an hour.
         double[] noise = new Random(seed).doubles(3 * DAY + 1, -5, 5).toArray();
@@ -174,6 +184,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {25, 40, 600})
+    @Tag("extended")
     void aConsumerWithAFixedDelayDoesNotPageAfterAGapInItsInput(int minutes) {
         LongUnaryOperator end = produced(second -> second > 2 * HOUR && second < 2 * HOUR + minutes * MINUTE ? 0 : 10);
         story.orders().end(end);
@@ -185,6 +196,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerWithALongFixedDelayDoesNotPageOnASparseTopic() {
         Story.Consumers group = story.group("billing", second -> 0);
         Random random = new Random(1);
@@ -209,6 +221,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aSlowConsumerThatCommitsRarelyPages() {
         LongUnaryOperator position = consumed(TEN_A_SECOND, second -> second < 2 * HOUR ? 20 : 5);
         story.group("billing", second -> position.applyAsLong(second - second % (8 * MINUTE)));
@@ -220,6 +233,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"m", "a=orders-0 b=orders-1,orders-2,orders-3"})
+    @Tag("extended")
     void oneSlowPartitionPagesBesideBusyOnes(String members) {
         Story.Consumers group = story.group("billing", second -> 5 * second).members(second -> members);
         for (int partition = 1; partition <= 3; partition++) {
@@ -246,6 +260,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aSlowConsumerThatReadsItsPartitionsInTurnPages() {
         // It reads 15 records/s from one partition for 90 s, and then turns to the other one.
         story.group("billing", consumed(TEN_A_SECOND, second -> second / 90 % 2 == 0 ? 15 : 0))
@@ -270,6 +285,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aSlightlySlowConsumerPagesAlthoughTheLagOfEachPartitionFallsDuringItsTurn() {
         consumesInTurn(TEN_A_SECOND, MINUTE, second -> 29);
 
@@ -301,6 +317,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aWarningStaysOpenWhileAnotherPartitionOfADelayedConsumerWaitsForItsTurn() {
         // Both partitions are kept 30 minutes behind. Then the consumer slows down, and turns to each for 15 minutes.
         Story.Consumers group = story.group("billing", TEN_A_SECOND);
@@ -357,6 +374,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"5, 1", "10, 0", "15, 0"})
+    @Tag("extended")
     void aTimeLagThatIsOlderThanTheHistoryIsExtrapolated(int rate, int pages) {
         story.orders().end(second -> 1_000_000 + 10 * second);
         story.group("billing", second -> rate * second);
@@ -369,6 +387,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 100})
+    @Tag("extended")
     void aRestartWithTheStateKeepsThePage(int commitSeconds) throws IOException {
         story.group("billing", second -> 5 * (second - second % commitSeconds));
 
@@ -394,6 +413,7 @@ class FallingBehindTest {
                 "rules: {lag-grows: {critical-lag-seconds: 1800}} | 3600",
                 "overrides: [{group: billing, max-lag: 1h}] | 7200"
             })
+    @Tag("extended")
     void theRulesFileChangesTheLimit(String rules, int second) {
         story.rules(rules).group("billing", now -> 5 * now);
 
@@ -414,6 +434,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerThatStopsCatchingUpPagesAgain() {
         consumes(TEN_A_SECOND, second -> second > 2 * HOUR && second < 2 * HOUR + 30 * MINUTE ? 20 : 5);
 
@@ -423,6 +444,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerThatOnlyKeepsPaceAfterAnIncidentStaysCritical() {
         consumes(TEN_A_SECOND, second -> second > HOUR && second < 2 * HOUR ? 5 : 10);
 
@@ -450,6 +472,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
+    @Tag("extended")
     void aBackfillThatDrainsDoesNotPageAndDoesNotBecomeNormal(int seed) {
         LongUnaryOperator end = noisy(seed, 10);
         story.orders().end(end);
@@ -474,6 +497,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aResetToTheStartDoesNotPage() {
         story.group(
                 "billing", second -> second < 2 * HOUR ? 10 * second : Math.min(10 * second, 15 * (second - 2 * HOUR)));
@@ -485,6 +509,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300, 540})
+    @Tag("extended")
     void aBurstThatDrainsDoesNotPage(int seconds) {
         LongUnaryOperator baseline = noisy(1, 10);
         consumes(
@@ -500,6 +525,7 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"1, 10, 900", "2, 10, 3600", "3, 10, 14400", "4, 0.02, 1800", "5, 0.002, 1800"})
+    @Tag("extended")
     void aFixedDelayNeverPagesAndRaisesNoWarningOnceItIsKnown(int seed, double rate, int delay) {
         LongUnaryOperator end = noisy(seed, rate);
         story.orders().end(end);
@@ -513,6 +539,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aDailyPeakPagesUntilItHasBeenSeenTwice() throws IOException {
         consumes(produced(second -> second % DAY / HOUR == 12 ? 30 : 10), second -> 20);
 
@@ -528,6 +555,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aPeriodicJobThatNeverReachesTheEndDoesNotPage() {
         // Each run takes five minutes, and reads what was there when it started.
         LongUnaryOperator end = noisy(1, 10);

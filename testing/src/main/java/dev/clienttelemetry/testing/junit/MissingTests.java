@@ -1,0 +1,85 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.testing.junit;
+
+import dev.clienttelemetry.testing.junit.TestResult.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Fails {@code .ci/run} if its builds have left out tests. Maven stays green if a module does not bind Failsafe, or if a test
+ * is skipped because a program is missing. This class therefore compares the reports with the sources.
+ */
+public final class MissingTests {
+    /** {@code .ci/run} gives the reports of the extended tests this suffix. */
+    private static final String EXTENDED_REPORT = "-extended.xml";
+
+    private MissingTests() {}
+
+    /**
+     * Exits with 1 if tests are missing.
+     *
+     * @param arguments the checkout; the start of the first build in ISO 8601, before which reports are ignored; and the
+     *     simple names of any classes that may skip all their tests
+     */
+    public static void main(String[] arguments) throws Exception {
+        Path checkout = Path.of(arguments[0]);
+        List<TestResult> results = TestResult.readAll(checkout, Instant.parse(arguments[1]));
+        List<String> problems = find(checkout, results, List.of(arguments).subList(2, arguments.length));
+        problems.forEach(System.err::println);
+        System.exit(problems.isEmpty() ? 0 : 1);
+    }
+
+    /** Returns a message for each class that ran no test, and for each class that skipped a test in the default run. */
+    static List<String> find(Path checkout, List<TestResult> results, List<String> optional) throws IOException {
+        Set<Path> ran = results.stream()
+                .filter(result -> result.outcome() != Outcome.SKIPPED || optional.contains(result.simpleClassName()))
+                .map(MissingTests::source)
+                .collect(Collectors.toSet());
+        List<String> problems = new ArrayList<>();
+        for (Path source : testSources(checkout)) {
+            if (!ran.contains(source)) {
+                problems.add(
+                        checkout.relativize(source)
+                                + " ran no test. Check that its module runs Surefire and Failsafe, and that .ci/run installs the programs that it needs.");
+            }
+        }
+        results.stream()
+                .filter(result -> result.outcome() == Outcome.SKIPPED
+                        && !result.report().toString().endsWith(EXTENDED_REPORT))
+                .map(MissingTests::source)
+                .distinct()
+                .forEach(source -> problems.add(checkout.relativize(source)
+                        + " skipped a test in the default run. Add the tag \"extended\" to that test."));
+        return problems;
+    }
+
+    private static Path source(TestResult result) {
+        return result.module().resolve("src/test/java/" + result.className().replace('.', '/') + ".java");
+    }
+
+    private static List<Path> testSources(Path checkout) throws IOException {
+        List<Path> sources = new ArrayList<>();
+        try (Stream<Path> modules = Files.list(checkout)) {
+            for (Path tests : modules.map(module -> module.resolve("src/test/java"))
+                    .filter(Files::isDirectory)
+                    .toList()) {
+                try (Stream<Path> files = Files.walk(tests)) {
+                    files.filter(file -> file.toString().matches(".*(Test|IT)\\.java"))
+                            .forEach(sources::add);
+                }
+            }
+        }
+        sources.sort(null);
+        return sources;
+    }
+}
