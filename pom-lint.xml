@@ -24,10 +24,10 @@
     </properties>
 
     <dependencies>
-        <!-- Only for the build order: the modules that are built next leave a core idle while they compile. -->
+        <!-- Only for the build order: the checks then run while the plugin compiles, which leaves a core idle. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
-            <artifactId>kafka-client-telemetry-testing</artifactId>
+            <artifactId>kafka-client-telemetry-examples</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
             <scope>test</scope>

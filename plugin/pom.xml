@@ -16,7 +16,7 @@
 
     <properties>
         <!-- Many of its unit tests wait for timeouts. -->
-        <test.forks>3</test.forks>
+        <test.forks>4</test.forks>
         <test.order>reversealphabetical</test.order>
     </properties>
 

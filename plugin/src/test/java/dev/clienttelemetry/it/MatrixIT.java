@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the packaged jar on brokers of several versions, with clients of the broker's own version and of the newest. The
- * build runs the oldest and the newest version. {@code -Pmatrix} runs all versions, and also updates
+ * extended tests run the oldest and the newest version. {@code -Pmatrix} runs all versions, and also updates
  * {@code compatibility.md}.
  */
 @Tag("extended")

@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Assumptions;
 
 /** A headless Chromium with one page, driven over the Chrome DevTools protocol. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 120;
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LISTENING = Pattern.compile("DevTools listening on (ws://\\S+)");
@@ -64,7 +64,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Starts Chromium, or skips the test if it is not installed. */
-    static Browser start() throws IOException {
+    public static Browser start() throws IOException {
         // Not a @TempDir: Chromium's child processes still write to it while they end.
         Path profile = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "chromium");
         ProcessBuilder chromium = new ProcessBuilder(
@@ -103,12 +103,12 @@ final class Browser implements AutoCloseable {
     }
 
     /** Opens a page and waits until its scripts have run. */
-    void open(URI address) {
+    public void open(URI address) {
         load(() -> send("Page.navigate", Map.of("url", address.toString())));
     }
 
     /** Clicks a link and waits for its page. */
-    void follow(String selector) {
+    public void follow(String selector) {
         load(() -> click(selector));
     }
 
@@ -140,7 +140,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the visible text of an element; empty if there is none. */
-    String text(String selector) {
+    public String text(String selector) {
         return evaluate("(each => each?.checkVisibility() ? each.innerText : '')(" + find(selector) + ")")
                 .asText();
     }
@@ -149,7 +149,7 @@ final class Browser implements AutoCloseable {
         return "document.querySelector(" + JSON.valueToTree(selector) + ")";
     }
 
-    JsonNode axeViolations() throws IOException {
+    public JsonNode axeViolations() throws IOException {
         if (!evaluate("'axe' in window").asBoolean()) {
             try (InputStream script = Browser.class.getResourceAsStream("/axe.min.js")) {
                 evaluate(new String(script.readAllBytes(), StandardCharsets.UTF_8) + "; 0");
@@ -160,7 +160,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Sets the size of the window in CSS pixels, and waits until the page has adapted. */
-    void resize(int width, int height) {
+    public void resize(int width, int height) {
         send(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
@@ -175,7 +175,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the value of a JavaScript expression; a promise's once it is settled. */
-    JsonNode evaluate(String expression) {
+    public JsonNode evaluate(String expression) {
         JsonNode result =
                 send("Runtime.evaluate", Map.of("expression", expression, "awaitPromise", true, "returnByValue", true));
         if (result.has("exceptionDetails")) {
@@ -207,7 +207,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the warnings, errors and dialogs of all pages so far. */
-    List<String> problems() {
+    public List<String> problems() {
         return List.copyOf(problems);
     }
 

@@ -15,11 +15,11 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 
 /** Reads a console over HTTP. */
-record Viewer(URI address) {
+public record Viewer(URI address) {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+    public HttpResponse<String> get(String path) throws IOException, InterruptedException {
         return HTTP.send(HttpRequest.newBuilder(address.resolve(path)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
@@ -31,12 +31,12 @@ record Viewer(URI address) {
         return HTTP.send(request, HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    Document page(String path) throws IOException, InterruptedException {
+    public Document page(String path) throws IOException, InterruptedException {
         return Jsoup.parse(get(path).body());
     }
 
     /** Returns the elements of a collection of the API. */
-    JsonNode api(String collection) throws IOException, InterruptedException {
+    public JsonNode api(String collection) throws IOException, InterruptedException {
         return new ObjectMapper().readTree(get("api/v1/" + collection).body()).path(collection);
     }
 }

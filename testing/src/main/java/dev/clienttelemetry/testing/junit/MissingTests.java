@@ -26,7 +26,7 @@ public final class MissingTests {
     private MissingTests() {}
 
     /**
-     * Exits with 1 if tests are missing.
+     * Prints the totals of all builds, and exits with 1 if tests are missing.
      *
      * @param arguments the checkout; the start of the first build in ISO 8601, before which reports are ignored; and the
      *     simple names of any classes that may skip all their tests
@@ -34,6 +34,7 @@ public final class MissingTests {
     public static void main(String[] arguments) throws Exception {
         Path checkout = Path.of(arguments[0]);
         List<TestResult> results = TestResult.readAll(checkout, Instant.parse(arguments[1]));
+        TestSummary.print(results);
         List<String> problems = find(checkout, results, List.of(arguments).subList(2, arguments.length));
         problems.forEach(System.err::println);
         System.exit(problems.isEmpty() ? 0 : 1);

@@ -22,9 +22,10 @@ import org.xml.sax.SAXException;
  * One test case in a report of Surefire or Failsafe.
  *
  * @param report the file {@code MODULE/target/*-reports/TEST-CLASS[-SUFFIX].xml}
+ * @param name the method, with the number of its invocation if it has parameters
  * @param skipReason the first line of the reason for a skipped test, and otherwise empty
  */
-record TestResult(Path report, Outcome outcome, String skipReason) {
+record TestResult(Path report, String name, Outcome outcome, String skipReason) {
     enum Outcome {
         PASSED,
         FAILED,
@@ -59,11 +60,14 @@ record TestResult(Path report, Outcome outcome, String skipReason) {
         if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
             String reason = skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();
             return new TestResult(
-                    report, Outcome.SKIPPED, reason.lines().findFirst().orElse(""));
+                    report,
+                    test.getAttribute("name"),
+                    Outcome.SKIPPED,
+                    reason.lines().findFirst().orElse(""));
         }
         boolean failed = Stream.of("failure", "error")
                 .anyMatch(tag -> test.getElementsByTagName(tag).getLength() > 0);
-        return new TestResult(report, failed ? Outcome.FAILED : Outcome.PASSED, "");
+        return new TestResult(report, test.getAttribute("name"), failed ? Outcome.FAILED : Outcome.PASSED, "");
     }
 
     /** Returns the directory of the test's module. */

@@ -32,7 +32,7 @@ public final class TestSummary {
         }
     }
 
-    private static void print(List<TestResult> results) {
+    static void print(List<TestResult> results) {
         System.out.printf(
                 "%d passed, %d failed, %d skipped%n",
                 count(results, Outcome.PASSED), count(results, Outcome.FAILED), count(results, Outcome.SKIPPED));
@@ -45,7 +45,12 @@ public final class TestSummary {
         System.out.println("Logs: */target/*-reports/*-output.txt");
     }
 
+    /** Counts a test once, even if both builds of {@code .ci/run} have run it. */
     private static long count(List<TestResult> results, Outcome outcome) {
-        return results.stream().filter(result -> result.outcome() == outcome).count();
+        return results.stream()
+                .filter(result -> result.outcome() == outcome)
+                .map(result -> List.of(result.module(), result.className(), result.name()))
+                .distinct()
+                .count();
     }
 }

@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.cli.web;
+package dev.clienttelemetry.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.web.Browser;
+import dev.clienttelemetry.cli.web.Viewer;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import dev.clienttelemetry.testing.backend.Prometheus;
@@ -20,6 +22,8 @@ import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -170,8 +174,7 @@ class ConsoleIT {
                                 .asInt())
                         .isZero();
             }
-            browser.open(viewer.address()
-                    .resolve(Location.of("search").with("q", SCRIPT).href()));
+            browser.open(viewer.address().resolve("search?q=" + URLEncoder.encode(SCRIPT, StandardCharsets.UTF_8)));
             assertThat(browser.text("#topics")).contains(SCRIPT);
             assertThat(browser.problems()).isEmpty();
             assertThatThrownBy(() -> browser.evaluate("document.body.innerHTML = '<b>'"))
