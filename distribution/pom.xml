@@ -22,7 +22,7 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- FleetIT starts at once. The other classes run one after the other while it waits. -->
+        <!-- FleetIT takes longest, so it starts early. The other classes run one after the other beside it. -->
         <it.forks>2</it.forks>
         <test.order>reversealphabetical</test.order>
         <archive.plugin>kafka-client-telemetry-${project.version}</archive.plugin>

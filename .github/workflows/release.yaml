@@ -1,4 +1,4 @@
-# Builds a tag of "mvn release:prepare", which has run the tests. It needs no secret: see RELEASING.md.
+# Builds a tag of "mvn release:prepare", which has run the default tests. It needs no secret: see RELEASING.md.
 name: Release
 
 on:

@@ -248,6 +248,7 @@ class OwnMetricsIT {
                 .isEqualTo(jmx.ours("ClientMetricsPushCount"));
         assertThat(jmx.ours("ClientMetricsPushCount") + jmx.ours("ClientMetricsPluginErrorCount"))
                 .isEqualTo(jmx.ours("ClientMetricsPluginExportCount"));
+        assertThat(jmx.ours("ClientMetricsInstanceEndedCount,reason=evicted")).isZero();
         awaitAtReceiver("client_telemetry.backend.reachable", Map.of("client_telemetry.exporter", "otlp"), 1);
         Map<String, String> timedOut = new HashMap<>(COMPONENT);
         timedOut.put("error.type", "timeout");
@@ -394,7 +395,8 @@ class OwnMetricsIT {
     @Order(8)
     @Tag("extended")
     void silentInstancesExpireAfterAMinute() throws Exception {
-        for (int i = 0; i <= 20; i++) {
+        int instances = 25;
+        for (int i = 0; i < instances; i++) {
             assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
         }
 
@@ -402,7 +404,7 @@ class OwnMetricsIT {
                 .untilAsserted(() ->
                         assertThat(jmx.ours("ClientMetricsActiveInstanceCount")).isZero());
 
-        assertThat(jmx.ours("ClientMetricsInstanceEndedCount,reason=expired")).isGreaterThan(20);
+        assertThat(jmx.ours("ClientMetricsInstanceEndedCount,reason=expired")).isGreaterThanOrEqualTo(instances);
         assertThat(jmx.ours("ClientMetricsInstanceEndedCount,reason=evicted")).isZero();
         // Each worker drops the series of its instances at its own next tick.
         await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> assertThat(jmx.ours("ClientMetricsSeriesCount"))

@@ -51,6 +51,7 @@ class SubscriptionSourcesIT {
         try (BrokerWithPlugin broker = builder("4.4.0", OURS, file)
                         .protocol("http/protobuf")
                         .reporter(BrokerWithPlugin.RECEIVER_REPORTER)
+                        .cluster(cluster -> cluster.jvmOptions("-Dorg.apache.kafka.automatic.config.providers=" + OURS))
                         .property("config.providers.telemetry.param.poll.ms", "500")
                         .start();
                 Admin admin = broker.admin()) {

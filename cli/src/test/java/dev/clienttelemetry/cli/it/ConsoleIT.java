@@ -55,7 +55,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the packaged console against a real broker, with a browser and a Prometheus. The disruptive tests come last. */
+/**
+ * Runs the packaged console against a real broker, with a browser and a Prometheus. The disruptive tests come last.
+ *
+ * <p>Classes start in the order of their qualified names. This class waits for minutes, so it is not in the package
+ * {@code web}, where it would start last and leave the cores idle.
+ */
 @Tag("extended")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

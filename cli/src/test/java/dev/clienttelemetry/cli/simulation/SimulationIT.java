@@ -86,7 +86,7 @@ class SimulationIT {
         }
     }
 
-    /** Is a short version of the next two tests, with kinds whose baseline is known after minutes. */
+    /** Runs a short version of the next two tests, with kinds whose baseline is known after minutes. */
     @Test
     void commonKindsPageOnlyIfTheyStopOrSlowDown() {
         simulate(Stream.of(Kind.STEADY, Kind.JOB_EVERY_5_MINUTES), HOUR / 4);

@@ -31,6 +31,7 @@ class InvalidConfigurationIT {
             value = {
                 "telemetryMaxByte: 5 | Unknown configuration telemetryMaxByte: expected 'telemetryMaxBytes'",
                 "workers: 2.7 | Invalid value 2.7 for configuration workers: must be a whole number",
+                "waitingMaxBytes: 134217728 | waitingMaxBytes: must be at most a quarter of the heap",
                 "exporterConfig: secret | exporterConfig must be a map of keys and values, not one value",
             })
     void theProxyFailsToStartAndNamesTheKey(String setting, String expected) throws Exception {

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -23,13 +25,15 @@ public final class MissingTests {
     /** {@code .ci/run} gives the reports of the extended tests this suffix. */
     private static final String EXTENDED_REPORT = "-extended.xml";
 
+    private static final Pattern EXTENDED_TEST = Pattern.compile("(?m)^ *@([\\w.]*Tag\\(\"extended\"\\)|Property\\b)");
+
     private MissingTests() {}
 
     /**
      * Prints the totals of all builds, and exits with 1 if tests are missing.
      *
      * @param arguments the checkout; the start of the first build in ISO 8601, before which reports are ignored; and the
-     *     simple names of any classes that may skip all their tests
+     *     tests that may be skipped, each as {@code Class#method}
      */
     public static void main(String[] arguments) throws Exception {
         Path checkout = Path.of(arguments[0]);
@@ -40,28 +44,34 @@ public final class MissingTests {
         System.exit(problems.isEmpty() ? 0 : 1);
     }
 
-    /** Returns a message for each class that ran no test, and for each class that skipped a test in the default run. */
-    static List<String> find(Path checkout, List<TestResult> results, List<String> optional) throws IOException {
-        Set<Path> ran = results.stream()
-                .filter(result -> result.outcome() != Outcome.SKIPPED || optional.contains(result.simpleClassName()))
-                .map(MissingTests::source)
-                .collect(Collectors.toSet());
-        List<String> problems = new ArrayList<>();
-        for (Path source : testSources(checkout)) {
-            if (!ran.contains(source)) {
+    /** Returns a message for each class that lacks a report, and for each test that was skipped unexpectedly. */
+    static List<String> find(Path checkout, List<TestResult> results, List<String> expectedSkips) throws IOException {
+        Set<Path> reported = new HashSet<>();
+        Set<Path> reportedAsExtended = new HashSet<>();
+        Set<String> problems = new TreeSet<>();
+        for (TestResult result : results) {
+            reported.add(source(result));
+            if (result.report().toString().endsWith(EXTENDED_REPORT)) {
+                reportedAsExtended.add(source(result));
+            }
+            String test = result.simpleClassName() + "#" + result.name().split("\\(")[0];
+            if (result.outcome() == Outcome.SKIPPED && !expectedSkips.contains(test)) {
                 problems.add(
-                        checkout.relativize(source)
-                                + " ran no test. Check that its module runs Surefire and Failsafe, and that .ci/run installs the programs that it needs.");
+                        test
+                                + " was skipped. If it needs another program, tag it as extended and install the program in .ci/run.");
             }
         }
-        results.stream()
-                .filter(result -> result.outcome() == Outcome.SKIPPED
-                        && !result.report().toString().endsWith(EXTENDED_REPORT))
-                .map(MissingTests::source)
-                .distinct()
-                .forEach(source -> problems.add(checkout.relativize(source)
-                        + " skipped a test in the default run. Add the tag \"extended\" to that test."));
-        return problems;
+        for (Path source : testSources(checkout)) {
+            if (!reported.contains(source)) {
+                problems.add(checkout.relativize(source)
+                        + " ran no test. Check that its module runs Surefire and Failsafe.");
+            } else if (!reportedAsExtended.contains(source)
+                    && EXTENDED_TEST.matcher(Files.readString(source)).find()) {
+                problems.add(checkout.relativize(source)
+                        + " ran none of its extended tests. Check which modules and tests .ci/run selects.");
+            }
+        }
+        return List.copyOf(problems);
     }
 
     private static Path source(TestResult result) {
@@ -80,7 +90,6 @@ public final class MissingTests {
                 }
             }
         }
-        sources.sort(null);
         return sources;
     }
 }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Marks a test that must hold for all generated data. Its only parameter is a {@link Generator}. It runs once for each
  * seed, on the same instance of the test class, and stops at the first failure.
  *
- * <p>The seeds are 1, 2, 3 and so on, so that every build tests the same data. The system properties {@code fuzz.seed}
+ * <p>The seeds are 1, 2, 3 and so on, so that a run is repeatable. The system properties {@code fuzz.seed}
  * and {@code fuzz.runs} set the first seed and the number of runs. The data also depends on the name of the method.
  */
 @Target(ElementType.METHOD)

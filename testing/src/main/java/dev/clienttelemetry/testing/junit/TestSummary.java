@@ -45,7 +45,7 @@ public final class TestSummary {
         System.out.println("Logs: */target/*-reports/*-output.txt");
     }
 
-    /** Counts a test once, even if both builds of {@code .ci/run} have run it. */
+    /** Counts a test once, even if it has run in both suites. */
     private static long count(List<TestResult> results, Outcome outcome) {
         return results.stream()
                 .filter(result -> result.outcome() == outcome)

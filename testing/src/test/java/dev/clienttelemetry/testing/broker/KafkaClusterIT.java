@@ -16,7 +16,7 @@ import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the cluster fixture. The restart also archives Kafka's classes, so that the brokers of later tests start faster. */
+/** Tests the cluster fixture. The restart also archives Kafka's classes, so that the brokers of the other extended tests start faster. */
 @Tag("extended")
 class KafkaClusterIT {
 

@@ -15,11 +15,13 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MissingTestsTest {
     private static final Instant START = Instant.parse("2020-01-01T00:00:00Z");
-    private static final String PASSED = "<testcase/>";
-    private static final String SKIPPED = "<testcase><skipped message='needs Chromium'/></testcase>";
+    private static final String PASSED = "<testcase name='works'/>";
+    private static final String SKIPPED = "<testcase name='shows(Path)'><skipped message='needs Chromium'/></testcase>";
     private static final String LIVE_RAN_NO_TEST = "cli/src/test/java/a/LiveIT.java ran no test";
 
     @TempDir
@@ -34,22 +36,7 @@ class MissingTestsTest {
     }
 
     @Test
-    void aClassMayRunInEitherBuildAndSkipSomeOfItsExtendedTests() throws Exception {
-        report("cli/target/failsafe-reports/TEST-a.LiveIT-extended.xml", PASSED + SKIPPED);
-
-        assertThat(problems()).isEmpty();
-    }
-
-    @Test
     void aModuleThatRunsNoIntegrationTestIsReported() throws Exception {
-        assertThat(problems()).singleElement().asString().startsWith(LIVE_RAN_NO_TEST);
-    }
-
-    @Test
-    void aClassThatSkipsAllItsTestsIsReportedUnlessItIsOptional() throws Exception {
-        report("cli/target/failsafe-reports/TEST-a.LiveIT-extended.xml", SKIPPED);
-
-        assertThat(problems("LiveIT")).isEmpty();
         assertThat(problems()).singleElement().asString().startsWith(LIVE_RAN_NO_TEST);
     }
 
@@ -68,15 +55,30 @@ class MissingTestsTest {
         assertThat(problems()).singleElement().asString().startsWith(LIVE_RAN_NO_TEST);
     }
 
-    @Test
-    void aTestThatTheDefaultRunSkipsIsReported() throws Exception {
-        report("cli/target/failsafe-reports/TEST-a.LiveIT.xml", PASSED + SKIPPED);
+    @ParameterizedTest
+    @ValueSource(strings = {"TEST-a.LiveIT.xml", "TEST-a.LiveIT-extended.xml"})
+    void aSkippedTestIsReportedUnlessThatIsExpected(String report) throws Exception {
+        report("cli/target/failsafe-reports/" + report, PASSED + SKIPPED);
 
-        assertThat(problems()).singleElement().asString().contains("LiveIT.java skipped a test in the default run");
+        assertThat(problems("LiveIT#shows")).isEmpty();
+        assertThat(problems("LiveIT#works")).singleElement().asString().startsWith("LiveIT#shows was skipped");
     }
 
-    private List<String> problems(String... optional) throws Exception {
-        return MissingTests.find(checkout, TestResult.readAll(checkout, START), List.of(optional));
+    @ParameterizedTest
+    @ValueSource(strings = {"@Tag(\"extended\")", "@org.junit.jupiter.api.Tag(\"extended\")", "@Property(runs = 5)"})
+    void aClassWithExtendedTestsMustRunThemToo(String annotation) throws Exception {
+        write("cli/src/test/java/a/LiveIT.java", "class LiveIT {\n    " + annotation);
+        report("cli/target/failsafe-reports/TEST-a.LiveIT.xml", PASSED);
+
+        assertThat(problems()).singleElement().asString().contains("LiveIT.java ran none of its extended tests");
+
+        report("cli/target/failsafe-reports/TEST-a.LiveIT-extended.xml", PASSED);
+
+        assertThat(problems()).isEmpty();
+    }
+
+    private List<String> problems(String... expectedSkips) throws Exception {
+        return MissingTests.find(checkout, TestResult.readAll(checkout, START), List.of(expectedSkips));
     }
 
     private Path report(String path, String testCases) throws IOException {
