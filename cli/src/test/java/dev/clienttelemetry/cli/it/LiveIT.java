@@ -23,6 +23,7 @@ import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.ClusterSource;
 import dev.clienttelemetry.cli.source.Gap;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.cli.web.Viewer;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.testing.broker.FreePorts;
@@ -30,9 +31,7 @@ import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -423,6 +422,7 @@ class LiveIT {
     @Test
     void thePackagedConsoleShowsProducersLagAndFindings() throws Exception {
         int port = FreePorts.next();
+        Viewer viewer = new Viewer(URI.create("http://localhost:" + port + "/"));
         Process console = ClientMetricsScript.in(dir)
                 .start(
                         dir.resolve("console.out"),
@@ -436,8 +436,9 @@ class LiveIT {
                     .failFast(() -> !console.isAlive())
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
-                        assertThat(get(port, "")).contains(">shop<", ">billing<");
-                        assertThat(get(port, "metrics"))
+                        assertThat(viewer.page("").select("#applications a").eachText())
+                                .contains("shop", "billing");
+                        assertThat(viewer.get("metrics").body())
                                 .containsPattern("client_metrics_group_lag_records\\{.*group_id=\"billing\".*} 900.0")
                                 .containsPattern("client_metrics_findings\\{.*\"critical\".*\"group billing\"");
                     });
@@ -451,13 +452,6 @@ class LiveIT {
         return Files.writeString(
                 dir.resolve("rules.yaml"),
                 "overrides: [{group: billing, max-lag: 10m}, {group: shipping, max-lag: 1h}]");
-    }
-
-    private static String get(int port, String path) throws IOException {
-        try (InputStream in =
-                URI.create("http://localhost:" + port + "/" + path).toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     @Test

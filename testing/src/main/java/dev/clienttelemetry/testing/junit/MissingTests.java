@@ -57,8 +57,7 @@ public final class MissingTests {
             String test = result.simpleClassName() + "#" + result.name().split("\\(")[0];
             if (result.outcome() == Outcome.SKIPPED && !expectedSkips.contains(test)) {
                 problems.add(
-                        test
-                                + " was skipped. If it needs another program, tag it as extended and install the program in .ci/run.");
+                        test + " was skipped. If it needs a program, tag it as extended and install that in .ci/run.");
             }
         }
         for (Path source : testSources(checkout)) {

@@ -36,7 +36,7 @@ final class PropertyRuns extends TypeBasedParameterResolver<Generator> implement
     }
 
     /** Returns all declared runs for the extended tests, and otherwise a tenth of them, rounded up. */
-    static int runs(int declared, boolean extended) {
+    private static int runs(int declared, boolean extended) {
         return extended ? declared : (declared + 9) / 10;
     }
 
