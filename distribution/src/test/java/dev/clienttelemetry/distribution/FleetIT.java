@@ -182,12 +182,14 @@ class FleetIT {
 
     @Test
     @Order(5)
-    void theOldClientIsListedAsHarmfulAndNotPushing() throws Exception {
-        assertThat(clientMetrics("clients").get("software"))
+    void theOldClientIsListedAsHarmfulAndNotPushing() {
+        // A broker counts a new connection as unknown software until it has answered ApiVersions, so the test waits for
+        // a report that was taken while no client was connecting.
+        eventually(() -> assertThat(clientMetrics("clients").get("software"))
                 .filteredOn(software -> software.hasNonNull("not_pushing_reason"))
                 .singleElement()
                 .asString()
-                .contains("3.6.2", "too old", "KAFKA-19012");
+                .contains("3.6.2", "too old", "KAFKA-19012"));
     }
 
     @Test
