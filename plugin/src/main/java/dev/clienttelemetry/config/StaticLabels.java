@@ -26,9 +26,9 @@ import org.apache.kafka.common.config.ConfigException;
 final class StaticLabels {
     private static final int MAX_LABELS = 16;
     private static final Pattern LABEL =
-            Pattern.compile("([A-Za-z](?:[A-Za-z0-9._-]{0,126}[A-Za-z0-9])?)\\s*=\\s*(.+)");
+            Pattern.compile("([A-Za-z](?:[A-Za-z0-9._-]{0,126}[A-Za-z0-9])?)\\s*=\\s*(.*)");
 
-    /** The attributes of the plugin's own metrics, and the labels that backends add to histograms and summaries. */
+    /** The attributes of the plugin's own metrics, and the labels that backends add for scopes, histograms and summaries. */
     private static final List<String> OWN_ATTRIBUTES = List.of(
             "client_id_hash",
             "client_telemetry_exporter",
@@ -39,6 +39,8 @@ final class StaticLabels {
             "le",
             "otel_component_name",
             "otel_component_type",
+            "otel_scope_name",
+            "otel_scope_version",
             "quantile",
             "reason",
             "server_address",
@@ -113,6 +115,10 @@ final class StaticLabels {
             value = URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException e) {
             throw invalid(text, "values must be percent-encoded, so write a percent sign as %25");
+        }
+        // The decoder replaces invalid UTF-8 with U+FFFD.
+        if (value.isEmpty() || value.chars().anyMatch(c -> Character.isISOControl(c) || c == 0xFFFD)) {
+            throw invalid(text, "a value must not be empty, and must be UTF-8 without control characters");
         }
         if (value.getBytes(StandardCharsets.UTF_8).length > Truncation.MAX_BYTES) {
             throw invalid(text, "a value must have at most " + Truncation.MAX_BYTES + " bytes");

@@ -135,7 +135,10 @@ class StaticLabelsTest {
             shop=a                   | client.telemetry.applications.attributes
             team.name=a              | otel.resource.attributes
             env                      | 'env' is not
-            env=                     | 'env=' is not
+            env=                     | must not be empty
+            env=a%00b                | without control characters
+            env=%ff                  | must be UTF-8
+            otel.scope.name=a        | the backend adds
             =prod                    | '=prod' is not
             __name__=a               | '__name__=a' is not
             1st=a                    | '1st=a' is not
