@@ -35,7 +35,8 @@ final class Simulation {
     private static final long STEADY_GAP_MS = 90 * SECOND;
     private static final long STEADY_LIMIT_MS = 4 * MINUTE;
     private static final long FIRING_MS = 6 * HOUR;
-    private static final Set<Kind> DELAYED_KINDS = Set.of(Kind.FIXED_DELAY, Kind.RETRY_TOPIC, Kind.SPARSE_RETRY_TOPIC);
+    private static final Set<Kind> DELAYED_KINDS =
+            Set.of(Kind.FIXED_DELAY, Kind.RETRY_TOPIC, Kind.SPARSE_RETRY_TOPIC, Kind.HOURLY_JOB, Kind.NIGHTLY_JOB);
     private static final FleetSettings SETTINGS = FleetSettings.of(FleetSettings.DEFAULT_WINDOW);
 
     /** The findings that became critical. */
@@ -137,7 +138,8 @@ final class Simulation {
         long baselineMs = gaps.longestMs();
         long limitMs = baselineMs <= STEADY_GAP_MS ? STEADY_LIMIT_MS : 2 * baselineMs + MINUTE;
         if (stop == Stop.ONE_PARTITION && DELAYED_KINDS.contains(kind)) {
-            // A documented limit: for as long as the delay, a stuck partition seems to be waiting for its turn.
+            // A documented limit: for as long as the delay or the cycle, a stuck partition seems to be waiting for its
+            // turn.
             limitMs += (long) (1.2 * lags.longestMs());
         }
         int earlierPages = pages.size();
@@ -152,7 +154,11 @@ final class Simulation {
             faults.add("no page; open findings: " + open);
         } else {
             if (pagedAfterMs > limitMs) {
-                faults.add("paged after %d s, not within %d s".formatted(pagedAfterMs / SECOND, limitMs / SECOND));
+                faults.add("paged after %d s, not within %d s: %s"
+                        .formatted(
+                                pagedAfterMs / SECOND,
+                                limitMs / SECOND,
+                                pages.get(pages.size() - 1).finding().evidence()));
             }
             cluster.time.after(cluster.chance.between(0, FIRING_MS - HOUR), cluster::restartBrokers);
             cluster.time.after(cluster.chance.between(0, FIRING_MS - HOUR), this::restartConsole);

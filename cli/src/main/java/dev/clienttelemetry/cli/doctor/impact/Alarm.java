@@ -56,9 +56,9 @@ final class Alarm {
      * What one sample shows. The durations are maxima over the partitions.
      *
      * @param delayMs the time lag without the current time without progress, so that it does not rise and fall with each commit
+     * @param endedMs see {@link ProgressGap#endedMs}
      * @param cycleMs see {@link ProgressGap#cycleMs}
      * @param lag the lag in records, summed over the partitions
-     * @param committed whether the consumer has made progress in any partition since the previous sample
      * @param stalled whether {@link Stalls} has found a partition stalled
      * @param complete whether the offsets of all partitions and the ages of their records are known
      */
@@ -67,9 +67,9 @@ final class Alarm {
             long stallMs,
             long timeLagMs,
             long delayMs,
+            long endedMs,
             long cycleMs,
             double lag,
-            boolean committed,
             boolean stalled,
             boolean complete) {}
 
@@ -132,9 +132,12 @@ final class Alarm {
         firstMs = firstMs == 0 ? nowMs : firstMs;
         // The hourly peaks cannot show a cycle in the first hour, or while a page is open.
         long presumedMs = sample.cycleMs();
-        if (sample.committed() && sample.stallMs() < stallMs) {
-            presumedMs = nowMs - firstMs < Limits.HOUR_MS ? stallMs : presumedMs;
-            learnShortStall(new Interval(stallMs, nowMs));
+        // The time without progress also falls if a stuck partition seems to be queued, so only a commit in that
+        // partition ends it.
+        long endedMs = Math.min(stallMs, sample.endedMs());
+        if (endedMs > 0 && sample.stallMs() < stallMs) {
+            presumedMs = nowMs - firstMs < Limits.HOUR_MS ? endedMs : presumedMs;
+            learnShortStall(new Interval(endedMs, nowMs));
             stallMs = 0;
         }
         stallMs = Math.max(stallMs, sample.stallMs());
@@ -188,12 +191,17 @@ final class Alarm {
         boolean wasPaging = paging;
         paging = sample.stalled() || (timeLagMs > limitMs && growing) || (paging && !recovered);
         if (paging) {
-            long sinceMs = nowMs - incident.endMs();
-            long lengthMs = sinceMs > Limits.DAY_MS
-                    ? timeLagMs
-                    : wasPaging && incident.lengthMs() > 0 ? incident.lengthMs() + sinceMs : 0;
-            incident = new Interval(lengthMs, nowMs);
+            incident = new Interval(incidentMs(nowMs, wasPaging), nowMs);
         }
+    }
+
+    /** Returns how much of the time up to now does not count as usual. A second page within a day may be part of a cycle, so it counts. */
+    private long incidentMs(long nowMs, boolean wasPaging) {
+        long sinceMs = nowMs - incident.endMs();
+        if (sinceMs > Limits.DAY_MS) {
+            return timeLagMs;
+        }
+        return wasPaging && incident.lengthMs() > 0 ? incident.lengthMs() + sinceMs : 0;
     }
 
     private void followGrowth(Sample sample, long limitMs) {

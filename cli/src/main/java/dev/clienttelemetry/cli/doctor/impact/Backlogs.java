@@ -106,9 +106,9 @@ final class Backlogs {
                 highest(ConsumedPartition::unchangedMs).unchangedMs(),
                 worst.timeLagMs(),
                 Math.max(0, delayed.timeLagMs() - delayed.unchangedMs()),
+                highest(each -> each.gap().endedMs()).gap().endedMs(),
                 highest(each -> each.gap().cycleMs()).gap().cycleMs(),
                 partitions.stream().mapToDouble(ConsumedPartition::lag).sum(),
-                partitions.stream().anyMatch(ConsumedPartition::hasJustCommitted),
                 partitions.stream().anyMatch(each -> each.verdict().severity() == Severity.CRITICAL),
                 isComplete());
     }

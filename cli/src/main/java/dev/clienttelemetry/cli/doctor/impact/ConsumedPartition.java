@@ -205,10 +205,6 @@ public final class ConsumedPartition {
         return gap.startMs();
     }
 
-    boolean hasJustCommitted() {
-        return gap.movedMs() == sampleMs();
-    }
-
     /** Returns whether the consumer's offset changed less than {@code periodMs} before the last sample. */
     public boolean movedWithin(long periodMs) {
         return sampleMs() - gap.movedMs() < periodMs;

@@ -51,6 +51,7 @@ final class ProgressGap {
     /** The last gap that exceeded {@link Limits#LONG_GAP_MS}. */
     private @Nullable Interval lastLongGap;
 
+    private long endedMs;
     private long cycleMs;
     private final LagOfOne lagOfOne;
 
@@ -101,6 +102,7 @@ final class ProgressGap {
     /** Processes a sample, and returns whether the consumer has made progress. */
     boolean update(ConsumerOffsets partition, Activity activity, Membership members) {
         long nowMs = partition.sampleMs();
+        endedMs = 0;
         if (!partition.current() || nowMs <= sampledMs) {
             interrupted |= !partition.current();
             return false;
@@ -159,6 +161,7 @@ final class ProgressGap {
             }
             lastLongGap = new Interval(lengthMs(), sampledMs);
         }
+        endedMs = lengthMs();
         clear();
         movedMs = sampledMs;
         double next = partition.sampledOffset();
@@ -258,6 +261,11 @@ final class ProgressGap {
 
     long movedMs() {
         return movedMs;
+    }
+
+    /** Returns the length of the gap that the last sample has ended, or 0 if the consumer has made no progress. */
+    long endedMs() {
+        return endedMs;
     }
 
     /** Returns the shorter of two long gaps in close succession if the last sample has ended the second, and otherwise 0. */

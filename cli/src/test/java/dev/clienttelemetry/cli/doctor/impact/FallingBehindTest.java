@@ -333,6 +333,33 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
+    void aWarningStaysOpenUntilTheTimeLagHasReturnedToTheUsualDelay() {
+        // The consumer keeps a delay of 30 minutes. It falls 55 minutes behind, and then catches up to 40 minutes and
+        // later to 30.
+        story.group("billing", consumed(second -> 10 * Math.max(0, second - 30 * MINUTE), second -> {
+            long since = second - 4 * HOUR;
+            return since < 0 || since >= 80 * MINUTE ? 20 : since < 50 * MINUTE ? 5 : 15;
+        }));
+
+        assertThat(story.startAt(HOUR).step(30).to(5 * HOUR + 20 * MINUTE).verdicts())
+                .isEqualTo("warning lag-grows");
+        assertThat(story.to(6 * HOUR).verdicts()).doesNotContain("warning");
+    }
+
+    @Test
+    void aStuckPartitionDoesNotRaiseItsOwnLimitWhenAnotherPartitionCommitsAnOlderRecord() {
+        // Partition 0 gets stuck after two hours. From then on, partition 1 falls behind by 30 s every 100 s.
+        story.group("billing", second -> 10 * Math.min(second, 2 * HOUR))
+                .commits("orders", 1, second -> 10 * (second - 30 * Math.min(3, Math.max(0, second - 2 * HOUR) / 100)));
+
+        story.to(2 * HOUR + 10 * MINUTE);
+
+        assertThat(story.finding().evidence()).contains("The limit is 2 min, the minimum set by stall-seconds");
+        assertPagesOnceBetween(2 * HOUR + 2 * MINUTE, 2 * HOUR + 4 * MINUTE);
+    }
+
+    @Test
     void aCrashLoopThatCommitsALittlePages() {
         story.group("billing", second -> second / 30).members(second -> "m" + second / 30);
 

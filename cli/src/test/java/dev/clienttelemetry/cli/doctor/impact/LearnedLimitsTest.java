@@ -143,6 +143,17 @@ class LearnedLimitsTest {
         assertThat(pages()).hasSize(2).last().matches(second -> second - relapse < 5 * MINUTE);
     }
 
+    /** This is a documented limit: such stalls look like the cycle of a periodic consumer. */
+    @Test
+    void aConsumerThatIsStuckForEightOfEveryNineMinutesStopsPaging() {
+        story.step(30).group("billing", second -> 10 * (second < 3 * HOUR ? second : second - second % (9 * MINUTE)));
+
+        story.to(6 * HOUR);
+
+        assertThat(pages()).hasSize(2).allMatch(second -> second < 3 * HOUR + 20 * MINUTE);
+        assertThat(story.verdicts()).isEmpty();
+    }
+
     @Test
     void theHistoryDescribesTheOutageAndNotTheRecovery() {
         // After an outage of 20 minutes, the consumer catches up at twice the produce rate.
