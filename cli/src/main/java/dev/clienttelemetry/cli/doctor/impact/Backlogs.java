@@ -71,11 +71,7 @@ final class Backlogs {
         if (partitions.stream().anyMatch(ConsumedPartition::isCurrent)
                 && (worst.wasActive() || worst.hasActiveConsumer())) {
             Alarm.Sample sample = sample();
-            // Until the consumer makes progress, a finding that a cause has raised stays open by itself.
-            open.map(Finding::criticalSince)
-                    .map(Instant::toEpochMilli)
-                    .filter(sinceMs -> sinceMs < worst.memory().activity().lastMoveMs())
-                    .ifPresent(alarm::adopt);
+            open.ifPresent(this::adopt);
             alarm.learn(sample, limitMs(Threshold.STALL_SECONDS), limitMs(Threshold.CRITICAL_LAG_SECONDS));
             alarm.judge(sample, limit().ms());
         }
@@ -97,6 +93,16 @@ final class Backlogs {
             verdicts.forEach(ConsumedPartition::judge);
         }
         return signals;
+    }
+
+    /** Hands a critical finding to the alarm once its partition has made progress. Until then, its cause keeps it open. */
+    private void adopt(Finding finding) {
+        Instant since = finding.criticalSince();
+        Integer partition = finding.partition();
+        ProgressGap gap = partition == null ? null : worst.memory().gaps().get(partition);
+        if (since != null && gap != null && since.toEpochMilli() < gap.movedMs()) {
+            alarm.adopt(since.toEpochMilli());
+        }
     }
 
     private Alarm.Sample sample() {

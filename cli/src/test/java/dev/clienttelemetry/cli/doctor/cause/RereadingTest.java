@@ -38,6 +38,20 @@ class RereadingTest {
     }
 
     @Test
+    void theFindingKeepsNamingTheStuckPartitionWhileAnotherOneMakesProgress() {
+        story.group("billing", until(900)).commits("orders", 1, second -> 10 * (second - 20));
+        story.member("billing")
+                .position(0, second -> 10 * second, second -> 0)
+                .position(1, second -> 10 * second, second -> 0)
+                .with(Signal.RECORDS_CONSUMED, second -> 80 * second);
+
+        for (int second = 1080; second <= 1800; second += 15) {
+            assertThat(story.to(second).verdicts()).isEqualTo("critical partition-stuck");
+            assertThat(story.finding().evidence()).startsWith("orders-0 has stayed at offset 9000");
+        }
+    }
+
+    @Test
     void anUnverifiedPushOnlyWarns() {
         story.group("billing", until(0)).members(second -> "");
         story.client("billing")
