@@ -66,7 +66,7 @@ public final class ConsoleScale {
     private static final int REQUESTS = 300;
     private static final int EXPORTED_PARTITIONS = 100;
     private static final Predicate<String> COUNTED_METRIC =
-            Pattern.compile("^(kafka|client_metrics.(group.lag|traffic))").asPredicate();
+            Pattern.compile("^(kafka|client_metrics.(group|traffic))").asPredicate();
     private static final FleetSettings SETTINGS =
             FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true);
 
@@ -151,9 +151,9 @@ public final class ConsoleScale {
     }
 
     private static void export(int applications) throws Exception {
-        // A partition has nine series. An application has six for its group and topic, and traffic in both directions
+        // A partition has nine series. An application has nine for its group and topic, and traffic in both directions
         // between all zones. Each broker has one, and one counts the brokers.
-        long gauges = applications * (9L * EXPORTED_PARTITIONS + 6) + SyntheticFleet.BROKERS + 1;
+        long gauges = applications * (9L * EXPORTED_PARTITIONS + 9) + SyntheticFleet.BROKERS + 1;
         long counters = applications * 2L * SyntheticFleet.ZONES * SyntheticFleet.ZONES;
         long expected = gauges + counters;
         LongAccumulator largestRequest = new LongAccumulator(Math::max, 0);
