@@ -125,6 +125,7 @@
         <assertj.version>3.27.7</assertj.version>
         <axe-core.version>4.10.2</axe-core.version>
         <awaitility.version>4.3.0</awaitility.version>
+        <jol.version>0.17</jol.version>
         <grpc.version>1.85.1</grpc.version>
         <jazzer.version>0.30.0</jazzer.version>
         <jmh.version>1.37</jmh.version>
@@ -281,6 +282,11 @@
                 <groupId>org.awaitility</groupId>
                 <artifactId>awaitility</artifactId>
                 <version>${awaitility.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.openjdk.jol</groupId>
+                <artifactId>jol-core</artifactId>
+                <version>${jol.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>

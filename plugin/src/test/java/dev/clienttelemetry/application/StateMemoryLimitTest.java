@@ -29,7 +29,7 @@ class StateMemoryLimitTest {
     private static final double RECORDS_PER_PUSH = 12_900;
     private static final int SMALL_BUDGET = 8 << 20;
 
-    private ApplicationFixture fixture = new ApplicationFixture();
+    private final ApplicationFixture fixture = new ApplicationFixture();
 
     @ParameterizedTest
     @EnumSource(names = {"LONG_NAMES", "HISTOGRAMS", "COUNTERS", "LONG_TOPICS", "NEW_GROUPS", "NEW_CLIENT_IDS"})
@@ -179,13 +179,12 @@ class StateMemoryLimitTest {
     private void assertRetainsAtMostTheCountedBytes() {
         long counted = fixture.instances().budget().bytes();
         fixture.replaceWorker();
-        long with = Heap.retainedBytes();
-        fixture = null;
-        long retained = with - Heap.retainedBytes();
+        ApplicationFixture empty = new ApplicationFixture();
+        empty.applications();
+        long retained = Heap.reachableBytes(fixture) - Heap.reachableBytes(empty);
 
         assertThat(counted).isLessThanOrEqualTo(SMALL_BUDGET);
-        // The tolerance is for the fixture itself.
-        assertThat(retained).isBetween(counted / 10, counted + 500_000);
+        assertThat(retained).isBetween(counted / 10, counted);
     }
 
     /** Publishes all points and returns the records of the series whose labels contain a text. */

@@ -10,10 +10,23 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.util.List;
+import org.openjdk.jol.info.GraphStats;
 
 /** Measures the heap of the test's JVM, which must use G1, as Kafka does by default. */
 public final class Heap {
     private Heap() {}
+
+    /**
+     * Returns the bytes of the objects that are reachable from one object. Unlike a difference of {@link #retainedBytes}, the result does
+     * not change when the connections of earlier tests time out and release their buffers.
+     */
+    public static long reachableBytes(Object root) {
+        // JOL needs the first property for records and lambdas. The others keep it from attaching an agent.
+        for (String name : List.of("magicFieldOffset", "skipHotspotSAAttach", "skipDynamicAttach")) {
+            System.setProperty("jol." + name, "true");
+        }
+        return GraphStats.parseInstance(root).totalSize();
+    }
 
     /** Returns the bytes of reachable objects. A humongous object counts with all its regions. */
     public static long retainedBytes() {
