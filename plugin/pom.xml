@@ -324,7 +324,8 @@
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>@{argLine} ${test.g1}</argLine>
+                    <!-- Without access to the collections, JOL throws an exception for each of their fields, which is slow. -->
+                    <argLine>@{argLine} ${test.g1} --add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</argLine>
                 </configuration>
             </plugin>
             <plugin>
