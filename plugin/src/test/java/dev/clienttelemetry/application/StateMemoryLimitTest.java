@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StateMemoryLimitTest {
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
     private static final double RECORDS_PER_PUSH = 12_900;
-    private static final int SMALL_BUDGET = 8 << 20;
+    private static final int SMALL_BUDGET = 4 << 20;
 
     private final ApplicationFixture fixture = new ApplicationFixture();
 
