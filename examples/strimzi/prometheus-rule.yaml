@@ -200,11 +200,16 @@ spec:
               {{ .Labels.rule }}{{ end }}
             runbook_url: '{{ $labels.url }}findings?subject={{ urlquery $labels.subject }}'
 
-        # This alert needs no job name, and also fires if the target disappears. It resolves a day after the last scrape.
+        # This alert needs no job name, and also fires if the target disappears. It resolves a day after the console was last ready.
+        # A console is identified by its cluster, by its URL while it does not know the cluster, or by its scrape address.
         - alert: KafkaClientConsoleDown
           expr: |
-            group by (job, url) (last_over_time(client_metrics_console_ready[1d]))
-            unless on (job, url) client_metrics_console_ready
+            group by (job, url, cluster_id) (
+              max_over_time(client_metrics_console_ready[1d]) == 1
+              unless on (job, cluster_id) client_metrics_console_ready{cluster_id!=""}
+              unless on (job, url) client_metrics_console_ready{cluster_id=""}
+              unless on (job, instance) client_metrics_console_ready
+            )
           for: 2m
           labels: {severity: critical}
           annotations:

@@ -63,6 +63,44 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 4m, exp_samples: [{labels: '{alertname="KafkaClientConsoleDown"}', value: 1}]}
 
+  - name: a console that has changed is not down. Its series has no cluster id until it has read the cluster
+    interval: 1m
+    input_series:
+      - {series: 'client_metrics_console_ready{job="new-url", instance="a", url="http://c/"}', values: 0 stale}
+      - {series: 'client_metrics_console_ready{job="new-url", instance="a", url="http://c/", cluster_id="x"}', values: _ 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="new-url", instance="a", url="http://d/", cluster_id="x"}', values: _x4 1x20}
+      - {series: 'client_metrics_console_ready{job="new-pod", instance="a", url="http://c/"}', values: 0 stale}
+      - {series: 'client_metrics_console_ready{job="new-pod", instance="a", url="http://c/", cluster_id="x"}', values: _ 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="new-pod", instance="b", url="http://c/", cluster_id="x"}', values: _x4 1x20}
+      - {series: 'client_metrics_console_ready{job="new-url-and-pod", instance="a", url="http://c/"}', values: 0 stale}
+      - {series: 'client_metrics_console_ready{job="new-url-and-pod", instance="a", url="http://c/", cluster_id="x"}', values: _ 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="new-url-and-pod", instance="b", url="http://d/", cluster_id="x"}', values: _x4 1x20}
+      - {series: 'client_metrics_console_ready{job="new-cluster", instance="a", url="http://c/"}', values: 0 stale}
+      - {series: 'client_metrics_console_ready{job="new-cluster", instance="a", url="http://c/", cluster_id="x"}', values: _ 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="new-cluster", instance="a", url="http://c/", cluster_id="y"}', values: _x4 1x20}
+      - {series: 'client_metrics_console_ready{job="new-pod-not-ready", instance="a", url="http://c/", cluster_id="x"}', values: 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="new-pod-not-ready", instance="b", url="http://c/"}', values: _x3 0x20}
+    promql_expr_test:
+      - expr: &down count by (job, url) (last_over_time(ALERTS{alertname="KafkaClientConsoleDown", alertstate="firing"}[1h]))
+        eval_time: 19m
+
+  - name: the console of another cluster does not hide a dead console
+    interval: 1m
+    input_series:
+      - {series: 'client_metrics_console_ready{job="own-url", instance="a", url="http://c/", cluster_id="x"}', values: 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="own-url", instance="b", url="http://d/", cluster_id="y"}', values: 1x20}
+      - {series: 'client_metrics_console_ready{job="same-url", instance="a", url="http://c/", cluster_id="x"}', values: 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="same-url", instance="b", url="http://c/", cluster_id="y"}', values: 1x20}
+      - {series: 'client_metrics_console_ready{job="not-ready", instance="a", url="http://c/", cluster_id="x"}', values: 1 1 stale}
+      - {series: 'client_metrics_console_ready{job="not-ready", instance="b", url="http://d/"}', values: 0x20}
+    promql_expr_test:
+      - expr: *down
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{job="own-url", url="http://c/"}', value: 1}
+          - {labels: '{job="same-url", url="http://c/"}', value: 1}
+          - {labels: '{job="not-ready", url="http://c/"}', value: 1}
+
   - name: a denied read and repeated internal errors count as degraded; skipped records, a missing plugin and pushed names do not
     interval: 1m
     input_series:
