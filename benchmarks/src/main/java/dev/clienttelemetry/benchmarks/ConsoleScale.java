@@ -9,15 +9,15 @@ import dev.clienttelemetry.cli.export.OtlpExport;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
-import dev.clienttelemetry.cli.source.ClusterSource;
+import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.cli.source.Source;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.web.Console;
-import dev.clienttelemetry.cli.web.ServerSettings;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
@@ -170,11 +170,11 @@ public final class ConsoleScale {
                     receiver.grpcEndpoint().toString());
             Snapshot last;
             try (OtlpExport export = new OtlpExport(settings, System.out::println)) {
-                export.observe(console::reading);
+                export.observe(console::metricPoints);
                 simulate(console, applications, EXPORTED_PARTITIONS, 12, EXPORT_EVALUATION_PERIOD);
-                last = Objects.requireNonNull(console.reading().snapshot());
+                last = Objects.requireNonNull(console.metricPoints().snapshot());
                 Map<Long, Long> laterExports = pointsByTime.tailMap(System.currentTimeMillis() * 1_000_000);
-                Coverage coverage = console.reading().coverage();
+                Coverage coverage = console.metricPoints().coverage();
                 require("evictions", coverage.evicted(), 0);
                 Awaitility.await("an export of " + expected + " series")
                         .atMost(Duration.ofMinutes(2))
@@ -229,7 +229,7 @@ public final class ConsoleScale {
     private static List<URI> simulate(
             Console console, int applications, int partitions, int minutes, Duration evaluationPeriod) {
         SyntheticFleet clients = new SyntheticFleet(applications, INSTANCES_PER_APPLICATION, partitions);
-        Fleet fleet = new Fleet(SETTINGS);
+        FleetHistory fleet = new FleetHistory(SETTINGS);
         long startMs = System.currentTimeMillis();
         for (long minute = 1; minute <= minutes; minute++) {
             long minuteMs = startMs + minute * SyntheticFleet.INTERVAL_MS;

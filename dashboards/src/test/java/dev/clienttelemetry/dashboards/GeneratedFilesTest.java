@@ -67,7 +67,7 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void alertsOnApplicationsLeavePagingToTheConsole() {
+    void alertsOnApplicationsLeaveCriticalAlertsToTheConsole() {
         assertThat(Rules.CLIENTS).extracting(Rule::severity).doesNotContain("critical");
     }
 

@@ -48,7 +48,7 @@ class ComposeIT {
     }
 
     @Test
-    void theInstallationPageHasTheReadmesSettingsAsVariables() throws IOException {
+    void theInstallationDocsHaveTheReadmesSettingsAsVariables() throws IOException {
         String variables = block(PAGES.resolve("installation.md"), "KAFKA_METRIC_REPORTERS");
 
         assertThat(block(README, "metric.reporters=").strip().lines()).allSatisfy(line -> {

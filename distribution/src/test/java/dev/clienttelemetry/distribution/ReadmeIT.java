@@ -85,7 +85,7 @@ class ReadmeIT {
      * The brokers and the application authenticate with SASL. The test uses the plaintext listener for administration.
      */
     @Test
-    void onASecuredClusterTheLogNamesEachMissingStepOfTheLinkedPage() throws Exception {
+    void onASecuredClusterTheLogNamesEachMissingStepOfTheLinkedDocs() throws Exception {
         try (KafkaCluster cluster = securedCluster()) {
             KafkaNode broker = cluster.node(1);
             String open = cluster.bootstrapServers(KafkaCluster.DEFAULT_LISTENER);

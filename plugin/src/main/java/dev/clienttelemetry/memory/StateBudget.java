@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Any owner may use the first 7/8 of the budget. The last eighth is a reserve for owners that are entitled to memory
  * that others currently hold. Such an owner gets its lease immediately, and {@link #reclaim} later restores the reserve
- * by eviction. {@link SharesByUse} decides who is entitled and what is evicted.
+ * by eviction. {@link SharesByPurpose} decides who is entitled and what is evicted.
  */
 public final class StateBudget {
     private static final Logger LOG = LoggerFactory.getLogger(StateBudget.class);
@@ -53,7 +53,7 @@ public final class StateBudget {
     private final Map<Owner, Account> applicationAccounts = new HashMap<>();
 
     @GuardedBy("lock")
-    private final SharesByUse shares = new SharesByUse();
+    private final SharesByPurpose shares = new SharesByPurpose();
 
     @GuardedBy("lock")
     private @Nullable Owner ownerToLog;
@@ -61,14 +61,14 @@ public final class StateBudget {
     /** The leases of one owner for one use. An account exists only while it has a lease. */
     private static final class Account {
         final Owner owner;
-        final Use use;
+        final MemoryPurpose purpose;
 
         @Nullable
         Lease newest;
 
-        Account(Owner owner, Use use) {
+        Account(Owner owner, MemoryPurpose purpose) {
             this.owner = owner;
-            this.use = use;
+            this.purpose = purpose;
         }
 
         long ownBytes() {
@@ -107,7 +107,7 @@ public final class StateBudget {
      * @param evict drops all references to the state. {@link #reclaim} calls it at most once, after closing the lease
      */
     public @Nullable Lease leaseForApplication(Owner owner, long bytes, Runnable evict) {
-        return lease(owner, Use.APPLICATIONS, bytes, evict, workerLimit);
+        return lease(owner, MemoryPurpose.APPLICATIONS, bytes, evict, workerLimit);
     }
 
     /**
@@ -116,21 +116,21 @@ public final class StateBudget {
      * because a worker has filled the rest.
      */
     public @Nullable Lease leaseForInstance(Owner owner, long bytes, Runnable evict) {
-        return lease(owner, Use.INSTANCES, bytes, evict, maxBytes);
+        return lease(owner, MemoryPurpose.INSTANCES, bytes, evict, maxBytes);
     }
 
-    private @Nullable Lease lease(Owner owner, Use use, long bytes, Runnable evict, long entitledLimit) {
+    private @Nullable Lease lease(Owner owner, MemoryPurpose purpose, long bytes, Runnable evict, long entitledLimit) {
         synchronized (lock) {
-            Account account = accounts(use).get(owner);
+            Account account = accounts(purpose).get(owner);
             long more = bytes + LEASE_BYTES;
             if (account == null) {
-                account = new Account(owner, use);
+                account = new Account(owner, purpose);
                 more += account.ownBytes();
             }
             if (!charge(account, more, bytes, entitledLimit)) {
                 return null;
             }
-            accounts(use).putIfAbsent(owner, account);
+            accounts(purpose).putIfAbsent(owner, account);
             Lease lease = new Lease(account, bytes, evict);
             lease.older = account.newest;
             if (account.newest != null) {
@@ -152,8 +152,8 @@ public final class StateBudget {
                 if (bytes() <= sharedBytes) {
                     return;
                 }
-                SharesByUse.EvictionTarget target = shares.nextToEvict();
-                Account account = Objects.requireNonNull(accounts(target.use()).get(target.owner()));
+                SharesByPurpose.EvictionTarget target = shares.nextToEvict();
+                Account account = Objects.requireNonNull(accounts(target.purpose()).get(target.owner()));
                 lease = Objects.requireNonNull(account.newest);
                 lease.close();
                 countLoss(account, StateDropReason.EVICTED);
@@ -187,7 +187,7 @@ public final class StateBudget {
     private boolean charge(Account account, long more, long leaseBytes, long entitledLimit) {
         long after = bytes() + more;
         boolean fits = after <= sharedBytes
-                || (after <= entitledLimit && shares.isEntitled(account.owner, account.use, more, sharedBytes));
+                || (after <= entitledLimit && shares.isEntitled(account.owner, account.purpose, more, sharedBytes));
         // Limiting the size of a lease keeps a single client instance from taking all of its owner's memory.
         if (more > 0 && (!fits || leaseBytes > reserveBytes)) {
             countLoss(account, StateDropReason.REFUSED);
@@ -199,7 +199,7 @@ public final class StateBudget {
 
     @GuardedBy("lock")
     private void add(Account account, long bytes) {
-        shares.add(account.owner, account.use, bytes);
+        shares.add(account.owner, account.purpose, bytes);
         usedBytes.addAndGet(bytes);
     }
 
@@ -210,8 +210,8 @@ public final class StateBudget {
     }
 
     @GuardedBy("lock")
-    private Map<Owner, Account> accounts(Use use) {
-        return use == Use.INSTANCES ? instanceAccounts : applicationAccounts;
+    private Map<Owner, Account> accounts(MemoryPurpose purpose) {
+        return purpose == MemoryPurpose.INSTANCES ? instanceAccounts : applicationAccounts;
     }
 
     /** The memory of one piece of state, which is evicted as a whole. Thread-safe. */
@@ -283,7 +283,7 @@ public final class StateBudget {
                 }
                 long released = bytes + LEASE_BYTES;
                 if (account.newest == null) {
-                    accounts(account.use).remove(owner);
+                    accounts(account.purpose).remove(owner);
                     released += account.ownBytes();
                 }
                 add(account, -released);

@@ -309,7 +309,7 @@ class MatrixIT {
 
     /** Writes the rows into the table at the end of the page, replacing existing rows for the same versions. */
     @AfterAll
-    static void writeThePage() throws IOException {
+    static void writeTheDocs() throws IOException {
         if (PAGE.isEmpty()) {
             return;
         }

@@ -7,7 +7,7 @@ package dev.clienttelemetry.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.metrics.MetricsPage;
+import dev.clienttelemetry.metrics.MetricsDocs;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
@@ -268,9 +268,9 @@ class OwnMetricsIT {
         Metric delay = exceedAQuota();
         Set<String> documentedMBeans = new TreeSet<>();
         Map<String, Set<String>> documentedOtel = new TreeMap<>();
-        for (List<String> row : MetricsPage.rows("## All metrics")) {
-            documentedMBeans.addAll(MetricsPage.codes(row.get(1)));
-            List<String> otel = MetricsPage.codes(row.get(2));
+        for (List<String> row : MetricsDocs.rows("## All metrics")) {
+            documentedMBeans.addAll(MetricsDocs.codes(row.get(1)));
+            List<String> otel = MetricsDocs.codes(row.get(2));
             // In OpenTelemetry, failures are counted by the histogram of their durations, and a metric without a value
             // is absent.
             boolean absent = row.get(2).contains("(its count)")
@@ -280,7 +280,7 @@ class OwnMetricsIT {
                 documentedOtel
                         .computeIfAbsent(
                                 otel.get(0) + " in "
-                                        + MetricsPage.codes(row.get(3)).get(0),
+                                        + MetricsDocs.codes(row.get(3)).get(0),
                                 name -> new TreeSet<>())
                         // The names of attributes, and not their values.
                         .addAll(otel.subList(1, otel.size()).stream()
@@ -288,11 +288,11 @@ class OwnMetricsIT {
                                 .toList());
             }
         }
-        for (List<String> row : MetricsPage.rows("## Clients that do not push")) {
+        for (List<String> row : MetricsDocs.rows("## Clients that do not push")) {
             documentedOtel.put(
-                    MetricsPage.codes(row.get(0)).get(0) + " in "
-                            + MetricsPage.codes(row.get(2)).get(0),
-                    new TreeSet<>(MetricsPage.codes(row.get(1))));
+                    MetricsDocs.codes(row.get(0)).get(0) + " in "
+                            + MetricsDocs.codes(row.get(2)).get(0),
+                    new TreeSet<>(MetricsDocs.codes(row.get(1))));
         }
         Map<String, Set<String>> exposed = new TreeMap<>();
         exposed.put(delay.getName() + " in " + delay.getUnit(), new TreeSet<>(attributeKeys(delay)));

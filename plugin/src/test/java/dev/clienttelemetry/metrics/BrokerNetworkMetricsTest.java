@@ -100,9 +100,9 @@ class BrokerNetworkMetricsTest {
         connect("kgo", 0, 1);
 
         assertThat(values("push.errors"))
-                .isEqualTo(MetricsPage.rows("### Errors of PushTelemetry").stream()
+                .isEqualTo(MetricsDocs.rows("### Errors of PushTelemetry").stream()
                         .collect(Collectors.toMap(
-                                row -> MetricsPage.codes(row.get(0)).get(0), row -> 0L)));
+                                row -> MetricsDocs.codes(row.get(0)).get(0), row -> 0L)));
     }
 
     @Test

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.doctor.cause.Causes;
 import dev.clienttelemetry.cli.doctor.cause.LostOffsets;
 import dev.clienttelemetry.cli.doctor.cause.SkippedRecords;
@@ -21,7 +22,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
@@ -180,7 +181,7 @@ public final class Doctor {
         latestMs = nowMs;
         if (stepMs != 0) {
             log.accept("The clock of this machine has stepped " + (stepMs < 0 ? "back" : "forward") + " by about "
-                    + Words.duration(Math.abs(stepMs)) + (stepMs < 0 ? "" : ", or the process was suspended")
+                    + HumanFormat.duration(Math.abs(stepMs)) + (stepMs < 0 ? "" : ", or the process was suspended")
                     + ". Open findings and baselines are kept, and recent history is read again."
                     + " Check the machine's time synchronization.");
         }
@@ -222,10 +223,9 @@ public final class Doctor {
     /** Returns whether a snapshot would show a problem of a client or a broker if it still existed. */
     private static boolean isWatched(Snapshot snapshot, Finding finding) {
         if (finding.principal() == null) {
-            return Stream.of(snapshot.coverage().admin(), snapshot.coverage().topic())
-                            .allMatch(source -> source.current() || source.lastSuccessMs() == 0)
-                    && (snapshot.coverage().admin().current()
-                            || snapshot.coverage().topic().current());
+            List<Coverage.SourceState> sources = List.of(snapshot.coverage().admin(), snapshot.coverage().topic());
+boolean hasLostSource = sources.stream().anyMatch(source -> !source.current() && source.lastSuccessMs() != 0);
+return !hasLostSource && sources.stream().anyMatch(Coverage.SourceState::current);
         }
         Application application = snapshot.applications()
                 .get(new ApplicationId(Objects.requireNonNull(finding.application()), finding.principal()));
@@ -273,7 +273,7 @@ public final class Doctor {
     private static void note(List<String> notes, String text, Stream<String> names) {
         List<String> distinct = names.distinct().sorted().toList();
         if (!distinct.isEmpty()) {
-            notes.add(text + ": " + Words.list(distinct) + ".");
+            notes.add(text + ": " + HumanFormat.list(distinct) + ".");
         }
     }
 }

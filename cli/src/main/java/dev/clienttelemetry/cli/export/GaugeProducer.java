@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class GaugeProducer implements MetricProducer {
     private final InstrumentationScopeInfo scope;
     private final Function<Point, Attributes> attributes;
-    private volatile @Nullable Supplier<Reading> readings;
+    private volatile @Nullable Supplier<MetricPoints> readings;
 
     GaugeProducer(String scopeName, Function<Point, Attributes> attributes) {
         this.scope = InstrumentationScopeInfo.create(scopeName);
@@ -36,21 +36,21 @@ final class GaugeProducer implements MetricProducer {
     }
 
     /** Sets the source of the points. Until then, there are none. */
-    void observe(Supplier<Reading> source) {
+    void observe(Supplier<MetricPoints> source) {
         readings = source;
     }
 
     @Override
     public Collection<MetricData> produce(Resource resource) {
-        Supplier<Reading> source = readings;
+        Supplier<MetricPoints> source = readings;
         if (source == null) {
             return List.of();
         }
-        Reading reading = source.get();
+        MetricPoints metricPoints = source.get();
         long nowNanos = Clock.getDefault().now();
         List<MetricData> gauges = new ArrayList<>();
         for (Metric metric : Metric.ALL) {
-            List<DoublePointData> points = metric.counter() ? List.of() : points(metric, reading, nowNanos);
+            List<DoublePointData> points = metric.counter() ? List.of() : points(metric, metricPoints, nowNanos);
             if (!points.isEmpty()) {
                 gauges.add(new Gauge(resource, scope, metric, GaugeData.createDoubleGaugeData(points)));
             }
@@ -58,9 +58,9 @@ final class GaugeProducer implements MetricProducer {
         return gauges;
     }
 
-    private List<DoublePointData> points(Metric metric, Reading reading, long nowNanos) {
+    private List<DoublePointData> points(Metric metric, MetricPoints metricPoints, long nowNanos) {
         // A gauge needs no start time.
-        return metric.points(reading)
+        return metric.points(metricPoints)
                 .map(point -> DoublePointData.create(0, nowNanos, attributes.apply(point), point.value(), List.of()))
                 .toList();
     }

@@ -26,122 +26,122 @@ record Metric(
         String unit,
         boolean counter,
         String help,
-        Function<Reading, Stream<Point>> source) {
+        Function<MetricPoints, Stream<Point>> source) {
     private static final String PREFIX = "client_metrics.";
 
     static final List<Metric> ALL = List.of(
-            gauge("findings", "Open findings.", Reading::openFindings),
+            gauge("findings", "Open findings.", MetricPoints::openFindings),
             gauge(
                     "group.lag.records",
                     "Records between committed and end offsets.",
-                    reading -> reading.byGroup(Group::lag)),
+                    metricPoints -> metricPoints.byGroup(Group::lag)),
             gauge(
                     "group.lag.seconds",
                     "Highest estimated time lag of any partition.",
-                    reading -> reading.byGroup(Group::lagSeconds)),
+                    metricPoints -> metricPoints.byGroup(Group::lagSeconds)),
             gauge(
                     "group.lag.limit.seconds",
                     "Time lag above which a group that is falling behind pages.",
-                    reading -> reading.bySignal(
+                    metricPoints -> metricPoints.bySignal(
                             TopicSignals::timeLag, each -> each.limit().ms())),
             gauge(
                     "group.stall.seconds",
                     "Longest current time without progress in any partition.",
-                    reading -> reading.bySignal(TopicSignals::stall, TopicSignals.Measurement::ms)),
+                    metricPoints -> metricPoints.bySignal(TopicSignals::stall, TopicSignals.Measurement::ms)),
             gauge(
                     "group.stall.limit.seconds",
                     "Time without progress above which a group pages.",
-                    reading -> reading.bySignal(
+                    metricPoints -> metricPoints.bySignal(
                             TopicSignals::stall, each -> each.limit().ms())),
-            counter("traffic.bytes", "Bytes between clients and brokers, by zone.", Reading::traffic),
-            gauge("console.ready", "1 if the evaluation is recent and the cluster can be read.", Reading::readiness),
-            gauge("console.gaps", "Parts of the cluster that cannot be read.", Reading::gaps),
-            counter("console.errors", "Internal errors.", Reading::errorCount),
-            gauge("console.evaluation.timestamp.seconds", "Time of the last evaluation.", Reading::evaluationTime),
+            counter("traffic.bytes", "Bytes between clients and brokers, by zone.", MetricPoints::traffic),
+            gauge("console.ready", "1 if the evaluation is recent and the cluster can be read.", MetricPoints::readiness),
+            gauge("console.gaps", "Parts of the cluster that cannot be read.", MetricPoints::gaps),
+            counter("console.errors", "Internal errors.", MetricPoints::errorCount),
+            gauge("console.evaluation.timestamp.seconds", "Time of the last evaluation.", MetricPoints::evaluationTime),
             gauge(
                     "console.source.last_success.timestamp.seconds",
                     "When the source was last up to date.",
-                    Reading::lastSuccesses),
+                    MetricPoints::lastSuccesses),
             gauge(
                     "console.backlog.records",
                     "Unconsumed records in the telemetry topic.",
-                    reading -> reading.health(Coverage::remaining)),
-            gauge("console.model.bytes", "Estimated size of the model.", reading -> reading.health(Coverage::bytes)),
-            counter("console.pushes", "Pushes read.", reading -> reading.health(Coverage::pushes)),
+                    metricPoints -> metricPoints.health(Coverage::remaining)),
+            gauge("console.model.bytes", "Estimated size of the model.", metricPoints -> metricPoints.health(Coverage::bytes)),
+            counter("console.pushes", "Pushes read.", metricPoints -> metricPoints.health(Coverage::pushes)),
             counter(
                     "console.skipped_records",
                     "Invalid records in the telemetry topic.",
-                    reading -> reading.health(Coverage::skipped)),
+                    metricPoints -> metricPoints.health(Coverage::skipped)),
             counter(
                     "console.evictions",
                     "Entries evicted to stay within the memory budget.",
-                    reading -> reading.health(Coverage::evicted)),
-            exporter("consumer_group.lag", "consumergroup_lag", "1", "Lag in a partition.", Reading::lagOfPartitions),
+                    metricPoints -> metricPoints.health(Coverage::evicted)),
+            exporter("consumer_group.lag", "consumergroup_lag", "1", "Lag in a partition.", MetricPoints::lagOfPartitions),
             exporter(
                     "consumer_group.lag_sum",
                     "consumergroup_lag_sum",
                     "1",
                     "Lag in a topic.",
-                    reading -> reading.sumsByTopic(GroupPartition::lag)),
+                    metricPoints -> metricPoints.sumsByTopic(GroupPartition::lag)),
             exporter(
                     "consumer_group.offset",
                     "consumergroup_current_offset",
                     "1",
                     "Last committed offset.",
-                    Reading::commits),
+                    MetricPoints::commits),
             exporter(
                     "consumer_group.offset_sum",
                     "consumergroup_current_offset_sum",
                     "1",
                     "Sum of the committed offsets in a topic.",
-                    reading -> reading.sumsByTopic(GroupPartition::committed)),
-            exporter("consumer_group.members", "consumergroup_members", "{members}", "Members.", Reading::members),
-            exporter("brokers", "brokers", "{brokers}", "Brokers in the cluster.", Reading::brokerCount),
-            exporterOnly("broker_info", "Address of a broker.", Reading::brokerAddresses),
-            exporter("topic.partitions", "topic_partitions", "{partitions}", "Partitions.", Reading::partitionCounts),
+                    metricPoints -> metricPoints.sumsByTopic(GroupPartition::committed)),
+            exporter("consumer_group.members", "consumergroup_members", "{members}", "Members.", MetricPoints::members),
+            exporter("brokers", "brokers", "{brokers}", "Brokers in the cluster.", MetricPoints::brokerCount),
+            exporterOnly("broker_info", "Address of a broker.", MetricPoints::brokerAddresses),
+            exporter("topic.partitions", "topic_partitions", "{partitions}", "Partitions.", MetricPoints::partitionCounts),
             exporter(
                     "partition.current_offset",
                     "topic_partition_current_offset",
                     "1",
                     "End offset.",
-                    reading -> reading.offsets(Partition::end)),
+                    metricPoints -> metricPoints.offsets(Partition::end)),
             exporter(
                     "partition.oldest_offset",
                     "topic_partition_oldest_offset",
                     "1",
                     "Log start offset.",
-                    reading -> reading.offsets(Partition::start)),
+                    metricPoints -> metricPoints.offsets(Partition::start)),
             exporter(
                     "partition.replicas",
                     "topic_partition_replicas",
                     "{replicas}",
                     "Assigned replicas.",
-                    reading -> reading.byLog(log -> log.replicas().size())),
+                    metricPoints -> metricPoints.byLog(log -> log.replicas().size())),
             exporter(
                     "partition.replicas_in_sync",
                     "topic_partition_in_sync_replica",
                     "{replicas}",
                     "In-sync replicas.",
-                    reading -> reading.byLog(log -> log.inSyncReplicas().size())),
+                    metricPoints -> metricPoints.byLog(log -> log.inSyncReplicas().size())),
             exporterOnly(
                     "topic_partition_leader",
                     "Broker id of the leader.",
-                    reading -> reading.byLog(log -> log.leader() < 0 ? Double.NaN : log.leader())),
+                    metricPoints -> metricPoints.byLog(log -> log.leader() < 0 ? Double.NaN : log.leader())),
             exporterOnly(
                     "topic_partition_leader_is_preferred",
                     "1 if the leader is the preferred replica.",
-                    reading -> reading.byLog(log -> log.hasPreferredLeader() ? 1 : 0)),
+                    metricPoints -> metricPoints.byLog(log -> log.hasPreferredLeader() ? 1 : 0)),
             exporterOnly(
                     "topic_partition_under_replicated_partition",
                     "1 if an assigned replica is not in sync.",
-                    reading -> reading.byLog(log -> log.isUnderReplicated() ? 1 : 0)));
+                    metricPoints -> metricPoints.byLog(log -> log.isUnderReplicated() ? 1 : 0)));
 
     /** Defines a gauge. It has no unit, so that Prometheus translates its OTLP name to the scraped name. */
-    private static Metric gauge(String name, String help, Function<Reading, Stream<Point>> source) {
+    private static Metric gauge(String name, String help, Function<MetricPoints, Stream<Point>> source) {
         return new Metric(PREFIX + name, (PREFIX + name).replace('.', '_'), "", false, help, source);
     }
 
-    private static Metric counter(String name, String help, Function<Reading, Stream<Point>> source) {
+    private static Metric counter(String name, String help, Function<MetricPoints, Stream<Point>> source) {
         return new Metric(PREFIX + name, (PREFIX + name).replace('.', '_') + "_total", "", true, help, source);
     }
 
@@ -150,26 +150,26 @@ record Metric(
      * kafka_exporter's name in scrapes.
      */
     private static Metric exporter(
-            String name, String scrapedName, String unit, String help, Function<Reading, Stream<Point>> source) {
+            String name, String scrapedName, String unit, String help, Function<MetricPoints, Stream<Point>> source) {
         return new Metric("kafka." + name, "kafka_" + scrapedName, unit, false, help, ifPartitionLag(source));
     }
 
     /** Defines a metric that the Collector lacks. It has kafka_exporter's name in OTLP too, which no backend changes. */
-    private static Metric exporterOnly(String name, String help, Function<Reading, Stream<Point>> source) {
+    private static Metric exporterOnly(String name, String help, Function<MetricPoints, Stream<Point>> source) {
         return new Metric("kafka_" + name, "kafka_" + name, "", false, help, ifPartitionLag(source));
     }
 
-    private static Function<Reading, Stream<Point>> ifPartitionLag(Function<Reading, Stream<Point>> source) {
-        return reading -> reading.partitionLag() ? source.apply(reading) : Stream.empty();
+    private static Function<MetricPoints, Stream<Point>> ifPartitionLag(Function<MetricPoints, Stream<Point>> source) {
+        return metricPoints -> metricPoints.partitionLag() ? source.apply(metricPoints) : Stream.empty();
     }
 
     /** Returns the name of a label in {@code /metrics}. */
     static String scrapedLabel(String label) {
-        return label.equals(Reading.GROUP) ? "consumergroup" : label;
+        return label.equals(MetricPoints.GROUP) ? "consumergroup" : label;
     }
 
     /** Returns the points whose value is known. */
-    Stream<Point> points(Reading reading) {
-        return source.apply(reading).filter(point -> !Double.isNaN(point.value()));
+    Stream<Point> points(MetricPoints metricPoints) {
+        return source.apply(metricPoints).filter(point -> !Double.isNaN(point.value()));
     }
 }

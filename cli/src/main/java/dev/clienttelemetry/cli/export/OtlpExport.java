@@ -115,7 +115,7 @@ public final class OtlpExport implements AutoCloseable {
     }
 
     /** Exports the current metrics at each interval. A series that is missing from a reading is not exported. */
-    public void observe(Supplier<Reading> readings) {
+    public void observe(Supplier<MetricPoints> readings) {
         gauges.observe(readings);
         // Counters are instruments, so that the SDK applies the configured temporality.
         Meter meter = sdk.getMeter(SERVICE_NAME);
@@ -145,7 +145,7 @@ public final class OtlpExport implements AutoCloseable {
     /** Queues a log record. Never blocks: the SDK drops the record if its queue is full. */
     public void emit(Change change, URI link, Snapshot snapshot) {
         Finding finding = change.finding();
-        Point labels = Reading.labels(Point.EMPTY.with(Label.CLUSTER_ID.key(), snapshot.clusterId()), finding)
+        Point labels = MetricPoints.labels(Point.EMPTY.with(Label.CLUSTER_ID.key(), snapshot.clusterId()), finding)
                 .with("group_id", finding.groupId())
                 .with("topic", finding.topic())
                 .with("partition", finding.partition())

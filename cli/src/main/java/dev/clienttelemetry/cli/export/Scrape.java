@@ -20,14 +20,14 @@ public final class Scrape {
     private Scrape() {}
 
     /** Writes all metrics that have points. The stream should be buffered. */
-    public static void write(Reading reading, OutputStream out) throws IOException {
+    public static void write(MetricPoints metricPoints, OutputStream out) throws IOException {
         StringBuilder buffer = new StringBuilder();
         try {
             for (Metric metric : Metric.ALL) {
-                if (metric.points(reading).findAny().isPresent()) {
+                if (metric.points(metricPoints).findAny().isPresent()) {
                     writeLine(out, "# HELP " + metric.scrapedName() + " " + metric.help());
                     writeLine(out, "# TYPE " + metric.scrapedName() + (metric.counter() ? " counter" : " gauge"));
-                    metric.points(reading).forEach(point -> writeLine(out, line(buffer, metric, point)));
+                    metric.points(metricPoints).forEach(point -> writeLine(out, line(buffer, metric, point)));
                 }
             }
         } catch (UncheckedIOException e) {

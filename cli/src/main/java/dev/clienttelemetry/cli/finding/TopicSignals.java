@@ -12,5 +12,5 @@ package dev.clienttelemetry.cli.finding;
  */
 public record TopicSignals(String topic, Measurement stall, Measurement timeLag) {
     /** The current value of a signal, the limit that is in effect, and the history from which that limit was learned. */
-    public record Measurement(long ms, PageLimit limit, HourlyPeaks peaks) {}
+    public record Measurement(long ms, AlertLimit limit, HourlyPeaks peaks) {}
 }

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.fleet;
 
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,14 +29,14 @@ public record Coverage(
         long skipped,
         long evicted,
         long bytes,
-        List<Gap> gaps,
+        List<CoverageGap> gaps,
         @Nullable SetupStep missingStep) {
     /**
      * Returns whether a read failed. A missing plugin, a missing optional permission and skipped records do not count
      * as failures.
      */
     public boolean readFailed() {
-        return gaps.stream().anyMatch(Gap::isFailure);
+        return gaps.stream().anyMatch(CoverageGap::isFailure);
     }
 
     /**
@@ -46,5 +46,5 @@ public record Coverage(
      * @param failure why the source cannot be read now, or null
      * @param current whether the source was up to date recently, and has not failed since
      */
-    public record SourceState(long lastSuccessMs, @Nullable Gap failure, boolean current) {}
+    public record SourceState(long lastSuccessMs, @Nullable CoverageGap failure, boolean current) {}
 }

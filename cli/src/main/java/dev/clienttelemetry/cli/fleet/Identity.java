@@ -31,9 +31,9 @@ public record Identity(
     }
 
     long bytes() {
-        long bytes = 256 + Texts.bytes(application.name(), groupId, transactionalId, rack);
+        long bytes = 256 + ClientStrings.bytes(application.name(), groupId, transactionalId, rack);
         for (String value : labels.values()) {
-            bytes += Texts.bytes(value);
+            bytes += ClientStrings.bytes(value);
         }
         return bytes;
     }

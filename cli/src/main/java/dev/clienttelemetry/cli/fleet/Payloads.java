@@ -56,7 +56,7 @@ public final class Payloads {
         }
         byte[] push = Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
         for (PushedMetric metric : metricsOf(push)) {
-            String name = Texts.truncate(metric.name().toString());
+            String name = ClientStrings.truncate(metric.name().toString());
             boolean isNumber = metric.isNumber();
             for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {
                 if (!isNumber || point.hasValue()) {
@@ -89,7 +89,7 @@ public final class Payloads {
         SortedMap<String, String> attributes = new TreeMap<>();
         AttributeReader reader = point.attributes();
         while (reader.next()) {
-            attributes.put(Texts.truncate(reader.key().toString()), Texts.truncate(reader.valueText()));
+            attributes.put(ClientStrings.truncate(reader.key().toString()), ClientStrings.truncate(reader.valueText()));
         }
         return Collections.unmodifiableSortedMap(attributes);
     }

@@ -175,7 +175,7 @@ public final class RetainedPushes {
         long bytes = 384 + identity.bytes() + payloads.bytes() + 16L * pushedValues.length;
         List<SeriesKey> counted = null;
         for (PushSample push : pushes) {
-            bytes += 64 + 8L * push.keys().size() + Texts.bytes(push.memberId());
+            bytes += 64 + 8L * push.keys().size() + ClientStrings.bytes(push.memberId());
             if (push.keys() != counted) {
                 counted = push.keys();
                 for (SeriesKey key : counted) {

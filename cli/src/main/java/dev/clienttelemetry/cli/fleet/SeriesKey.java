@@ -24,7 +24,7 @@ public record SeriesKey(Signal signal, String topic, int number) implements Comp
     }
 
     long bytes() {
-        return topic.isEmpty() && number < 0 ? 4 : 28 + Texts.bytes(topic);
+        return topic.isEmpty() && number < 0 ? 4 : 28 + ClientStrings.bytes(topic);
     }
 
     @Override

@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +31,7 @@ import java.util.function.Function;
 final class Applications {
     private static final long MINUTE_MS = 60_000;
     private static final long SAMPLE_PERIOD_MS = 3_000;
-    private static final Retention RETENTION = new Retention(60 * MINUTE_MS, MINUTE_MS, 40);
+    private static final Downsampling RETENTION = new Downsampling(60 * MINUTE_MS, MINUTE_MS, 40);
     private static final int LOAD_BYTES = 104;
 
     private final long maxBytes;
@@ -164,7 +164,7 @@ final class Applications {
     }
 
     private void keep(ApplicationId id, List<Load> history) {
-        long size = 160 + Texts.bytes(id.name(), id.principal()) + (long) LOAD_BYTES * history.size();
+        long size = 160 + ClientStrings.bytes(id.name(), id.principal()) + (long) LOAD_BYTES * history.size();
         if (bytes + size <= maxBytes) {
             bytes += size;
             histories.put(id, history);

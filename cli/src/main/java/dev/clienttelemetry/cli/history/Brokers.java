@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.fleet.Broker.Counter;
 import dev.clienttelemetry.cli.fleet.Broker.Quota;
 import dev.clienttelemetry.cli.fleet.Payloads;
 import dev.clienttelemetry.cli.fleet.Series;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.VersionOrder;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.Label;
@@ -41,7 +41,7 @@ final class Brokers {
 
     private final Map<Integer, Entry> entries = new LinkedHashMap<>();
     private final PushReader reader = new PushReader();
-    private final Retention retention;
+    private final Downsampling downsampling;
     private final long maxBytes;
     private long bytes;
 
@@ -52,12 +52,12 @@ final class Brokers {
                             .mapToLong(Series::bytes)
                             .sum()
                     + broker.connections().keySet().stream()
-                            .mapToLong(each -> 80 + Texts.bytes(each.name(), each.version()))
+                            .mapToLong(each -> 80 + ClientStrings.bytes(each.name(), each.version()))
                             .sum()
                     + broker.throttles().entrySet().stream()
                             .mapToLong(each -> 80
                                     + each.getValue().bytes()
-                                    + Texts.bytes(
+                                    + ClientStrings.bytes(
                                             each.getKey().request(),
                                             each.getKey().user(),
                                             each.getKey().clientId()))
@@ -65,20 +65,20 @@ final class Brokers {
         }
     }
 
-    Brokers(Retention retention, long maxBytes) {
-        this.retention = retention;
+    Brokers(Downsampling downsampling, long maxBytes) {
+        this.downsampling = downsampling;
         this.maxBytes = maxBytes;
     }
 
     void add(TelemetryRecord record, long nowMs) throws MalformedPushException {
         Entry last = entries.get(record.nodeId());
-        Arrival arrival = last == null
-                ? Arrival.FIRST
-                : Arrival.of(record.receivedMs(), last.broker().lastMs(), nowMs);
-        if (arrival == Arrival.REPEATED) {
+        RecordOrder order = last == null
+                ? RecordOrder.FIRST
+                : RecordOrder.of(record.receivedMs(), last.broker().lastMs(), nowMs);
+        if (order == RecordOrder.REPEATED) {
             return;
         }
-        Entry entry = read(record, arrival == Arrival.FIRST ? null : last);
+        Entry entry = read(record, order == RecordOrder.FIRST ? null : last);
         remove(record.nodeId());
         entries.put(record.nodeId(), entry);
         bytes += entry.bytes();
@@ -122,7 +122,7 @@ final class Brokers {
                     Quota quota = quota(attributes);
                     throttles.put(
                             quota,
-                            retention.append(
+                            downsampling.append(
                                     throttles.getOrDefault(quota, Series.EMPTY),
                                     record.receivedMs(),
                                     point.doubleValue()));
@@ -137,7 +137,7 @@ final class Brokers {
             double increase = deltas.contains(counter) || value < before ? value : value - before;
             counters.put(
                     counter,
-                    retention.append(totals, record.receivedMs(), totals.isEmpty() ? 0 : totals.latest() + increase));
+                    downsampling.append(totals, record.receivedMs(), totals.isEmpty() ? 0 : totals.latest() + increase));
         });
         return new Entry(
                 new Broker(
@@ -186,11 +186,11 @@ final class Brokers {
         bytes -= removed == null ? 0 : removed.bytes();
     }
 
-    /** Returns the brokers that have reported within the last {@link Retention#windowMs} milliseconds. */
+    /** Returns the brokers that have reported within the last {@link Downsampling#windowMs} milliseconds. */
     Map<Integer, Broker> current(long nowMs) {
         Map<Integer, Broker> brokers = new TreeMap<>();
         entries.forEach((nodeId, entry) -> brokers.put(nodeId, entry.broker()));
-        brokers.values().removeIf(broker -> nowMs - broker.lastMs() > retention.windowMs());
+        brokers.values().removeIf(broker -> nowMs - broker.lastMs() > downsampling.windowMs());
         return Collections.unmodifiableMap(brokers);
     }
 

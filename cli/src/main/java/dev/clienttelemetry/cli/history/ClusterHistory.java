@@ -6,14 +6,14 @@ package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.SharedTimes;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Topic;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Transaction;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +36,7 @@ final class ClusterHistory {
     private final Map<String, Topic> topics = new TreeMap<>();
     private final Map<String, GroupHistory> groups = new TreeMap<>();
     private final Map<String, Transaction> transactions = new TreeMap<>();
-    private final Retention retention;
+    private final Downsampling downsampling;
     private final long maxBytes;
     private Set<String> groupIds = Set.of();
     private Set<String> topicNames = Set.of();
@@ -46,8 +46,8 @@ final class ClusterHistory {
     private long evicted;
     private boolean complete;
 
-    ClusterHistory(Retention retention, long maxBytes) {
-        this.retention = retention;
+    ClusterHistory(Downsampling downsampling, long maxBytes) {
+        this.downsampling = downsampling;
         this.maxBytes = maxBytes;
     }
 
@@ -77,7 +77,7 @@ final class ClusterHistory {
 
         addGroups(sample, times);
         fit(groups, GroupHistory::isEmpty, group -> group.bytes(times), maxBytes);
-        complete = sample.gaps().stream().noneMatch(Gap::isFailure)
+        complete = sample.gaps().stream().noneMatch(CoverageGap::isFailure)
                 && evicted == evictedBefore
                 && groups.size() == sample.groupIds().size();
         groupIds = sample.groupIds();
@@ -92,7 +92,7 @@ final class ClusterHistory {
         for (GroupSample group : sample.groups()) {
             boolean isNew = complete && !groupIds.contains(group.id());
             groups.computeIfAbsent(group.id(), id -> new GroupHistory(id, sample.timeMs(), isNew))
-                    .add(sample.timeMs(), group, topics, sample.topicNames(), retention, times);
+                    .add(sample.timeMs(), group, topics, sample.topicNames(), downsampling, times);
             read.add(group.id());
         }
         groups.forEach((id, group) -> {
@@ -134,7 +134,7 @@ final class ClusterHistory {
         for (PartitionSample each : sample.partitions()) {
             Partition partition = partitions.getOrDefault(
                     each.partition(), Partition.empty(new TopicPartition(before.name(), each.partition())));
-            partitions.put(each.partition(), PartitionHistory.append(partition, timeMs, each, retention, times));
+            partitions.put(each.partition(), PartitionHistory.append(partition, timeMs, each, downsampling, times));
         }
         return new Topic(
                 before.name(),
@@ -163,7 +163,7 @@ final class ClusterHistory {
 
     private static long bytes(Topic topic, SharedTimes times) {
         return 768
-                + Texts.bytes(topic.name())
+                + ClientStrings.bytes(topic.name())
                 + topic.partitions().values().stream()
                         .mapToLong(partition -> PartitionHistory.bytes(partition, times))
                         .sum();
@@ -171,7 +171,7 @@ final class ClusterHistory {
 
     private static long bytes(Transaction transaction) {
         return 128
-                + Texts.bytes(transaction.id())
+                + ClientStrings.bytes(transaction.id())
                 + 128L * transaction.partitions().size();
     }
 

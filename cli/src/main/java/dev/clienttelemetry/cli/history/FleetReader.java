@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.Recording;
+import dev.clienttelemetry.cli.source.recording.Recording;
 import dev.clienttelemetry.cli.source.Source;
 import java.time.Clock;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the observations of a source to a {@link Fleet}, on the caller's thread. Cluster failures are not thrown, but
+ * Passes the observations of a source to a {@link FleetHistory}, on the caller's thread. Cluster failures are not thrown, but
  * reported in {@link Coverage}. Not thread-safe.
  */
 public final class FleetReader implements AutoCloseable {
@@ -28,7 +28,7 @@ public final class FleetReader implements AutoCloseable {
     private static final int MANY_PRODUCERS_PER_MINUTE = 10;
 
     private final Source source;
-    private final Fleet fleet;
+    private final FleetHistory fleet;
     private final Clock clock;
     private @Nullable Recording recording;
 
@@ -40,7 +40,7 @@ public final class FleetReader implements AutoCloseable {
     /** Creates a reader that owns the source. */
     public FleetReader(Source source, FleetSettings settings, Clock clock) {
         this.source = source;
-        this.fleet = new Fleet(settings);
+        this.fleet = new FleetHistory(settings);
         this.clock = clock;
     }
 
@@ -51,7 +51,7 @@ public final class FleetReader implements AutoCloseable {
         fleet.watch(groupIds);
     }
 
-    /** Sets the topics that groups have dropped; see {@link Fleet#retire}. */
+    /** Sets the topics that groups have dropped; see {@link FleetHistory#retire}. */
     public void retire(Map<String, Set<String>> topicsByGroup) {
         fleet.retire(topicsByGroup);
     }

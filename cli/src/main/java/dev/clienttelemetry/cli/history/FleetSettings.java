@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.function.Predicate;
 
 /**
- * The limits and options of a {@link Fleet}.
+ * The limits and options of a {@link FleetHistory}.
  *
  * @param window how long the history of instances, members and offsets is kept
  * @param maxBytes the budget for the estimated size of the model

@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.SharedTimes;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Topic;
 import dev.clienttelemetry.cli.history.Instances.Entry;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
@@ -40,7 +40,7 @@ final class GroupHistory {
     private static final long MIN_OUTAGE_MS = 15_000;
     private static final long INACTIVE_AFTER_MS = 3_600_000;
     private static final long RETIRED_AFTER_MS = 86_400_000;
-    private static final Retention LATEST_ONLY = new Retention(0, 1, 1);
+    private static final Downsampling LATEST_ONLY = new Downsampling(0, 1, 1);
     /**
      * A cluster may have thousands of groups that were never seen active. After this time, they keep only a coarse
      * history.
@@ -85,9 +85,9 @@ final class GroupHistory {
 
         long bytes() {
             return 256
-                    + Texts.bytes(sample.id(), sample.groupInstanceId(), sample.clientId(), sample.host(), name)
+                    + ClientStrings.bytes(sample.id(), sample.groupInstanceId(), sample.clientId(), sample.host(), name)
                     + sample.assignment().stream()
-                            .mapToLong(partition -> 32 + Texts.bytes(partition.topic()))
+                            .mapToLong(partition -> 32 + ClientStrings.bytes(partition.topic()))
                             .sum();
         }
     }
@@ -125,14 +125,14 @@ final class GroupHistory {
             GroupSample sample,
             Map<String, Topic> topics,
             Set<String> topicNames,
-            Retention retention,
+            Downsampling downsampling,
             SharedTimes times) {
         type = sample.type();
         state = sample.state();
         lastMs = timeMs;
         current = true;
         commitsDue = false;
-        updateMembers(sample, retention);
+        updateMembers(sample, downsampling);
         if (!members.isEmpty()) {
             activeMs = timeMs;
         }
@@ -159,9 +159,9 @@ final class GroupHistory {
             }
         }
         offsets.keySet().retainAll(partitions);
-        Retention kept = activeMs <= firstMs && timeMs - firstMs > COARSE_AFTER_MS
-                ? new Retention(retention.windowMs(), retention.windowMs() / 2, 2)
-                : retention;
+        Downsampling kept = activeMs <= firstMs && timeMs - firstMs > COARSE_AFTER_MS
+                ? new Downsampling(downsampling.windowMs(), downsampling.windowMs() / 2, 2)
+                : downsampling;
         for (TopicPartition partition : partitions) {
             Long committed = sample.committed().get(partition);
             boolean unassigned = state == GroupState.STABLE && type != GroupType.SHARE && !assigned.contains(partition);
@@ -217,7 +217,7 @@ final class GroupHistory {
             @Nullable Long committed,
             @Nullable Long shareLag,
             boolean unassigned,
-            Retention retention,
+            Downsampling downsampling,
             SharedTimes times) {
         Topic topic = topics.get(partition.topic());
         Partition log = topic == null ? null : topic.partitions().get(partition.partition());
@@ -255,11 +255,11 @@ final class GroupHistory {
                 new Offsets(
                         topic.id(),
                         log,
-                        retention.append(before.committed(), lastMs, offset).compact(times),
+                        downsampling.append(before.committed(), lastMs, offset).compact(times),
                         committed == null || offset == before.committed().latest() ? before.sinceMs() : lastMs,
                         Double.isNaN(lag)
                                 ? Series.EMPTY
-                                : retention
+                                : downsampling
                                         .append(before.lag(), lastMs, Math.max(0, lag))
                                         .compact(times),
                         true));
@@ -311,7 +311,7 @@ final class GroupHistory {
                         >= samples.last(2).spanMs() + MIN_OUTAGE_MS;
     }
 
-    private void updateMembers(GroupSample sample, Retention retention) {
+    private void updateMembers(GroupSample sample, Downsampling downsampling) {
         Map<String, SeenMember> listed = new TreeMap<>();
         for (MemberSample member : sample.members()) {
             SeenMember seen = members.containsKey(member.id()) ? members.get(member.id()) : former.remove(member.id());
@@ -333,7 +333,7 @@ final class GroupHistory {
             }
         });
         members = listed;
-        former.values().removeIf(member -> lastMs - member.lastMs() > retention.windowMs());
+        former.values().removeIf(member -> lastMs - member.lastMs() > downsampling.windowMs());
         while (former.size() > MAX_FORMER_MEMBERS) {
             former.remove(former.keySet().iterator().next());
         }
@@ -422,7 +422,7 @@ final class GroupHistory {
         return 1024
                 + trustedPrincipals.bytes()
                 + 96L * (unknownPartitions.size() + topicActiveMs.size())
-                + Texts.bytes(id)
+                + ClientStrings.bytes(id)
                 + Stream.concat(members.values().stream(), former.values().stream())
                         .mapToLong(SeenMember::bytes)
                         .sum()

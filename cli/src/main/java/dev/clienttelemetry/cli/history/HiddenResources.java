@@ -7,7 +7,7 @@ package dev.clienttelemetry.cli.history;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.message.Quoted;
 import java.util.ArrayList;
@@ -24,12 +24,12 @@ import java.util.TreeSet;
 final class HiddenResources {
     private HiddenResources() {}
 
-    static List<Gap> find(
+    static List<CoverageGap> find(
             Collection<Instance> instances,
             Map<String, Group> groups,
             Map<String, Transaction> transactions,
             long sampleMs,
-            List<Gap> sampleGaps) {
+            List<CoverageGap> sampleGaps) {
         SortedSet<String> groupIds = new TreeSet<>();
         SortedSet<String> transactionalIds = new TreeSet<>();
         for (Instance instance : instances) {
@@ -50,26 +50,26 @@ final class HiddenResources {
             }
         }
         // A cluster that has no API to list a kind of resource omits it regardless of permissions.
-        if (has(sampleGaps, Gap.Kind.NO_GROUP_LISTING)) {
+        if (has(sampleGaps, CoverageGap.Kind.NO_GROUP_LISTING)) {
             groupIds.clear();
         }
-        if (has(sampleGaps, Gap.Kind.NO_TRANSACTION_LISTING)) {
+        if (has(sampleGaps, CoverageGap.Kind.NO_TRANSACTION_LISTING)) {
             transactionalIds.clear();
         }
-        List<Gap> gaps = new ArrayList<>();
+        List<CoverageGap> gaps = new ArrayList<>();
         // Any client can push any name, so pushes alone prove a failure only if no group is visible at all.
-        add(gaps, groups.isEmpty() ? Gap.Kind.DENIED : Gap.Kind.HIDDEN, "the members and lag", "group", groupIds);
-        add(gaps, Gap.Kind.HIDDEN, "the transactions", "transactional id", transactionalIds);
+        add(gaps, groups.isEmpty() ? CoverageGap.Kind.DENIED : CoverageGap.Kind.HIDDEN, "the members and lag", "group", groupIds);
+        add(gaps, CoverageGap.Kind.HIDDEN, "the transactions", "transactional id", transactionalIds);
         return gaps;
     }
 
-    private static boolean has(List<Gap> gaps, Gap.Kind kind) {
+    private static boolean has(List<CoverageGap> gaps, CoverageGap.Kind kind) {
         return gaps.stream().anyMatch(gap -> gap.kind() == kind);
     }
 
-    private static void add(List<Gap> gaps, Gap.Kind kind, String subject, String resource, SortedSet<String> names) {
+    private static void add(List<CoverageGap> gaps, CoverageGap.Kind kind, String subject, String resource, SortedSet<String> names) {
         if (!names.isEmpty()) {
-            gaps.add(new Gap(
+            gaps.add(new CoverageGap(
                     kind,
                     "Cannot read " + subject + " of the " + resource + " " + Quoted.text(names.first())
                             + (names.size() > 1 ? " and " + (names.size() - 1) + " more" : "")

@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.Instance.State;
 import dev.clienttelemetry.cli.fleet.RetainedPushes;
-import dev.clienttelemetry.cli.history.SignalReader.Reading;
+import dev.clienttelemetry.cli.history.SignalReader.PushContent;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class Instances {
     private final Map<String, Entry> entries = new HashMap<>();
     private final ThreadLocal<SignalReader> readers = ThreadLocal.withInitial(SignalReader::new);
     private final FleetSettings settings;
-    private final Retention retention;
+    private final Downsampling downsampling;
     private final long maxBytes;
     private long bytes;
     private long pushes;
@@ -70,14 +70,14 @@ final class Instances {
         this.settings = settings;
         this.maxBytes = maxBytes;
         long windowMs = settings.window().toMillis();
-        this.retention = new Retention(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
+        this.downsampling = new Downsampling(windowMs, Math.max(1, windowMs / STEPS), RECENT_PUSHES);
     }
 
     /**
      * Returns the signals of a record, or empty if it is malformed. Several threads may call this concurrently, as long
      * as no thread modifies the instances.
      */
-    Optional<Reading> read(TelemetryRecord record) {
+    Optional<PushContent> read(TelemetryRecord record) {
         try {
             return Optional.of(readers.get().read(record.value(), !entries.containsKey(record.key())));
         } catch (MalformedPushException e) {
@@ -85,7 +85,7 @@ final class Instances {
         }
     }
 
-    void add(TelemetryRecord record, Reading reading, long nowMs, Listener listener) {
+    void add(TelemetryRecord record, PushContent content, long nowMs, Listener listener) {
         Entry entry = entries.get(record.key());
         if (record.isEnd()) {
             if (entry != null) {
@@ -93,16 +93,16 @@ final class Instances {
             }
             return;
         }
-        Arrival arrival = entry == null ? Arrival.FIRST : Arrival.of(record.receivedMs(), entry.lastMs(), nowMs);
-        if (arrival == Arrival.REPEATED) {
+        RecordOrder order = entry == null ? RecordOrder.FIRST : RecordOrder.of(record.receivedMs(), entry.lastMs(), nowMs);
+        if (order == RecordOrder.REPEATED) {
             return;
         }
-        RetainedPushes previous = entry == null || arrival == Arrival.FIRST ? null : entry.history();
+        RetainedPushes previous = entry == null || order == RecordOrder.FIRST ? null : entry.history();
         RetainedPushes history = PushHistory.append(
-                previous, record, reading, retention, settings.keepsMetrics().test(record));
+                previous, record, content, downsampling, settings.keepsMetrics().test(record));
         pushes++;
         // An instance without an entry may have pushed before it was evicted or expired.
-        long forgottenMs = Math.max(lastEvictionMs, record.receivedMs() - retention.windowMs());
+        long forgottenMs = Math.max(lastEvictionMs, record.receivedMs() - downsampling.windowMs());
         listener.pushed(history, entry == null ? forgottenMs : entry.lastMs());
         put(new Entry(record.key(), history, record.terminating() ? State.TERMINATED : State.ACTIVE, history.bytes()));
         if (bytes > maxBytes) {
@@ -167,7 +167,7 @@ final class Instances {
     /** Forgets the instances that stopped before the window. */
     void expire(long nowMs) {
         entries.values().stream()
-                .filter(entry -> nowMs - entry.lastMs() > retention.windowMs() && entry.state(nowMs) != State.ACTIVE)
+                .filter(entry -> nowMs - entry.lastMs() > downsampling.windowMs() && entry.state(nowMs) != State.ACTIVE)
                 .toList()
                 .forEach(this::remove);
     }

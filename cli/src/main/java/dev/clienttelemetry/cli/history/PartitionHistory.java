@@ -24,7 +24,7 @@ final class PartitionHistory {
 
     /** Returns a partition with one more sample. */
     static Partition append(
-            Partition before, long timeMs, PartitionSample sample, Retention retention, SharedTimes times) {
+            Partition before, long timeMs, PartitionSample sample, Downsampling downsampling, SharedTimes times) {
         if (!sample.hasOffsets()) {
             return new Partition(
                     before.id(),
@@ -40,8 +40,8 @@ final class PartitionHistory {
                     null);
         }
         Series ends =
-                retention.append(before.end(), timeMs, (double) sample.end()).compact(times);
-        Series stable = retention.append(before.lastStable(), timeMs, (double) sample.lastStable());
+                downsampling.append(before.end(), timeMs, (double) sample.end()).compact(times);
+        Series stable = downsampling.append(before.lastStable(), timeMs, (double) sample.lastStable());
         return new Partition(
                 before.id(),
                 sample.leader(),
@@ -49,7 +49,7 @@ final class PartitionHistory {
                 sample.inSyncReplicas(),
                 true,
                 true,
-                retention
+                downsampling
                         .append(before.start(), timeMs, (double) sample.start())
                         .compact(times),
                 // The last stable offsets differ from the end offsets only if a sample has seen an open transaction.

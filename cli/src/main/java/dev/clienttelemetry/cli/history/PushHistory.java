@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.SeriesKey;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.history.SignalReader.Point;
-import dev.clienttelemetry.cli.history.SignalReader.Reading;
+import dev.clienttelemetry.cli.history.SignalReader.PushContent;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.Arrays;
 import java.util.Collections;
@@ -29,8 +29,8 @@ final class PushHistory {
     static RetainedPushes append(
             @Nullable RetainedPushes previous,
             TelemetryRecord record,
-            Reading reading,
-            Retention retention,
+            PushContent content,
+            Downsampling downsampling,
             boolean keepsMetrics) {
         // Reusing equal objects saves the garbage collector from copying them for each push.
         Identity same =
@@ -38,12 +38,12 @@ final class PushHistory {
         Identity identity = new Identity(
                 same == null ? Collections.unmodifiableMap(record.labels()) : same.labels(),
                 same == null ? record.application() : same.application(),
-                reading.groupId().isEmpty() && previous != null
+                content.groupId().isEmpty() && previous != null
                         ? previous.identity().groupId()
-                        : reading.groupId(),
-                reading.transactionalId(),
-                reading.rack(),
-                reading.kinds() | (previous == null ? 0 : previous.identity().kinds()),
+                        : content.groupId(),
+                content.transactionalId(),
+                content.rack(),
+                content.kinds() | (previous == null ? 0 : previous.identity().kinds()),
                 record.nodeId(),
                 record.pushIntervalMs());
 
@@ -51,7 +51,7 @@ final class PushHistory {
         Payloads before = previous == null ? Payloads.NONE : previous.payloads();
         Payloads payloads = keepsMetrics ? before.plus(record.value()) : Payloads.NONE;
 
-        List<Point> points = reading.points();
+        List<Point> points = content.points();
         SeriesKey[] keys = new SeriesKey[points.size()];
         double[] pushedValues = new double[keys.length];
         long[] startTimes = new long[keys.length];
@@ -61,9 +61,9 @@ final class PushHistory {
             startTimes[i] = points.get(i).startTime();
         }
         List<PushSample> pushes = previous == null
-                ? List.of(first(record.receivedMs(), reading, keys))
-                : retention.append(
-                        previous.pushes(), next(previous, record.receivedMs(), reading, keys), PushSample::timeMs);
+                ? List.of(first(record.receivedMs(), content, keys))
+                : downsampling.append(
+                        previous.pushes(), next(previous, record.receivedMs(), content, keys), PushSample::timeMs);
         return new RetainedPushes(identity, firstMs, pushes, payloads, pushedValues, startTimes);
     }
 
@@ -71,21 +71,21 @@ final class PushHistory {
      * The first value of a counter does not count as an increase, because it covers everything since the client created
      * the metric.
      */
-    private static PushSample first(long timeMs, Reading reading, SeriesKey[] keys) {
+    private static PushSample first(long timeMs, PushContent content, SeriesKey[] keys) {
         double[] values = new double[keys.length];
         Arrays.setAll(
                 values,
-                i -> keys[i].signal().isCounter() ? 0 : reading.points().get(i).value());
-        return new PushSample(timeMs, reading.memberId(), false, List.of(keys), values);
+                i -> keys[i].signal().isCounter() ? 0 : content.points().get(i).value());
+        return new PushSample(timeMs, content.memberId(), false, List.of(keys), values);
     }
 
-    private static PushSample next(RetainedPushes previous, long timeMs, Reading reading, SeriesKey[] keys) {
+    private static PushSample next(RetainedPushes previous, long timeMs, PushContent content, SeriesKey[] keys) {
         PushSample last = previous.last();
         boolean sameKeys = Arrays.asList(keys).equals(last.keys());
         boolean restarted = false;
         double[] values = new double[keys.length];
         for (int i = 0; i < keys.length; i++) {
-            Point point = reading.points().get(i);
+            Point point = content.points().get(i);
             int before = sameKeys ? i : last.indexOf(keys[i]);
             if (!keys[i].signal().isCounter()) {
                 values[i] = point.value();
@@ -101,7 +101,7 @@ final class PushHistory {
                 values[i] = last.valueAt(before) + Math.max(0, point.value() - previous.pushedValueAt(before));
             }
         }
-        String memberId = reading.memberId().equals(last.memberId()) ? last.memberId() : reading.memberId();
+        String memberId = content.memberId().equals(last.memberId()) ? last.memberId() : content.memberId();
         return new PushSample(timeMs, memberId, restarted, sameKeys ? last.keys() : List.of(keys), values);
     }
 

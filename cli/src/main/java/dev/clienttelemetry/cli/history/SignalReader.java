@@ -7,7 +7,7 @@ package dev.clienttelemetry.cli.history;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.SeriesKey;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.core.otlp.AttributeReader;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.MetricFilter;
@@ -71,7 +71,7 @@ final class SignalReader {
     record Point(SeriesKey key, double value, long startTime, boolean delta) {}
 
     /** The content of a push. The points are sorted by key, and each key occurs once. */
-    record Reading(
+    record PushContent(
             String groupId, String memberId, String transactionalId, String rack, int kinds, List<Point> points) {}
 
     private static Name[] names() {
@@ -96,7 +96,7 @@ final class SignalReader {
      * @param first whether this is the first push of its instance. In later pushes, metrics other than signals are
      *     neither validated nor classified
      */
-    Reading read(byte[] payload, boolean first) throws MalformedPushException {
+    PushContent read(byte[] payload, boolean first) throws MalformedPushException {
         if (first) {
             PushCheck.check(payload, payload.length);
         }
@@ -113,7 +113,7 @@ final class SignalReader {
                     }
                 }
             }
-            return reading(push, kinds, merged(points));
+            return content(push, kinds, merged(points));
         }
     }
 
@@ -135,7 +135,7 @@ final class SignalReader {
         return name;
     }
 
-    private static Reading reading(Push push, int kinds, List<Point> points) {
+    private static PushContent content(Push push, int kinds, List<Point> points) {
         String groupId = "";
         String memberId = "";
         String transactionalId = "";
@@ -156,7 +156,7 @@ final class SignalReader {
             }
         }
         // The Java client trims its settings, but pushes them as they were written.
-        return new Reading(groupId.trim(), memberId, transactionalId.trim(), rack.trim(), kinds, points);
+        return new PushContent(groupId.trim(), memberId, transactionalId.trim(), rack.trim(), kinds, points);
     }
 
     private static void readPoints(PushedMetric metric, Signal signal, List<Point> points) {
@@ -234,7 +234,7 @@ final class SignalReader {
     }
 
     private static String text(AttributeReader attribute) {
-        return Texts.truncate(attribute.valueText());
+        return ClientStrings.truncate(attribute.valueText());
     }
 
     private static byte[] utf8(String text) {

@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.fleet.RetainedPushes;
 import dev.clienttelemetry.cli.fleet.Route;
 import dev.clienttelemetry.cli.fleet.Route.Direction;
 import dev.clienttelemetry.cli.fleet.SeriesKey;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Traffic;
 import dev.clienttelemetry.cli.fleet.Traffic.Total;
 import dev.clienttelemetry.cli.fleet.Zones;
@@ -50,7 +50,7 @@ final class TrafficCounters {
 
         Counter(String owner, Key key) {
             this.owner = owner;
-            size = 192 + Texts.bytes(owner, key.application());
+            size = 192 + ClientStrings.bytes(owner, key.application());
         }
     }
 

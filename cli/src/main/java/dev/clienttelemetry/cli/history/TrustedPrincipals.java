@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.PushSample;
-import dev.clienttelemetry.cli.fleet.Texts;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.history.Instances.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,6 +94,6 @@ final class TrustedPrincipals {
     long bytes() {
         return 192
                 + 48L * (principalsByMemberId.size() + verifiedInstances.size())
-                + Texts.bytes(principals.toArray(String[]::new));
+                + ClientStrings.bytes(principals.toArray(String[]::new));
     }
 }

@@ -4,7 +4,7 @@
  */
 /**
  * Builds the model of {@code fleet} from pushes and from samples of the Admin API. One thread updates the mutable
- * histories in a {@link dev.clienttelemetry.cli.history.Fleet} and publishes immutable snapshots. Only the commands may
+ * histories in a {@link dev.clienttelemetry.cli.history.FleetHistory} and publishes immutable snapshots. Only the commands may
  * use this package.
  */
 package dev.clienttelemetry.cli.history;

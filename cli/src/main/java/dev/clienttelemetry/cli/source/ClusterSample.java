@@ -37,17 +37,17 @@ public record ClusterSample(
         Set<String> topicNames,
         List<TopicSample> topics,
         List<Transaction> transactions,
-        List<Gap> gaps,
-        @Nullable Gap failure,
+        List<CoverageGap> gaps,
+        @Nullable CoverageGap failure,
         String clusterId,
-        Resources deferred,
+        GroupsAndTopics deferred,
         Selection selection,
         List<BrokerSample> brokers)
         implements Observation {
     /** Accepts recordings without the last four fields. */
     public ClusterSample {
         clusterId = Objects.requireNonNullElse(clusterId, "");
-        deferred = Objects.requireNonNullElse(deferred, Resources.NONE);
+        deferred = Objects.requireNonNullElse(deferred, GroupsAndTopics.NONE);
         selection = Objects.requireNonNullElse(selection, Selection.ALL);
         brokers = Objects.requireNonNullElse(brokers, List.of());
     }
@@ -60,8 +60,8 @@ public record ClusterSample(
             Set<String> topicNames,
             List<TopicSample> topics,
             List<Transaction> transactions,
-            List<Gap> gaps,
-            @Nullable Gap failure) {
+            List<CoverageGap> gaps,
+            @Nullable CoverageGap failure) {
         this(
                 timeMs,
                 groupIds,
@@ -72,7 +72,7 @@ public record ClusterSample(
                 gaps,
                 failure,
                 "",
-                Resources.NONE,
+                GroupsAndTopics.NONE,
                 Selection.ALL,
                 List.of());
     }
@@ -95,7 +95,7 @@ public record ClusterSample(
     }
 
     /** Returns the sample of a cluster that did not respond. */
-    public static ClusterSample failed(long timeMs, Gap failure) {
+    public static ClusterSample failed(long timeMs, CoverageGap failure) {
         return new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(), failure);
     }
 

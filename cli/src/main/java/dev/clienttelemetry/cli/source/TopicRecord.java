@@ -19,7 +19,7 @@ public record TopicRecord(TelemetryRecord record) implements Observation {
     }
 
     /** Returns this record with its timestamp shifted by {@code shiftMs}, which may be negative. */
-    TopicRecord later(long shiftMs) {
+    public TopicRecord later(long shiftMs) {
         return shiftMs == 0 ? this : with(record.receivedMs() + shiftMs, record.value());
     }
 

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Reads the telemetry topic and samples the Admin API, or replays a recording of both. This package uses no other
- * package of the command line.
+ * Defines a source and its observations: records of the telemetry topic, and samples of the Admin API. The subpackages
+ * read them from a cluster or a recording. This package uses no other package of the command line.
  */
 package dev.clienttelemetry.cli.source;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.terminal;
 
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.MetricValue;
 import dev.clienttelemetry.cli.view.ApplicationRow;
@@ -127,9 +127,9 @@ public record TerminalTables(int width, long nowMs) {
     public List<String> partitions(List<PartitionRow> rows) {
         return new TextTable<PartitionRow>()
                 .name("PARTITION", row -> row.topic() + "-" + row.partition())
-                .right("COMMITTED", row -> Words.exact(row.committedOffset()))
-                .right("END", row -> Words.exact(row.endOffset()))
-                .right("LAG", row -> Words.exact(row.lag()))
+                .right("COMMITTED", row -> HumanFormat.exact(row.committedOffset()))
+                .right("END", row -> HumanFormat.exact(row.endOffset()))
+                .right("LAG", row -> HumanFormat.exact(row.lag()))
                 .seconds("BEHIND", PartitionRow::lagSeconds)
                 .name("CLIENT", row -> row.retired() ? "(retired)" : row.clientId())
                 .name("HOST", PartitionRow::host)
@@ -174,11 +174,11 @@ public record TerminalTables(int width, long nowMs) {
                 .right(
                         "NO ZONE B/S",
                         row -> row.unknownZoneBytesPerSecond() > 0
-                                ? Words.compact(row.unknownZoneBytesPerSecond())
+                                ? HumanFormat.compact(row.unknownZoneBytesPerSecond())
                                 : "-")
                 .right(
                         "CROSS-ZONE",
-                        row -> Double.isNaN(row.crossZoneShare()) ? "-" : Words.percent(row.crossZoneShare()))
+                        row -> Double.isNaN(row.crossZoneShare()) ? "-" : HumanFormat.percent(row.crossZoneShare()))
                 .number("GB/DAY", TrafficRow::crossZoneGbPerDay)
                 .number("COST/MONTH", TrafficRow::costPerMonth)
                 .whole("REASON", row -> Objects.toString(row.reason(), ""))
@@ -219,7 +219,7 @@ public record TerminalTables(int width, long nowMs) {
 
     public List<String> metrics(List<MetricValue> rows) {
         return new TextTable<MetricValue>()
-                .right("VALUE", row -> Words.exact(row.value()))
+                .right("VALUE", row -> HumanFormat.exact(row.value()))
                 .number("PER SECOND", MetricValue::rate)
                 .whole("METRIC", row -> row.name() + (row.attributes().isEmpty() ? "" : " " + row.attributes()))
                 .lines(rows, width);

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.terminal;
 
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -54,11 +54,11 @@ final class TextTable<T> {
     }
 
     TextTable<T> number(String title, ToDoubleFunction<T> value) {
-        return right(title, row -> Words.compact(value.applyAsDouble(row)));
+        return right(title, row -> HumanFormat.compact(value.applyAsDouble(row)));
     }
 
     TextTable<T> seconds(String title, ToDoubleFunction<T> value) {
-        return right(title, row -> Words.compactSeconds(value.applyAsDouble(row)));
+        return right(title, row -> HumanFormat.compactSeconds(value.applyAsDouble(row)));
     }
 
     /** Names the optional columns, in the order in which they are hidden. */

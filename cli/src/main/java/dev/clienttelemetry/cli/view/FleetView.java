@@ -67,7 +67,7 @@ public final class FleetView {
                 .sorted(Comparator.comparingDouble(row -> -row.lag()))
                 .toList();
         topics = TopicFlows.of(snapshot);
-        software = Inventory.of(snapshot);
+        software = SoftwareInventory.of(snapshot);
     }
 
     private static void index(Map<String, List<Finding>> index, List<String> keys, Finding finding) {

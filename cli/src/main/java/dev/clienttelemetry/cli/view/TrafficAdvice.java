@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.view;
 
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -71,7 +71,7 @@ record TrafficAdvice(Instance instance, String zone, Zones zones, boolean knowsA
     private String advice() {
         String rack = setting() + " is '" + Quoted.text(instance.rack()) + "'";
         String placed = "the zones file places " + Quoted.text(instance.host()) + " in " + zone;
-        String racks = "the brokers' racks are " + Words.list(zones.racks());
+        String racks = "the brokers' racks are " + HumanFormat.list(zones.racks());
         return switch (reason()) {
             case NO_RACK -> withoutRack(zone.equals(Zones.UNKNOWN) ? racks : placed);
             case RACK_MATCHES_NO_BROKER ->
@@ -116,7 +116,7 @@ record TrafficAdvice(Instance instance, String zone, Zones zones, boolean knowsA
                         ? "Set replica.selector.class to org.apache.kafka.common.replica.RackAwareReplicaSelector on the"
                                 + " brokers. If it is already set, give each partition an in-sync replica in " + zone
                                 + "."
-                        : "Add a replica in " + zone + " to " + Words.list(withoutReplica)
+                        : "Add a replica in " + zone + " to " + HumanFormat.list(withoutReplica)
                                 + ", and check that the brokers set replica.selector.class.");
     }
 

@@ -4,7 +4,7 @@
  */
 package dev.clienttelemetry.cli.view;
 
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -257,7 +257,7 @@ public final class TrafficView {
         if (zones.racks().isEmpty()) {
             return List.of("No broker sets broker.rack, so traffic cannot be attributed to zones.");
         }
-        String unseen = "The racks of these offline brokers are unknown: " + Words.list(unseenBrokers) + ".";
+        String unseen = "The racks of these offline brokers are unknown: " + HumanFormat.list(unseenBrokers) + ".";
         if (zones.racks().size() == 1) {
             String rack = zones.racks().first();
             return List.of(
@@ -279,7 +279,7 @@ public final class TrafficView {
         if (!unmeasured.isEmpty()) {
             notes.add("Traffic is missing for applications whose clients have stopped pushing, have not pushed enough"
                     + " valid values for a rate, or push no bytes by broker, such as those based on librdkafka: "
-                    + Words.list(unmeasured.stream().map(ApplicationId::name).toList()) + ".");
+                    + HumanFormat.list(unmeasured.stream().map(ApplicationId::name).toList()) + ".");
         }
         if (!rows.isEmpty()) {
             notes.add("Replication between brokers is not included. These are the clients' own numbers, and not a basis"
@@ -291,7 +291,7 @@ public final class TrafficView {
     private void addUnknown(List<String> notes, Function<Route, String> zone, String subjects, String remedy) {
         double rate = total.part(route -> zone.apply(route).equals(Zones.UNKNOWN));
         if (rate > 0) {
-            notes.add(Words.compact(rate) + " bytes per second (" + Words.percent(rate / total.sum(route -> true))
+            notes.add(HumanFormat.compact(rate) + " bytes per second (" + HumanFormat.percent(rate / total.sum(route -> true))
                     + " of all traffic) belong to " + subjects
                     + " without a known zone, and count as neither local nor cross-zone. " + remedy);
         }

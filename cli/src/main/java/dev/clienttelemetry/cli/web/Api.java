@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.state.Evaluation;
+import dev.clienttelemetry.cli.web.server.Reply;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import dev.clienttelemetry.cli.view.Json;

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.server.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

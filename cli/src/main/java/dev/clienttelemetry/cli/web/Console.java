@@ -4,12 +4,17 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.state.Evaluation;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.server.WebServer;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
+import dev.clienttelemetry.cli.web.page.FindingsPage;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
-import dev.clienttelemetry.cli.export.Reading;
+import dev.clienttelemetry.cli.export.MetricPoints;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -73,7 +78,7 @@ public final class Console implements AutoCloseable {
         state = new ConsoleState(null, null, null, clock.instant(), 0);
         server = new WebServer(settings, log);
         externalUrl = Objects.requireNonNullElse(settings.externalUrl(), server.address());
-        Routes routes = new Routes(cluster, this::reading, clock);
+        Routes routes = new Routes(cluster, this::metricPoints, clock);
         server.start(location -> routes.reply(location, state));
     }
 
@@ -117,8 +122,8 @@ public final class Console implements AutoCloseable {
      */
     private void logFailures(Coverage coverage) {
         String failures = coverage.gaps().stream()
-                .filter(Gap::isFailure)
-                .map(Gap::message)
+                .filter(CoverageGap::isFailure)
+                .map(CoverageGap::message)
                 .distinct()
                 .collect(Collectors.joining(" "));
         boolean tooEarly = !failures.isEmpty() && !loggedFailures.isEmpty() && isRecent(lastFailureLog);
@@ -136,8 +141,8 @@ public final class Console implements AutoCloseable {
     /** Logs what is still loading at most once a minute, and logs when that has ended. */
     private void logLoading(Coverage coverage) {
         String loading = coverage.gaps().stream()
-                .filter(gap -> gap.kind() == Gap.Kind.LOADING)
-                .map(Gap::message)
+                .filter(gap -> gap.kind() == CoverageGap.Kind.LOADING)
+                .map(CoverageGap::message)
                 .collect(Collectors.joining(" "));
         Instant now = clock.instant();
         if (loading.isEmpty()) {
@@ -162,10 +167,10 @@ public final class Console implements AutoCloseable {
     }
 
     /** Returns the current values of the metrics. Thread-safe. */
-    public Reading reading() {
+    public MetricPoints metricPoints() {
         ConsoleState now = state;
         Evaluation evaluation = now.evaluation();
-        return new Reading(
+        return new MetricPoints(
                 now.snapshot(),
                 evaluation == null ? List.of() : evaluation.diagnosis().findings(),
                 evaluation == null ? Map.of() : evaluation.diagnosis().signals(),

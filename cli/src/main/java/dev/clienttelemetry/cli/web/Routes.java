@@ -4,7 +4,21 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.export.Reading;
+import dev.clienttelemetry.cli.web.state.Evaluation;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.server.Reply;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.page.TrafficPage;
+import dev.clienttelemetry.cli.web.page.TopicPages;
+import dev.clienttelemetry.cli.web.page.SoftwarePage;
+import dev.clienttelemetry.cli.web.page.SearchPage;
+import dev.clienttelemetry.cli.web.page.PageLayout;
+import dev.clienttelemetry.cli.web.page.Page;
+import dev.clienttelemetry.cli.web.page.OverviewPage;
+import dev.clienttelemetry.cli.web.page.InstancePage;
+import dev.clienttelemetry.cli.web.page.FindingsPage;
+import dev.clienttelemetry.cli.web.page.ApplicationPage;
+import dev.clienttelemetry.cli.export.MetricPoints;
 import dev.clienttelemetry.cli.export.Scrape;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,10 +33,10 @@ final class Routes {
 
     private final Map<String, Reply> assets;
     private final String cluster;
-    private final Supplier<Reading> metrics;
+    private final Supplier<MetricPoints> metrics;
     private final InstantSource clock;
 
-    Routes(String cluster, Supplier<Reading> metrics, InstantSource clock) throws IOException {
+    Routes(String cluster, Supplier<MetricPoints> metrics, InstantSource clock) throws IOException {
         this.assets = Assets.load();
         this.cluster = cluster;
         this.metrics = metrics;
@@ -45,7 +59,7 @@ final class Routes {
             case "readyz" -> probe(evaluation != null, "The console is still replaying the telemetry topic.");
             case "metrics" -> new Reply(200, Scrape.CONTENT_TYPE, true, out -> Scrape.write(metrics.get(), out));
             default ->
-                Frame.reply(
+                PageLayout.reply(
                         evaluation == null ? Page.loading(state.coverage()) : page(location, evaluation),
                         location,
                         state,

@@ -35,7 +35,7 @@ class ClockStepTest {
         "600, 600, 900, false",
         "600, 600, 900, true"
     })
-    void aConsumerThatStopsAfterAClockStepStillPages(long ahead, long from, long to, boolean restart)
+    void aConsumerThatStopsAfterAClockStepStillAlerts(long ahead, long from, long to, boolean restart)
             throws IOException {
         story.clockAhead(second -> second >= from && second <= to ? ahead : 0);
         story.group("billing", until(1200)).leavesAt(1200);
@@ -49,7 +49,7 @@ class ClockStepTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aStandaloneConsumerPagesAfterAStep(boolean restart) throws IOException {
+    void aStandaloneConsumerAlertsAfterAStep(boolean restart) throws IOException {
         story.clockAhead(second -> second <= 900 ? DAY : 0).client("cache").position(until(1500));
 
         story.to(900);

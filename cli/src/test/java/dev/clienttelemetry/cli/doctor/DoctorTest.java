@@ -17,7 +17,7 @@ import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import java.io.IOException;
 import java.time.Instant;
@@ -155,7 +155,7 @@ class DoctorTest {
     @Test
     void anInternalErrorAffectsOnlyOneSubject() {
         Examination examination = new Examination(
-                new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)).snapshot(0), RuleSettings.defaults());
+                new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)).snapshot(0), RuleSettings.defaults());
 
         examination.guard("group a", () -> {
             throw new IllegalStateException();

@@ -50,7 +50,7 @@ class SavedStateTest {
     }
 
     @Test
-    void theFirstStateFileKeepsItsFindingsAndItsDiscardedBaselinesCauseNoPage() throws IOException {
+    void theFirstStateFileKeepsItsFindingsAndItsDiscardedBaselinesCauseNoAlert() throws IOException {
         Story story = SavedFleet.story().restartAt(SAVED + 15, SavedFleet.file("state"));
 
         assertThat(alerts(story.to(SAVED + 60).diagnosis().findings()))

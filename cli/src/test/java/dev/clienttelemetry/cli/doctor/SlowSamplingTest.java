@@ -19,7 +19,7 @@ class SlowSamplingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {105, 150, 300, 900})
-    void aStopPagesWithinFourSamples(int period) {
+    void aStopAlertsWithinFourSamples(int period) {
         story.sampledEvery(period).group("billing", until(7200));
 
         assertThat(story.to(7200).changes()).isEmpty();
@@ -27,7 +27,7 @@ class SlowSamplingTest {
     }
 
     @Test
-    void aStopPagesIfLongAndShortStepsAlternate() {
+    void aStopAlertsIfLongAndShortStepsAlternate() {
         story.group("billing", until(900)).leavesAt(900);
 
         story.to(900).step(200).to(915).step(5).to(1115).step(200).to(1320);
@@ -37,7 +37,7 @@ class SlowSamplingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {105, 150, 255, 450})
-    void healthyConsumersDoNotPage(int period) {
+    void healthyConsumersDoNotAlert(int period) {
         story.sampledEvery(period).group("steady", second -> 10 * Math.max(0, second - 5));
         story.group("checkpoints", every(300, NEVER)).members(second -> "");
 

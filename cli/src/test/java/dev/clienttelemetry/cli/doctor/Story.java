@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -20,9 +20,9 @@ import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.Resources;
+import dev.clienttelemetry.cli.source.GroupsAndTopics;
 import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
@@ -52,7 +52,7 @@ import org.apache.kafka.common.TopicPartition;
 public final class Story {
     public static final long NEVER = Long.MAX_VALUE / 1000;
     private static final long START_MS = 1_800_000_000_000L;
-    private static final Gap AWAY = new Gap(Gap.Kind.UNAVAILABLE, "Away.");
+    private static final CoverageGap AWAY = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Away.");
 
     private final Map<TopicPartition, Log> logs = new LinkedHashMap<>();
     private final List<Consumers> groups = new ArrayList<>();
@@ -60,7 +60,7 @@ public final class Story {
     private final List<String> changes = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
     private final Map<String, String> configs = new HashMap<>();
-    private Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private RuleSettings settings = RuleSettings.defaults();
     private Doctor doctor = new Doctor(settings, logged::add);
     private List<Transaction> transactions = List.of();
@@ -192,7 +192,7 @@ public final class Story {
 
     /** Starts a new process without any state. The process replays the pushes and looks up the age of records. */
     public Story startAt(long second) {
-        fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         doctor = new Doctor(settings, logged::add);
         next = second;
         pushedUntil = Math.max(-1, second - 600);
@@ -266,7 +266,7 @@ public final class Story {
                 readable.size() < existing.size() ? List.of(AWAY) : List.of(),
                 null,
                 clusterId,
-                Resources.NONE,
+                GroupsAndTopics.NONE,
                 Selection.ALL,
                 List.of());
     }

@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.Observation;
@@ -73,14 +73,14 @@ class DrillReplayTest {
     @Test
     void theVerdictsAreRightAtTheRecommendedPushInterval() throws IOException {
         assertEveryIncidentIsNamedWithoutAFalseAlarm(60);
-        assertOnlyStoppedProcessingAndLostDataPage(60);
+        assertOnlyStoppedProcessingAndLostDataAlert(60);
     }
 
     @Test
     @Tag("extended")
     void theVerdictsAreRightAtAShortPushInterval() throws IOException {
         assertEveryIncidentIsNamedWithoutAFalseAlarm(10);
-        assertOnlyStoppedProcessingAndLostDataPage(10);
+        assertOnlyStoppedProcessingAndLostDataAlert(10);
     }
 
     private static void assertEveryIncidentIsNamedWithoutAFalseAlarm(int interval) throws IOException {
@@ -91,7 +91,7 @@ class DrillReplayTest {
         assertThat(score(last(all)).mistakes()).isEmpty();
     }
 
-    private static void assertOnlyStoppedProcessingAndLostDataPage(int interval) throws IOException {
+    private static void assertOnlyStoppedProcessingAndLostDataAlert(int interval) throws IOException {
         Score score = score(last(console(interval)));
 
         // The recording ends before the stream thread, which has committed only twice, reaches the ten-minute limit.
@@ -184,7 +184,7 @@ class DrillReplayTest {
     @ValueSource(booleans = {true, false})
     @Tag("extended")
     void oneSourceAloneRaisesNoFalseAlarm(boolean samples) throws IOException {
-        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         Doctor doctor = new Doctor(RuleSettings.defaults());
         List<Diagnosis> all = new ArrayList<>();
         for (Observation each : Replay.bundled(60).from(0)) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Scores the doctor on the recording of {@link DrillIT#frameworks}. */
 class FrameworksReplayTest {
     @Test
-    void onlyCriticalIncidentsPage() throws IOException {
+    void onlyCriticalIncidentsAlert() throws IOException {
         ScoreHistory score = new ScoreHistory(FrameworkCases.all(), FrameworkCases.FAULT_SECOND)
                 .replay(getClass().getResourceAsStream("frameworks.recording"));
 

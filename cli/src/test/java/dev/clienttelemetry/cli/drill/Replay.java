@@ -6,15 +6,15 @@ package dev.clienttelemetry.cli.drill;
 
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.Playback;
-import dev.clienttelemetry.cli.source.Recording;
-import dev.clienttelemetry.cli.source.Recordings;
+import dev.clienttelemetry.cli.source.recording.Playback;
+import dev.clienttelemetry.cli.source.recording.Recording;
+import dev.clienttelemetry.cli.source.recording.Recordings;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -113,7 +113,7 @@ public final class Replay {
 
     /** Returns the snapshot after each sample of a process that starts at the given second and runs for the given time. */
     List<Snapshot> snapshots(int second, int seconds) {
-        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         List<Snapshot> snapshots = new ArrayList<>();
         for (Observation observation : from(second)) {
             fleet.add(observation);

@@ -9,9 +9,9 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
-import dev.clienttelemetry.cli.source.Playback;
+import dev.clienttelemetry.cli.source.recording.Playback;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class ScoreHistory {
 
     /** Adds the examinations of one doctor that follows a recording, and closes the stream. */
     ScoreHistory replay(InputStream recording) throws IOException {
-        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         Doctor doctor = new Doctor(RuleSettings.defaults());
         try (Playback playback = new Playback(recording)) {
             playback.play(fleet::add, timeMs -> {
@@ -71,13 +71,13 @@ final class ScoreHistory {
                 ? Severity.CRITICAL
                 : scenario.severity();
         boolean isNamed = scenario.rule() == null || (last.passes(scenario) && last.worst(scenario) == expected);
-        long firstPageMs = scoresByTimeMs.keySet().stream()
+        long firstAlertMs = scoresByTimeMs.keySet().stream()
                 .filter(timeMs -> scoresByTimeMs.get(timeMs).worst(scenario) == Severity.CRITICAL)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         return isNamed
-                && firstPageMs >= faultMs()
-                && scoresByTimeMs.tailMap(firstPageMs).values().stream()
+                && firstAlertMs >= faultMs()
+                && scoresByTimeMs.tailMap(firstAlertMs).values().stream()
                         .allMatch(score -> score.worst(scenario) == Severity.CRITICAL && expected == Severity.CRITICAL);
     }
 

@@ -30,7 +30,7 @@ class ScoreHistoryTest {
         "ADVICE, , billing, advice critical advice advice, false",
         "ADVICE, , other, advice critical advice advice, false"
     })
-    void tellsWarningsFromPages(Severity expected, String rule, String id, String severities, boolean right)
+    void tellsWarningsFromCriticalFindings(Severity expected, String rule, String id, String severities, boolean right)
             throws IOException {
         ScoreHistory score = new ScoreHistory(List.of(new Scenario("billing", rule, expected, c -> {})), 1);
 

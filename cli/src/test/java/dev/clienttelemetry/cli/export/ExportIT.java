@@ -334,7 +334,7 @@ class ExportIT {
 
     @Test
     @Order(3)
-    void thePageHasTheTranslatedNameOfEachMetricOfKafkaExporter() throws Exception {
+    void theDocsHaveTheTranslatedNameOfEachMetricOfKafkaExporter() throws Exception {
         // The name in Prometheus is the last one in each row, because a row does not repeat a name that stays the same.
         List<String> documented = Pattern.compile("(?m)^(?=\\| `kafka_).*`(kafka_\\w+)`")
                 .matcher(Files.readString(PAGE))

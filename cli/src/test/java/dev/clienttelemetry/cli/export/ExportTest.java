@@ -19,13 +19,13 @@ import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.Samples;
 import dev.clienttelemetry.cli.history.ZonedFleet;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
@@ -68,7 +68,7 @@ class ExportTest {
     private static final URI URL = URI.create("http://console/");
     private static final String WIDE = "\u20ac".repeat(10_000);
 
-    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<ReceivedPoint> points = new CopyOnWriteArrayList<>();
     private final List<LogRecord> records = new CopyOnWriteArrayList<>();
@@ -124,13 +124,13 @@ class ExportTest {
         snapshot = fleet.snapshot(timeMs);
     }
 
-    private Reading reading(boolean partitionLag) {
-        return new Reading(snapshot, List.of(), Map.of(), snapshot.coverage(), true, 0, URL, partitionLag);
+    private MetricPoints metricPoints(boolean partitionLag) {
+        return new MetricPoints(snapshot, List.of(), Map.of(), snapshot.coverage(), true, 0, URL, partitionLag);
     }
 
     private String scrape(boolean partitionLag) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Scrape.write(reading(partitionLag), out);
+        Scrape.write(metricPoints(partitionLag), out);
         return out.toString(StandardCharsets.UTF_8);
     }
 
@@ -141,7 +141,7 @@ class ExportTest {
                 "otel.blrp.schedule.delay", "50"));
         settings.putAll(more);
         OtlpExport export = new OtlpExport(settings, log::add);
-        export.observe(() -> reading(true));
+        export.observe(() -> metricPoints(true));
         return export;
     }
 
@@ -205,7 +205,7 @@ class ExportTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         Scrape.write(
-                new Reading(snapshot, List.of(), story.diagnosis().signals(), snapshot.coverage(), true, 0, URL, false),
+                new MetricPoints(snapshot, List.of(), story.diagnosis().signals(), snapshot.coverage(), true, 0, URL, false),
                 out);
 
         String labels = "_seconds{client_application=\"billing\",group_id=\"billing\"} ";
@@ -337,14 +337,14 @@ class ExportTest {
 
     @Test
     void aFailedSampleEndsAllLagSeries() throws IOException {
-        fleet.add(ClusterSample.failed(timeMs + 15_000, new Gap(Gap.Kind.UNAVAILABLE, "No answer.")));
+        fleet.add(ClusterSample.failed(timeMs + 15_000, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "No answer.")));
         snapshot = fleet.snapshot(timeMs + 15_000);
 
         assertThat(scrape(true)).contains("console_gaps").doesNotContain("kafka_", "group_lag");
     }
 
     @Test
-    void thePageHasBothNamesOfEachMetricOfLagExporters() throws IOException {
+    void theDocsHaveBothNamesOfEachMetricOfLagExporters() throws IOException {
         String page = Files.readString(Path.of("../src/site/markdown/console.md"));
 
         assertThat(Metric.ALL)
@@ -463,7 +463,7 @@ class ExportTest {
                 Map.of(key, address + "/metrics", "otel.exporter.otlp.protocol", "http/protobuf"), log::add);
         export.observe(() -> {
             readings.incrementAndGet();
-            return reading(true);
+            return metricPoints(true);
         });
 
         export.close();

@@ -18,7 +18,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Resources;
+import dev.clienttelemetry.cli.source.GroupsAndTopics;
 import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.view.FleetView;
@@ -43,11 +43,11 @@ class AgedClusterTest {
     private static final TopicPartition SECOND = new TopicPartition("t", 1);
     private static final TopicPartition OLD = new TopicPartition("old", 0);
 
-    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private final Map<String, GroupSample> groups = new HashMap<>();
     private final Map<String, TopicSample> topics = new HashMap<>();
     private final Set<String> unreadable = new HashSet<>();
-    private Resources deferred = Resources.NONE;
+    private GroupsAndTopics deferred = GroupsAndTopics.NONE;
     private Selection selection = Selection.ALL;
     private long nowMs = 1_800_000_000_000L;
 
@@ -100,7 +100,7 @@ class AgedClusterTest {
     /** Takes a sample and selects the groups that the next sample defers, as {@link FleetReader} does. */
     private Group sampleAndDefer() {
         Snapshot snapshot = sample();
-        deferred = new Resources(InactiveGroups.deferrable(snapshot), Set.of());
+        deferred = new GroupsAndTopics(InactiveGroups.deferrable(snapshot), Set.of());
         return snapshot.groups().get("g");
     }
 
@@ -275,7 +275,7 @@ class AgedClusterTest {
         topic("t", log(0, 130));
         assertThat(after(5)).extracting(Group::inactive, Group::lag).containsExactly(true, 40.0);
 
-        deferred = Resources.NONE;
+        deferred = GroupsAndTopics.NONE;
         group("g", Map.of(FIRST, 130L, OLD, 90L));
         assertThat(after(1)).extracting(Group::inactive, Group::lag).containsExactly(false, 10.0);
     }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.Source;
 import dev.clienttelemetry.cli.source.TopicStatus;
@@ -64,7 +64,7 @@ class FleetReaderTest {
 
     @Test
     void aFailedSampleIsAlsoReportedAtOnce() throws InterruptedException {
-        Observation failed = ClusterSample.failed(NOW_MS, new Gap(Gap.Kind.UNAVAILABLE, "No answer."));
+        Observation failed = ClusterSample.failed(NOW_MS, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "No answer."));
 
         assertThat(reader(Stream.of(failed))
                         .followUntilSample(LONG_INTERVAL)

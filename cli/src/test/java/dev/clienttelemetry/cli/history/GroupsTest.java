@@ -15,7 +15,7 @@ import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.TopicNames;
 import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Selection;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupsTest {
     private static final long T = 1_800_000_000_000L;
 
-    private final Fleet fleet = new Fleet(new FleetSettings(Duration.ofMinutes(10), 1 << 20, record -> false));
+    private final FleetHistory fleet = new FleetHistory(new FleetSettings(Duration.ofMinutes(10), 1 << 20, record -> false));
 
     private void push(String clientId, String memberKey, String memberId) {
         fleet.add(Records.of(1, clientId)
@@ -127,7 +127,7 @@ class GroupsTest {
     @Test
     void groupsKeepTheirHistoryIfTheyAreNotSampled() {
         sample(T, "id", 10, 5);
-        fleet.add(ClusterSample.failed(T + 1, new Gap(Gap.Kind.UNAVAILABLE, "away")));
+        fleet.add(ClusterSample.failed(T + 1, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "away")));
         fleet.add(new ClusterSample(T + 2, Set.of("g"), List.of(), Set.of("t"), List.of(), List.of(), List.of(), null));
 
         assertThat(sample(T + 3, "id", 20, 5).partitions().get(0).lag().values())

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -21,8 +21,8 @@ class HiddenResourcesTest {
     @ParameterizedTest
     @CsvSource({"UNSUPPORTED, true, true", "NO_GROUP_LISTING, false, true", "NO_TRANSACTION_LISTING, true, false"})
     void aMissingListingApiIsNotReportedAsAMissingPermission(
-            Gap.Kind note, boolean groupReported, boolean transactionReported) {
-        Fleet fleet = new Fleet(FleetSettings.of(Duration.ofMinutes(10)));
+            CoverageGap.Kind note, boolean groupReported, boolean transactionReported) {
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(Duration.ofMinutes(10)));
         PushBytes consumer = PushBytes.cumulative(1, T)
                 .resource("group_id", "billing")
                 .resource("group_member_id", "a")
@@ -33,7 +33,7 @@ class HiddenResourcesTest {
         fleet.add(Records.of(1, "consumer").at(T - 1, consumer.bytes()));
         fleet.add(Records.of(2, "producer").at(T - 1, producer.bytes()));
         fleet.add(new ClusterSample(
-                T, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new Gap(note, "A note.")), null));
+                T, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new CoverageGap(note, "A note.")), null));
 
         String gaps = fleet.snapshot(T).coverage().gaps().toString();
 

@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.PushSample;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.Recordings;
+import dev.clienttelemetry.cli.source.recording.Recordings;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -40,7 +40,7 @@ class ImmutableSnapshotTest {
                         .group("g", "t", List.of("m"), 5)
                         .at(T));
         Path file = Recordings.write(directory.resolve("recording"), observations);
-        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
         Recordings.read(Files.newInputStream(file)).forEach(fleet::add);
         Snapshot snapshot = fleet.snapshot(T);
         assertThat(snapshot.instances()).isNotEmpty();

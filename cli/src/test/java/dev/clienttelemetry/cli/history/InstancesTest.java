@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.fleet.MetricValue;
 import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.core.label.Label;
@@ -31,7 +31,7 @@ class InstancesTest {
     private static final long T = 1_800_000_000_000L;
     private static final long BUDGET = 2 << 20;
 
-    private final Fleet fleet = new Fleet(new FleetSettings(Duration.ofMinutes(10), BUDGET, record -> true));
+    private final FleetHistory fleet = new FleetHistory(new FleetSettings(Duration.ofMinutes(10), BUDGET, record -> true));
     private final Records client = Records.of(1, "billing");
 
     private static byte[] sent(long startMs, double total) {
@@ -135,7 +135,7 @@ class InstancesTest {
     void instancesExpireOnlyWhileTheTopicIsReadable() {
         fleet.add(client.at(T, sent(1, 1)));
         at(T);
-        fleet.add(new TopicStatus(T + 3_600_000, 0, 0, new Gap(Gap.Kind.UNAVAILABLE, "unreachable")));
+        fleet.add(new TopicStatus(T + 3_600_000, 0, 0, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "unreachable")));
 
         Snapshot unreachable = fleet.snapshot(T + 3_600_000);
         assertThat(at(T + 3_600_001).instances()).isEmpty();
@@ -160,7 +160,7 @@ class InstancesTest {
                 .filteredOn(each -> each.clientId().equals("live"))
                 .hasSize(100);
         assertThat(snapshot.coverage().bytes()).isLessThan(BUDGET);
-        assertThat(snapshot.coverage().gaps()).extracting(Gap::kind).containsExactly(Gap.Kind.SKIPPED);
+        assertThat(snapshot.coverage().gaps()).extracting(CoverageGap::kind).containsExactly(CoverageGap.Kind.SKIPPED);
     }
 
     @Test
@@ -189,8 +189,8 @@ class InstancesTest {
 
     @ParameterizedTest
     @CsvSource({"DENIED,PERMISSION", "NO_PLUGIN,PLUGIN", "NO_TOPIC,EXPORTER", "UNAVAILABLE,CONNECTION"})
-    void reportsTheMissingSetupStep(Gap.Kind failure, SetupStep step) {
-        fleet.add(new TopicStatus(T, 0, 0, new Gap(failure, "")));
+    void reportsTheMissingSetupStep(CoverageGap.Kind failure, SetupStep step) {
+        fleet.add(new TopicStatus(T, 0, 0, new CoverageGap(failure, "")));
         assertThat(fleet.snapshot(T).coverage().missingStep()).isEqualTo(step);
 
         fleet.add(Records.ofBroker(1).at(T, sent(1, 1)));
@@ -223,8 +223,8 @@ class InstancesTest {
 
     @Test
     void aMalformedMetricThatIsNotASignalHidesOnlyTheListOfAllMetrics() {
-        Fleet keepingAll =
-                new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
+        FleetHistory keepingAll =
+                new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
         byte[] push = PushBytes.cumulative(1, 1000)
                 .with(Signal.LAST_POLL, 7)
                 .gauge("other", 1)

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 public final class ZonedFleet {
     public static final long INTERVAL_MS = 10_000;
 
-    private final Fleet fleet;
+    private final FleetHistory fleet;
     private final List<Client> clients = new ArrayList<>();
     private List<String> racks = List.of("az1", "az2", "az3");
     private Samples samples = new Samples();
@@ -117,7 +117,7 @@ public final class ZonedFleet {
     }
 
     ZonedFleet(FleetSettings settings) {
-        fleet = new Fleet(settings);
+        fleet = new FleetHistory(settings);
     }
 
     /** Sets the racks of the brokers 1, 2 and so on. */
@@ -171,7 +171,7 @@ public final class ZonedFleet {
                         .toList()));
     }
 
-    public Fleet fleet() {
+    public FleetHistory fleet() {
         return fleet;
     }
 

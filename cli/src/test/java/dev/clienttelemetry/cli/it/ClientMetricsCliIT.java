@@ -10,7 +10,7 @@ import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
 import dev.clienttelemetry.testing.product.ClientMetricsScript.Run;
-import dev.clienttelemetry.testing.product.SubscriptionsPage;
+import dev.clienttelemetry.testing.product.SubscriptionsDocs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -43,8 +43,8 @@ class ClientMetricsCliIT {
     void theExamplesOfTheDocumentationDoWhatItSays(String version) throws Exception {
         KafkaDistribution kafka = KafkaDistribution.of(version);
         try (KafkaCluster cluster = KafkaCluster.builder(kafka).start()) {
-            SubscriptionsPage.write(dir);
-            for (SubscriptionsPage.Command command : SubscriptionsPage.commands()) {
+            SubscriptionsDocs.write(dir);
+            for (SubscriptionsDocs.Command command : SubscriptionsDocs.commands()) {
                 if (!command.needsCluster()) {
                     continue;
                 }

@@ -20,8 +20,8 @@ import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
-import dev.clienttelemetry.cli.source.ClusterSource;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.live.ClusterSource;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.web.Viewer;
 import dev.clienttelemetry.core.client.Software;
@@ -273,7 +273,7 @@ class LiveIT {
             snapshot = reader.load((read, remaining) -> {});
         }
 
-        assertThat(snapshot.coverage().gaps()).extracting(Gap::kind).containsExactly(Gap.Kind.SKIPPED);
+        assertThat(snapshot.coverage().gaps()).extracting(CoverageGap::kind).containsExactly(CoverageGap.Kind.SKIPPED);
         assertThat(snapshot.coverage().skipped()).isEqualTo(4);
         assertThat(snapshot.groups().values())
                 .extracting(Group::id, Group::lag)

@@ -13,7 +13,7 @@ import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
@@ -43,8 +43,8 @@ final class Cluster {
     private static final int PARTITIONS = 3;
     private static final Map<String, String> CONFIGS =
             Map.of("retention.ms", "604800000", "retention.bytes", "-1", "cleanup.policy", "delete");
-    private static final Gap DOWN = new Gap(Gap.Kind.UNAVAILABLE, "The cluster does not answer.");
-    private static final Gap LOADING = new Gap(Gap.Kind.UNAVAILABLE, "The coordinator is loading.");
+    private static final CoverageGap DOWN = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The cluster does not answer.");
+    private static final CoverageGap LOADING = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The coordinator is loading.");
 
     final Chance chance;
     final Timeline time;

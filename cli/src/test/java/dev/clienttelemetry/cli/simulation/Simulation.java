@@ -14,7 +14,7 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicRecord;
@@ -40,7 +40,7 @@ final class Simulation {
     private static final FleetSettings SETTINGS = FleetSettings.of(FleetSettings.DEFAULT_WINDOW);
 
     /** The findings that became critical. */
-    final List<Alarm> pages = new ArrayList<>();
+    final List<Alarm> alerts = new ArrayList<>();
 
     /** The findings that became a warning. */
     final List<Alarm> warnings = new ArrayList<>();
@@ -53,7 +53,7 @@ final class Simulation {
     private final Lags lags;
     private final long startMs;
     private final Deque<Observation> recentPushes = new ArrayDeque<>();
-    private Fleet fleet = new Fleet(SETTINGS);
+    private FleetHistory fleet = new FleetHistory(SETTINGS);
     private Doctor doctor;
     private Map<String, Severity> open = Map.of();
     private long consoleDownUntilMs;
@@ -79,10 +79,10 @@ final class Simulation {
      * The outcome of a stop.
      *
      * @param baselineMs the longest time without progress before the stop
-     * @param pagedAfterMs the time without progress from the stop to the first page
+     * @param alertedAfterMs the time without progress from the stop to the first page
      * @param faults the doctor's mistakes, each with the seed
      */
-    record Outcome(long baselineMs, long pagedAfterMs, List<String> faults) {}
+    record Outcome(long baselineMs, long alertedAfterMs, List<String> faults) {}
 
     /**
      * The course of a slowdown.
@@ -142,23 +142,23 @@ final class Simulation {
             // turn.
             limitMs += (long) (1.2 * lags.longestMs());
         }
-        int earlierPages = pages.size();
+        int earlierAlerts = alerts.size();
         cluster.application.stop(stop);
         gaps.restart();
         faults = new ArrayList<>();
         while (!isFiring() && gaps.currentMs(stop) < limitMs + HOUR) {
             step();
         }
-        long pagedAfterMs = gaps.currentMs(stop);
+        long alertedAfterMs = gaps.currentMs(stop);
         if (!isFiring()) {
             faults.add("no page; open findings: " + open);
         } else {
-            if (pagedAfterMs > limitMs) {
+            if (alertedAfterMs > limitMs) {
                 faults.add("paged after %d s, not within %d s: %s"
                         .formatted(
-                                pagedAfterMs / SECOND,
+                                alertedAfterMs / SECOND,
                                 limitMs / SECOND,
-                                pages.get(pages.size() - 1).finding().evidence()));
+                                alerts.get(alerts.size() - 1).finding().evidence()));
             }
             cluster.time.after(cluster.chance.between(0, FIRING_MS - HOUR), cluster::restartBrokers);
             cluster.time.after(cluster.chance.between(0, FIRING_MS - HOUR), this::restartConsole);
@@ -166,12 +166,12 @@ final class Simulation {
             if (!isFiring()) {
                 faults.add("no longer firing after six hours; open findings: " + open);
             }
-            if (pages.size() > earlierPages + 1) {
-                faults.add("paged more than once: " + pages.subList(earlierPages, pages.size()));
+            if (alerts.size() > earlierAlerts + 1) {
+                faults.add("paged more than once: " + alerts.subList(earlierAlerts, alerts.size()));
             }
         }
         faults.replaceAll(fault -> "%s, seed %d, %s: %s".formatted(kind, seed, stop, fault));
-        return new Outcome(baselineMs, pagedAfterMs, faults);
+        return new Outcome(baselineMs, alertedAfterMs, faults);
     }
 
     /**
@@ -187,12 +187,12 @@ final class Simulation {
         cluster.time.after(cluster.chance.between(0, durationMs), this::restartConsole);
         faults = new ArrayList<>();
         List<Severity> severities = new ArrayList<>();
-        long pagedAtMs = -1;
+        long alertedAtMs = -1;
         long overdueMs = 0;
         while (severities.size() < durationMs / Cluster.STEP_MS) {
             step();
             severities.add(worst(open));
-            pagedAtMs = pagedAtMs < 0 && isFiring() ? lags.timeLagMs() : pagedAtMs;
+            alertedAtMs = alertedAtMs < 0 && isFiring() ? lags.timeLagMs() : alertedAtMs;
             boolean due = lags.timeLagMs() > limitMs && lags.haveGrownOver(10 * MINUTE, 20 * MINUTE, 40 * MINUTE);
             overdueMs += due && !isFiring() ? Cluster.STEP_MS : 0;
         }
@@ -200,7 +200,7 @@ final class Simulation {
             faults.add("not critical for %d s, although it was falling behind".formatted(overdueMs / SECOND));
         }
         faults.replaceAll(fault -> "%s, seed %d, at %s of its input: %s".formatted(kind, seed, share, fault));
-        return new Course(severities, pagedAtMs < 0 ? lags.longestMs() : pagedAtMs, faults);
+        return new Course(severities, alertedAtMs < 0 ? lags.longestMs() : alertedAtMs, faults);
     }
 
     /** Returns the time that the doctor may need to see a change: ten minutes, and two of the kind's cycles. */
@@ -231,7 +231,7 @@ final class Simulation {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        fleet = new Fleet(SETTINGS);
+        fleet = new FleetHistory(SETTINGS);
         recentPushes.forEach(fleet::add);
         consoleDownUntilMs = cluster.time.nowMs() + cluster.chance.between(10 * SECOND, MINUTE);
     }
@@ -272,7 +272,7 @@ final class Simulation {
             open.put(finding.id(), finding.severity());
             if (finding.severity() != Severity.ADVICE && finding.severity() != before.get(finding.id())) {
                 Duration after = Duration.ofSeconds((cluster.time.nowMs() - startMs) / SECOND);
-                (finding.severity() == Severity.CRITICAL ? pages : warnings).add(new Alarm(kind, seed, after, finding));
+                (finding.severity() == Severity.CRITICAL ? alerts : warnings).add(new Alarm(kind, seed, after, finding));
             }
         }
         if (faults != null

@@ -37,7 +37,7 @@ class SimulationIT {
             .map(Long::valueOf)
             .toList();
     private static final String KINDS = System.getProperty("simulation.kinds", ".*");
-    private static final int DAYS_PER_FALSE_PAGE = 100;
+    private static final int DAYS_PER_FALSE_ALERT = 100;
 
     /** The kinds that run continuously, with enough input for their rates to be meaningful. */
     private static final Set<Kind> SLOWING_KINDS = Set.of(
@@ -55,14 +55,14 @@ class SimulationIT {
 
     /** The results of one kind for all seeds, both while it was healthy and after it was stopped. */
     private static final class Result {
-        private final List<Alarm> pages = new ArrayList<>();
+        private final List<Alarm> alerts = new ArrayList<>();
         private final List<Alarm> warnings = new ArrayList<>();
         private final List<Outcome> stops = new ArrayList<>();
         private long warningMs;
         private long totalMs;
 
-        List<Alarm> falsePages() {
-            return pages.stream().filter(page -> !page.isDuringLearning()).toList();
+        List<Alarm> falseAlerts() {
+            return alerts.stream().filter(alert -> !alert.isDuringLearning()).toList();
         }
 
         List<String> faults() {
@@ -70,25 +70,25 @@ class SimulationIT {
         }
 
         void print(String name) {
-            pages.forEach(page -> System.out.println("page: " + page));
+            alerts.forEach(alert -> System.out.println("page: " + alert));
             warnings.stream().limit(2).forEach(warning -> System.out.println("warning: " + warning));
             System.out.printf(
                     Locale.ROOT,
                     "| %s | %d | %d | %d (%.1f %%) | %s |%n",
                     name,
-                    falsePages().size(),
-                    pages.size() - falsePages().size(),
+                    falseAlerts().size(),
+                    alerts.size() - falseAlerts().size(),
                     warnings.size(),
                     100.0 * warningMs / totalMs,
                     stops.stream()
-                            .map(each -> each.pagedAfterMs() / SECOND + " (" + each.baselineMs() / SECOND + ")")
+                            .map(each -> each.alertedAfterMs() / SECOND + " (" + each.baselineMs() / SECOND + ")")
                             .collect(Collectors.joining(", ")));
         }
     }
 
     /** Runs a short version of the next two tests, with kinds whose baseline is known after minutes. */
     @Test
-    void commonKindsPageOnlyIfTheyStopOrSlowDown() {
+    void commonKindsAlertOnlyIfTheyStopOrSlowDown() {
         simulate(Stream.of(Kind.STEADY, Kind.JOB_EVERY_5_MINUTES), HOUR / 4);
         assertThat(slowDown(Kind.STEADY_WITHOUT_PUSHES, 1, HOUR / 2, 0.5, 0)).isEmpty();
     }
@@ -96,7 +96,7 @@ class SimulationIT {
     /** Leaves out the kinds that only show which setting helps, and the weekly one, because they need many simulated days. */
     @Test
     @Tag("extended")
-    void healthyConsumersDoNotPageAndStoppedOnesDo() {
+    void healthyConsumersDoNotAlertAndStoppedOnesDo() {
         simulate(
                 kinds().filter(kind ->
                         (kind.helpfulRules().isEmpty() || !kind.stops.isEmpty()) && kind != Kind.RESTS_AT_WEEKENDS),
@@ -106,7 +106,7 @@ class SimulationIT {
     /** Also checks that no finding fades while both lags grow, and that no slower consumer gets a milder verdict. */
     @Test
     @Tag("extended")
-    void slowConsumersPage() {
+    void slowConsumersAlert() {
         slowDown(2 * HOUR, 0.5, 0.01, 0);
     }
 
@@ -139,9 +139,9 @@ class SimulationIT {
 
         long days = results.size() * SEEDS.size() * healthyMs / DAY;
         SoftAssertions.assertSoftly(softly -> {
-            softly.assertThat(results.stream().flatMap(each -> each.falsePages().stream()))
+            softly.assertThat(results.stream().flatMap(each -> each.falseAlerts().stream()))
                     .as("false pages in %d application-days", days)
-                    .hasSizeLessThanOrEqualTo((int) (days / DAYS_PER_FALSE_PAGE));
+                    .hasSizeLessThanOrEqualTo((int) (days / DAYS_PER_FALSE_ALERT));
             softly.assertThat(results).flatMap(Result::faults).as("stops").isEmpty();
         });
     }
@@ -163,7 +163,7 @@ class SimulationIT {
         for (long seed : SEEDS) {
             Simulation simulation = new Simulation(kind, seed, rules);
             simulation.run(kind.learningMs + healthyMs);
-            result.pages.addAll(simulation.pages);
+            result.alerts.addAll(simulation.alerts);
             result.warnings.addAll(simulation.warnings);
             result.warningMs += simulation.warningMs();
             result.totalMs += kind.learningMs + healthyMs;

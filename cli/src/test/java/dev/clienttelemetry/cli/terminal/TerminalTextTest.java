@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.testing.junit.Generator;
 import dev.clienttelemetry.testing.junit.Property;
 import java.util.List;
@@ -89,19 +89,19 @@ class TerminalTextTest {
                                 -3.25,
                                 Double.NaN)
                         .stream()
-                        .map(Words::compact))
+                        .map(HumanFormat::compact))
                 .containsExactly(
                         "0", "<0.01", "1", "1.5", "10", "12.3", "999", "1k", "12.3k", "100k", "1P", "-3.25", "-");
         assertThat(List.of(0.4, 119.0, 121.0, 7_199.0, 7_201.0, 604_800.0).stream()
-                        .map(Words::compactSeconds))
+                        .map(HumanFormat::compactSeconds))
                 .containsExactly("0s", "119s", "2m", "119m", "2h", "7d");
-        assertThat(Words.compact(1e300)).hasSizeLessThan(10);
+        assertThat(HumanFormat.compact(1e300)).hasSizeLessThan(10);
         assertThat(
                         List.of(0.0, -3.0, 123_456_789.0, 1_796_090_874_123.0, 0.1, 12.3456789, 1e-7, 123_456.78, 1e300)
                                 .stream()
-                                .map(Words::exact))
+                                .map(HumanFormat::exact))
                 .containsExactly(
                         "0", "-3", "123456789", "1796090874123", "0.1", "12.3457", "1E-7", "123456.8", "1E+300");
-        assertThat(Words.exact(Double.NaN)).isEqualTo("-");
+        assertThat(HumanFormat.exact(Double.NaN)).isEqualTo("-");
     }
 }

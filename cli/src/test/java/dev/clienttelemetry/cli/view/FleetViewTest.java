@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.MetricValue;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FleetViewTest {
     private static final long T = 1_800_000_000_000L;
 
-    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
 
     /** One producer, one consumer before 4.1, and one member that does not push. */
     private FleetView view() {

@@ -4,12 +4,13 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.server.ServerSettings;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -19,7 +20,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.core.label.Label;
@@ -46,8 +47,8 @@ final class ChainFleet {
             List.of("checkout", "billing", "ledger", "customer-profile-enrichment-and-deduplication-stream");
     private static final int RECORDS_PER_MINUTE = 1200;
 
-    private final Fleet fleet =
-            new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
+    private final FleetHistory fleet =
+            new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
     private final int applications;
     private volatile long timeMs = Instant.parse("2026-03-02T09:00:00Z").toEpochMilli();
     private int minute;
@@ -89,11 +90,11 @@ final class ChainFleet {
     }
 
     /** Returns the snapshot after a minute in which neither source could be read. */
-    Snapshot fail(Gap.Kind kind) {
-        return fail(new Gap(kind, "Cannot read pushes."));
+    Snapshot fail(CoverageGap.Kind kind) {
+        return fail(new CoverageGap(kind, "Cannot read pushes."));
     }
 
-    Snapshot fail(Gap gap) {
+    Snapshot fail(CoverageGap gap) {
         timeMs += 60_000;
         fleet.add(new TopicStatus(timeMs, 0, 0, gap));
         fleet.add(ClusterSample.failed(timeMs, gap));

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.server.Location;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,12 +14,12 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.history.Samples;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
@@ -88,7 +89,7 @@ class ConsoleTest {
 
     @ParameterizedTest
     @CsvSource({"NO_PLUGIN, metric.reporters", "NO_TOPIC, client.telemetry.exporters", "DENIED, kafka-acls.sh"})
-    void namesTheMissingStep(Gap.Kind failure, String command) throws Exception {
+    void namesTheMissingStep(CoverageGap.Kind failure, String command) throws Exception {
         console.update(fleet.fail(failure));
 
         assertThat(viewer.page("").select("#setup pre").text()).contains(command);
@@ -129,7 +130,7 @@ class ConsoleTest {
                 .contains(
                         STUCK,
                         "client_metrics_group_lag_records{client_application=\"billing\",group_id=\"billing\"} 8402");
-        console.update(fleet.fail(Gap.Kind.UNAVAILABLE));
+        console.update(fleet.fail(CoverageGap.Kind.UNAVAILABLE));
         assertThat(metricNames(metrics + viewer.get("metrics").body()))
                 .isEqualTo(metricNames(Files.readString(Path.of("../src/site/markdown/console.md"))));
     }
@@ -165,7 +166,7 @@ class ConsoleTest {
         fleet.run(15, console);
 
         for (int minute = 0; minute < 30; minute++) {
-            console.update(fleet.fail(Gap.Kind.UNAVAILABLE));
+            console.update(fleet.fail(CoverageGap.Kind.UNAVAILABLE));
         }
 
         assertThat(viewer.page("").text()).contains("Pushes are 30 min old, offsets are 30 min old", "billing");
@@ -181,9 +182,9 @@ class ConsoleTest {
     @Test
     void logsAFailureThatFollowsAnother() {
         fleet.run(1, console);
-        console.update(fleet.fail(new Gap(Gap.Kind.UNAVAILABLE, "Cannot read a group.")));
+        console.update(fleet.fail(new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Cannot read a group.")));
 
-        console.update(fleet.fail(new Gap(Gap.Kind.UNAVAILABLE, "Cannot reach the cluster.")));
+        console.update(fleet.fail(new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Cannot reach the cluster.")));
 
         assertThat(log).last().asString().contains("Cannot reach the cluster.");
     }
@@ -194,7 +195,7 @@ class ConsoleTest {
 
     @Test
     void isNotReadyWithWrongCredentials() throws Exception {
-        console.update(fleet.fail(Gap.Kind.DENIED));
+        console.update(fleet.fail(CoverageGap.Kind.DENIED));
 
         assertThat(viewer.get("metrics").body()).contains(ready(0), "console_gaps{kind=\"denied\"}");
     }
@@ -260,7 +261,7 @@ class ConsoleTest {
     }
 
     @Test
-    void theUrlHoldsFilterOrderAndPage() throws Exception {
+    void theUrlHoldsFilterOrderAndPagination() throws Exception {
         fleet.run(15, console);
 
         assertThat(applications("")).hasSize(25).startsWith("billing");
@@ -328,7 +329,7 @@ class ConsoleTest {
 
     @Test
     void logsASlowReplayOnceAMinuteAndExportsLagMeanwhile() throws Exception {
-        Fleet loading = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        FleetHistory loading = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         for (int minute = 0; minute < 4; minute++) {
             long nowMs = fleet.run(1).timeMs();
             loading.add(new Samples()

@@ -4,15 +4,19 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.state.Evaluation;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.server.Reply;
+import dev.clienttelemetry.cli.web.server.Location;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
-import dev.clienttelemetry.cli.export.Reading;
+import dev.clienttelemetry.cli.export.MetricPoints;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -23,7 +27,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.Producers;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.cli.view.FleetView;
@@ -94,8 +98,8 @@ class FuzzTest {
     };
     private static final String[] TOPICS = {"a", "b", "a.b", "a-dlt"};
 
-    private final Fleet fleet =
-            new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
+    private final FleetHistory fleet =
+            new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
     private final Doctor doctor = new Doctor(RuleSettings.defaults());
     private Random random = new Random(0);
     private long nowMs = 1_800_000_000_000L;
@@ -122,7 +126,7 @@ class FuzzTest {
                     push(instance, new Random(31L * seed + instance));
                 }
             }
-            Gap failure = new Gap(pick(Gap.Kind.values()), pick(NAMES));
+            CoverageGap failure = new CoverageGap(pick(CoverageGap.Kind.values()), pick(NAMES));
             fleet.add(new TopicStatus(nowMs, 0, 0, random.nextInt(20) == 0 ? failure : null));
             fleet.add(random.nextInt(20) == 0 ? ClusterSample.failed(nowMs, failure) : sample(seed));
             examine(step % 15 == 14);
@@ -318,7 +322,7 @@ class FuzzTest {
                 .keySet()
                 .forEach(id -> pages.add(Location.of("instance").with("id", id)));
         Instant now = Instant.ofEpochMilli(nowMs);
-        Reading reading = new Reading(
+        MetricPoints reading = new MetricPoints(
                 view.snapshot(),
                 evaluation.diagnosis().findings(),
                 evaluation.diagnosis().signals(),

@@ -4,13 +4,14 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.web.server.ServerSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.cli.history.Records;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -71,7 +72,7 @@ class PagesIT {
     void everyViewFitsTheWindowAndAxeFindsNothing(int applications, String axeScheme) throws Exception {
         ChainFleet fleet = new ChainFleet(applications);
         try (Console console = fleet.console()) {
-            console.update(fleet.fail(Gap.Kind.NO_PLUGIN));
+            console.update(fleet.fail(CoverageGap.Kind.NO_PLUGIN));
             inspect(axeScheme, console.address(), applications + "-setup");
             fleet.run(15, console);
             for (String view : VIEWS) {
@@ -135,7 +136,7 @@ class PagesIT {
             browser.open(console.address().resolve("application?name=billing"));
             browser.evaluate("document.querySelector('.plot').focus()");
 
-            console.update(fleet.fail(Gap.Kind.UNAVAILABLE));
+            console.update(fleet.fail(CoverageGap.Kind.UNAVAILABLE));
             awaitText("#state", "Stale");
             browser.press("ArrowLeft");
 

@@ -7,7 +7,7 @@ package dev.clienttelemetry.cli.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.history.ZonedFleet;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import java.io.IOException;
 import org.jsoup.nodes.Document;
@@ -78,7 +78,7 @@ class TrafficPageTest {
                 .contains("client_metrics_traffic_bytes_total{broker_zone=\"az3\",client_application=\"billing\","
                         + "client_zone=\"az2\",direction=\"consumed\"} 20000");
 
-        fleet.fleet().add(new TopicStatus(fleet.nowMs(), 0, 0, new Gap(Gap.Kind.UNAVAILABLE, "The topic is offline.")));
+        fleet.fleet().add(new TopicStatus(fleet.nowMs(), 0, 0, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The topic is offline.")));
         console.update(fleet.fleet().snapshot(fleet.nowMs()));
 
         assertThat(viewer.get("metrics").body()).doesNotContain("traffic");

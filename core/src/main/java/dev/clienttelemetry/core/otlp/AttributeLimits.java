@@ -55,7 +55,7 @@ public final class AttributeLimits {
         }
     }
 
-    private @Nullable Omission violation(Attributed message) {
+    private @Nullable Omission violation(MessageWithAttributes message) {
         if (message.attributesEnd - message.attributesStart > MAX_TOTAL_BYTES) {
             return Omission.ATTRIBUTES_TOO_LARGE;
         }

@@ -31,7 +31,7 @@ public final class AttributeReader {
         this.text = new Utf8(push);
     }
 
-    AttributeReader of(Attributed message) {
+    AttributeReader of(MessageWithAttributes message) {
         at = message.attributesStart;
         end = message.attributesEnd;
         return this;

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.core.otlp;
 
 /** A resource, which contains scopes, or a scope, which contains metrics. */
-class Container extends Attributed {
+class Container extends MessageWithAttributes {
     /** The fields after the contained scopes or metrics: the schema URL. */
     int suffixStart;
 

@@ -131,9 +131,9 @@ public final class Push implements AutoCloseable {
         return hasReservedKeys ? removeReserved(resources) + removeReserved(scopes) + removeReserved(points) : 0;
     }
 
-    private int removeReserved(List<? extends Attributed> messages) {
+    private int removeReserved(List<? extends MessageWithAttributes> messages) {
         int removed = 0;
-        for (Attributed message : messages) {
+        for (MessageWithAttributes message : messages) {
             removed += message.removeAttributes(reservedKeys::contain);
         }
         return removed;

@@ -362,7 +362,7 @@ public final class PushReader {
     }
 
     /** Finds the attributes of a message, and returns the {@linkplain PushedPoint#form form} that they indicate. */
-    private byte attributes(byte[] b, Attributed message, int start, byte tag) {
+    private byte attributes(byte[] b, MessageWithAttributes message, int start, byte tag) {
         byte form = 0;
         int at = start;
         message.hasInvalidKey = false;
@@ -378,7 +378,7 @@ public final class PushReader {
         return form;
     }
 
-    private byte attribute(byte[] b, Attributed message, int start, int end) {
+    private byte attribute(byte[] b, MessageWithAttributes message, int start, int end) {
         int keyEnd = afterString(b, Tag.KEY, start, end);
         expect(keyEnd < end
                 && b[keyEnd] == Tag.VALUE

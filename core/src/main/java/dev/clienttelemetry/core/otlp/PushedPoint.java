@@ -7,7 +7,7 @@ package dev.clienttelemetry.core.otlp;
 import org.jspecify.annotations.Nullable;
 
 /** A data point of a {@link Push}. Times are unsigned nanoseconds since the epoch. */
-public final class PushedPoint extends Attributed {
+public final class PushedPoint extends MessageWithAttributes {
     /** The bits of {@link #form}, which say how a point is broken down. A greater value is a finer breakdown. */
     static final byte BY_TOPIC = 1;
 

@@ -94,7 +94,7 @@ class StrimziResourcesTest {
     }
 
     @Test
-    void theResourcesAndThePageHaveOnlyKnownFields() throws IOException {
+    void theResourcesAndTheDocsHaveOnlyKnownFields() throws IOException {
         for (JsonNode resource : resources) {
             parse(resource);
         }
@@ -128,7 +128,7 @@ class StrimziResourcesTest {
     }
 
     @Test
-    void thePageGivesAnExistingClusterTheSameSettingsAsANewOne() throws IOException {
+    void theDocsGiveAnExistingClusterTheSameSettingsAsANewOne() throws IOException {
         JsonNode block = yamlBlocks(page).get(0).at("/spec/kafka");
 
         assertThat(block.get("jvmOptions")).isEqualTo(kafka.get("jvmOptions"));
@@ -140,7 +140,7 @@ class StrimziResourcesTest {
     }
 
     @Test
-    void thePagePromotesTheSameAttributesAsTheRecipeForPrometheus() throws IOException {
+    void theDocsPromoteTheSameAttributesAsTheRecipeForPrometheus() throws IOException {
         JsonNode recipe = YAML.valueToTree(yamlBlocks(Files.readString(PAGES.resolve("backends.md"))));
         JsonNode blocks = YAML.valueToTree(yamlBlocks(page));
 
@@ -215,7 +215,7 @@ class StrimziResourcesTest {
     }
 
     @Test
-    void prometheusScrapesTheConsoleWithThePasswordFromThePage() {
+    void prometheusScrapesTheConsoleWithThePasswordFromTheDocs() {
         JsonNode service = resource("Service");
         JsonNode pod = resource("Deployment").at("/spec/template");
         JsonNode monitor = resource("ServiceMonitor").get("spec");

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.memory.Owner;
-import dev.clienttelemetry.memory.Use;
+import dev.clienttelemetry.memory.MemoryPurpose;
 
 /** The unit that is queued, retried and dropped. The concatenated bytes of several items form one OTLP request. */
 public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
@@ -29,8 +29,8 @@ public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
             return this == PUSH || this == UNSELECTED_PUSH;
         }
 
-        Use use() {
-            return this == APPLICATION_METRICS ? Use.APPLICATIONS : Use.INSTANCES;
+        MemoryPurpose purpose() {
+            return this == APPLICATION_METRICS ? MemoryPurpose.APPLICATIONS : MemoryPurpose.INSTANCES;
         }
     }
 

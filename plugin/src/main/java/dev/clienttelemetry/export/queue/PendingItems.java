@@ -5,7 +5,7 @@
 package dev.clienttelemetry.export.queue;
 
 import dev.clienttelemetry.memory.Owner;
-import dev.clienttelemetry.memory.SharesByUse;
+import dev.clienttelemetry.memory.SharesByPurpose;
 import dev.clienttelemetry.metrics.Instrument;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -28,7 +28,7 @@ final class PendingItems {
 
     private static final Comparator<Entry> BY_AGE = Comparator.comparingLong(entry -> entry.sequence);
     private static final Comparator<Entry> PUSHES_FIRST =
-            Comparator.comparing((Entry entry) -> entry.item.kind().use()).thenComparing(BY_AGE);
+            Comparator.comparing((Entry entry) -> entry.item.kind().purpose()).thenComparing(BY_AGE);
 
     /** An item in the queue of one exporter. */
     static final class Entry {
@@ -77,7 +77,7 @@ final class PendingItems {
 
     private final TreeSet<Entry> byAge = new TreeSet<>(BY_AGE);
     private final Map<Owner, TreeSet<Entry>> byOwner = new HashMap<>();
-    private final SharesByUse shares = new SharesByUse();
+    private final SharesByPurpose shares = new SharesByPurpose();
     private final Map<Object, Lane> lanes = new HashMap<>();
     private final TreeSet<Lane> ready = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
     private final TreeSet<Lane> readyIsolated = new TreeSet<>(Comparator.comparingLong(Lane::oldestSequence));
@@ -274,7 +274,7 @@ final class PendingItems {
         Owner owner = entry.item.owner();
         byAge.add(entry);
         byOwner.computeIfAbsent(owner, absent -> new TreeSet<>(PUSHES_FIRST)).add(entry);
-        shares.add(owner, entry.item.kind().use(), entry.item.cost());
+        shares.add(owner, entry.item.kind().purpose(), entry.item.cost());
         cost += entry.item.cost();
     }
 
@@ -286,7 +286,7 @@ final class PendingItems {
         if (ofOwner.isEmpty()) {
             byOwner.remove(owner);
         }
-        shares.add(owner, entry.item.kind().use(), -entry.item.cost());
+        shares.add(owner, entry.item.kind().purpose(), -entry.item.cost());
         cost -= entry.item.cost();
     }
 }

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.command.inspection;
 
 import dev.clienttelemetry.cli.command.option.ExitCode;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetSettings;
@@ -162,7 +162,7 @@ public final class ClientsCommand implements Callable<Integer> {
                             row.softwareVersion(),
                             Integer.toString(row.instances()),
                             Integer.toString(row.active()),
-                            Double.isNaN(row.connections()) ? "" : Words.exact(row.connections()),
+                            Double.isNaN(row.connections()) ? "" : HumanFormat.exact(row.connections()),
                             row.applications().stream()
                                     .map(id -> id.name() + " (" + id.principal() + ")")
                                     .collect(Collectors.joining("; ")),

@@ -13,7 +13,7 @@ import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.terminal.TerminalText;
 import dev.clienttelemetry.cli.web.Console;
-import dev.clienttelemetry.cli.web.ServerSettings;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -134,7 +134,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                 FleetReader reader = recording.attach(fleet.open(settings, interval), settings, doctor, this::log)) {
             spec.commandLine().getOut().println("Console: " + console.address());
             spec.commandLine().getOut().flush();
-            export.observe(console::reading);
+            export.observe(console::metricPoints);
             reader.watch(doctor.watchedGroups());
             reader.sampleDuringReplay();
             if (partitionLag) {

@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
@@ -175,7 +175,7 @@ public final class DoctorCommand implements Callable<Integer> {
             if (!diagnosis.suspectGroups().isEmpty() && !sampling.isZero()) {
                 spec.commandLine()
                         .getErr()
-                        .println("Sampling " + Words.count(sampled.size(), "group") + " for up to "
+                        .println("Sampling " + HumanFormat.count(sampled.size(), "group") + " for up to "
                                 + sampling.toSeconds() + " s to see the trend; --for 0 skips this.");
             }
             while (!Collections.disjoint(diagnosis.suspectGroups(), sampled)
@@ -225,7 +225,7 @@ public final class DoctorCommand implements Callable<Integer> {
             spec.commandLine()
                     .getErr()
                     .println("--where selects none of "
-                            + Words.count(diagnosis.findings().size(), "finding") + ".");
+                            + HumanFormat.count(diagnosis.findings().size(), "finding") + ".");
         }
         DoctorReport report = DoctorReport.of(snapshot, diagnosis, selected, sampledMs);
         PrintWriter out = spec.commandLine().getOut();

@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.fleet.Snapshot;
@@ -79,7 +79,7 @@ record DoctorReport(
         if (!advice.isEmpty()) {
             lines.add("Advice (--advice shows it in full):");
             advice.forEach((rule, subjects) -> lines.add(TerminalText.fit(
-                            "  " + rule + " (" + subjects.size() + "): " + TerminalText.of(Words.list(subjects)), width)
+                            "  " + rule + " (" + subjects.size() + "): " + TerminalText.of(HumanFormat.list(subjects)), width)
                     .stripTrailing()));
             lines.add("");
         }
@@ -96,9 +96,9 @@ record DoctorReport(
         return (findings.isEmpty()
                         ? "No findings"
                         : count(Severity.CRITICAL) + " critical, "
-                                + Words.count((double) count(Severity.WARNING), "warning") + ", "
+                                + HumanFormat.count((double) count(Severity.WARNING), "warning") + ", "
                                 + count(Severity.ADVICE) + " advice")
-                + ". Examined " + Words.count(instances, "client instance") + " and " + Words.count(groups, "group")
+                + ". Examined " + HumanFormat.count(instances, "client instance") + " and " + HumanFormat.count(groups, "group")
                 + (sampledSeconds > 0 ? "; sampled for " + sampledSeconds + " s." : ".");
     }
 
@@ -122,7 +122,7 @@ record DoctorReport(
                 .collect(Collectors.joining(", "));
         Map<String, String> rows = new LinkedHashMap<>();
         rows.put("Where:", place);
-        rows.put("Clients:", Words.list(finding.clientIds()));
+        rows.put("Clients:", HumanFormat.list(finding.clientIds()));
         rows.put("Since:", finding.since() == null ? "" : finding.since() + " or earlier");
         rows.put(
                 "Effect:",

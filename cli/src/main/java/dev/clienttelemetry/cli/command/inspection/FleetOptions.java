@@ -9,8 +9,8 @@ import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
-import dev.clienttelemetry.cli.source.ClusterSource;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.live.ClusterSource;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.terminal.Screen;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
@@ -117,11 +117,11 @@ final class FleetOptions {
             snapshot = reader.load((read, remaining) -> showProgress(screen, read, remaining));
             screen.progress("");
         }
-        Gap failure = snapshot.coverage().topic().failure();
+        CoverageGap failure = snapshot.coverage().topic().failure();
         if (failure != null && snapshot.applications().isEmpty()) {
             List<String> lines = new ArrayList<>();
             snapshot.coverage().gaps().forEach(gap -> lines.add(gap.message()));
-            if (failure.kind() != Gap.Kind.UNAVAILABLE) {
+            if (failure.kind() != CoverageGap.Kind.UNAVAILABLE) {
                 lines.addAll(missingStep(snapshot, Paragraph.WIDTH));
             }
             throw new ClusterException(String.join(System.lineSeparator(), lines), null);
@@ -174,7 +174,7 @@ final class FleetOptions {
         json.putAll(new TreeMap<>(lists));
         json.put(
                 "not_checked",
-                snapshot.coverage().gaps().stream().map(Gap::message).toList());
+                snapshot.coverage().gaps().stream().map(CoverageGap::message).toList());
         spec.commandLine().getOut().println(Json.line(json));
     }
 }

@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.command.option.SettingsException;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
-import dev.clienttelemetry.cli.source.Recording;
+import dev.clienttelemetry.cli.source.recording.Recording;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.IOException;

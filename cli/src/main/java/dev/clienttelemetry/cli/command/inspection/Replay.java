@@ -10,9 +10,9 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
-import dev.clienttelemetry.cli.source.Playback;
+import dev.clienttelemetry.cli.source.recording.Playback;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.IOException;
@@ -73,13 +73,13 @@ final class Replay {
         if (playback.start().state().length > 0) {
             doctor.restore(playback.start().state());
         }
-        Fleet fleet =
-                new Fleet(FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
+        FleetHistory fleet =
+                new FleetHistory(FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
         fleet.watch(doctor.watchedGroups());
         return playback.play(fleet::add, timeMs -> examine(fleet, timeMs));
     }
 
-    private void examine(Fleet fleet, long timeMs) {
+    private void examine(FleetHistory fleet, long timeMs) {
         fleet.retire(doctor.droppedTopics());
         Snapshot snapshot = fleet.snapshot(timeMs);
         if (!snapshot.coverage().loaded()) {

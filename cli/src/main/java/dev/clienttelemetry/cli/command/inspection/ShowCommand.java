@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.command.option.OutputOptions;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -182,7 +182,7 @@ public final class ShowCommand implements Callable<Integer> {
         sections.add(tables.instances(details.instances()));
         for (GroupRow group : details.groups()) {
             String title = "Group " + TerminalText.of(group.groupId()) + ": " + group.type() + ", " + group.state()
-                    + ", " + Words.count(group.members(), "member");
+                    + ", " + HumanFormat.count(group.members(), "member");
             sections.add(Stream.concat(Stream.of(title), tables.partitions(group.partitions()).stream())
                     .toList());
         }

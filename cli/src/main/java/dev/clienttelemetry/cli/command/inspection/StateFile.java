@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.command.option.SettingsException;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.state.StateFormat;
-import dev.clienttelemetry.cli.source.PrivateFile;
+import dev.clienttelemetry.cli.source.recording.PrivateFile;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.FileOutputStream;

@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
@@ -184,18 +184,18 @@ public final class TopCommand implements Callable<Integer> {
         lines.add(
                 0,
                 Instant.ofEpochSecond(snapshot.timeMs() / 1000) + "  " + (shown < all.size() ? shown + " of " : "")
-                        + Words.count(all.size(), rows.noun()) + ", " + count(findings, Severity.CRITICAL)
+                        + HumanFormat.count(all.size(), rows.noun()) + ", " + count(findings, Severity.CRITICAL)
                         + " critical (!!), "
-                        + Words.count((double) count(findings, Severity.WARNING), "warning") + " (!)"
+                        + HumanFormat.count((double) count(findings, Severity.WARNING), "warning") + " (!)"
                         + (view.inactiveGroups() == 0
                                 ? ""
-                                : ", " + Words.count(view.inactiveGroups(), "inactive group")));
+                                : ", " + HumanFormat.count(view.inactiveGroups(), "inactive group")));
         lines.addAll(rows.table()
                 .apply(new TerminalTables(screen.columns(), snapshot.timeMs()), selected.subList(0, shown)));
         if (once) {
             if (!diagnosis.suspectGroups().isEmpty()) {
                 lines.add("One sample does not show the trend of "
-                        + Words.count(diagnosis.suspectGroups().size(), "group")
+                        + HumanFormat.count(diagnosis.suspectGroups().size(), "group")
                         + ". Run doctor, or top without --once.");
             }
             lines.forEach(spec.commandLine().getOut()::println);

@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.command.inspection;
 
 import dev.clienttelemetry.cli.command.option.ExitCode;
 import dev.clienttelemetry.cli.command.option.OutputOptions;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
@@ -108,7 +108,7 @@ public final class TrafficCommand implements Callable<Integer> {
         List<String> lines = new ArrayList<>(tables.traffic(rows));
         if (rows.size() < view.rows().size()) {
             lines.add(
-                    "Showing " + rows.size() + " of " + Words.count(view.rows().size(), "application") + ".");
+                    "Showing " + rows.size() + " of " + HumanFormat.count(view.rows().size(), "application") + ".");
         }
         Function<TrafficRow, String> names = TerminalTables.trafficNames(view.rows());
         for (TrafficRow row : rows) {

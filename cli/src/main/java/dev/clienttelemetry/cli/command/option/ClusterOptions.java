@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.command.option;
 
-import dev.clienttelemetry.cli.source.Connection;
-import dev.clienttelemetry.cli.source.KerberosCredentials;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.connection.KerberosCredentials;
 import dev.clienttelemetry.core.connection.ConnectionFailure;
 import dev.clienttelemetry.core.connection.ListenerProbe;
 import dev.clienttelemetry.core.message.NearestName;

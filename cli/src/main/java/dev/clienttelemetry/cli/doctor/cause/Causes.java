@@ -16,7 +16,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import java.util.List;
@@ -35,11 +35,11 @@ public final class Causes {
             new HungConsumer(),
             new NoAssignment(),
             new EndlessRebalance(),
-            new Restoration(),
+            new StateRestoration(),
             new FetchQuota(),
             new Rereading(),
             new NoCommits(),
-            new Standstill(),
+            new StuckPartition(),
             new EndedPushes(),
             new UncleanClose(),
             new HotPartition());
@@ -105,12 +105,10 @@ public final class Causes {
     /** Keeps the cause of a stall after the pushes that showed it have ended, as long as the offset stays the same. */
     private static Optional<Explanation> earlierCause(Symptoms symptoms, Finding open) {
         Rule rule = Rule.named(open.rule());
-        if (!symptoms.is(Impact.STALLED)
-                || open.severity() != Severity.CRITICAL
-                || rule == Rule.PARTITION_STUCK
-                || rule == Rule.GROUP_EMPTY
-                || !symptoms.consumer().instances().isEmpty()
-                || symptoms.consumer().hasMembers()) {
+        boolean criticalStall = symptoms.is(Impact.STALLED) && open.severity() == Severity.CRITICAL;
+boolean hadCause = rule != Rule.PARTITION_STUCK && rule != Rule.GROUP_EMPTY;
+boolean consumersAreGone = symptoms.consumer().instances().isEmpty() && !symptoms.consumer().hasMembers();
+if (!criticalStall || !hadCause || !consumersAreGone) {
             return Optional.empty();
         }
         return symptoms.impacted().stream()
@@ -185,15 +183,15 @@ public final class Causes {
         long oldestMs =
                 lagging.stream().mapToLong(ConsumedPartition::ageMs).max().orElse(0);
         double lag = lagging.stream().mapToDouble(ConsumedPartition::lag).sum();
-        return "The lag is " + Words.count(lag, "record")
+        return "The lag is " + HumanFormat.count(lag, "record")
                 + " in "
-                + Words.list(lagging.stream().map(ConsumedPartition::id).toList())
+                + HumanFormat.list(lagging.stream().map(ConsumedPartition::id).toList())
                 + (oldestMs < Limits.SECOND_MS
                         ? "."
                         : ", and the time lag is about "
                                 + (oldestMs < Limits.HOUR_MS
-                                        ? Words.duration(oldestMs / Limits.SECOND_MS * Limits.SECOND_MS)
-                                        : Words.exactDuration(oldestMs))
+                                        ? HumanFormat.duration(oldestMs / Limits.SECOND_MS * Limits.SECOND_MS)
+                                        : HumanFormat.exactDuration(oldestMs))
                                 + ".");
     }
 }

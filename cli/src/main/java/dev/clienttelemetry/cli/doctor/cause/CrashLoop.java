@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -90,8 +90,8 @@ final class CrashLoop implements Cause {
         Explanation seen = new Explanation(
                 Rule.CRASH_LOOP,
                 certain ? Severity.WARNING : Severity.ADVICE,
-                Words.count(crashed.size(), "member") + " joined and left within "
-                        + Words.duration(group.lastSampleMs() - sinceMs) + ", including "
+                HumanFormat.count(crashed.size(), "member") + " joined and left within "
+                        + HumanFormat.duration(group.lastSampleMs() - sinceMs) + ", including "
                         + crashed.get(0).clientId() + ".",
                 REMEDY);
         // A few short-lived members are not enough to explain a stall or growing lag.
@@ -125,8 +125,8 @@ final class CrashLoop implements Cause {
                         Rule.CRASH_LOOP,
                         Severity.WARNING,
                         "Members keep joining and leaving. A surviving member has gone through "
-                                + Words.count(rebalances.increase(), "rebalance") + " in "
-                                + Words.duration(rebalances.spanMs()) + ".",
+                                + HumanFormat.count(rebalances.increase(), "rebalance") + " in "
+                                + HumanFormat.duration(rebalances.spanMs()) + ".",
                         REMEDY));
     }
 

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -19,10 +20,7 @@ final class EndedPushes implements Cause {
         }
         return symptoms.stopped().stream()
                 .filter(partition -> partition.verdict().overdue()
-                        && symptoms.consumer()
-                                .instance(partition)
-                                .filter(each -> each.isPushing() || each.state() == Instance.State.TERMINATED)
-                                .isEmpty())
+                        && hasGoneSilent(symptoms, partition))
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.PARTITION_STUCK,
@@ -32,5 +30,12 @@ final class EndedPushes implements Cause {
                                 "Check whether the application is running. If it is, check its log for the reason why"
                                         + " it stopped pushing.")
                         .at(partition));
+    }
+
+    private static boolean hasGoneSilent(Symptoms symptoms, ConsumedPartition partition) {
+        return symptoms.consumer()
+                                .instance(partition)
+                                .filter(each -> each.isPushing() || each.state() == Instance.State.TERMINATED)
+                                .isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
@@ -41,26 +41,23 @@ final class FailedStreamThreads implements Cause {
         String principal = symptoms.consumer().application().principal();
         boolean trusted = symptoms.consumer().instances().stream().anyMatch(symptoms.consumer()::trusts);
         return symptoms.examination().instances(ClientKind.STREAMS).stream()
-                .filter(admin -> admins.contains(admin.clientId())
-                        && (principal.isEmpty()
-                                || admin.application().principal().equals(principal)))
+                .filter(admin -> admins.contains(admin.clientId())).filter(admin -> principal.isEmpty() || admin.application().principal().equals(principal))
                 .filter(FailedStreamThreads::fails)
                 .findFirst()
                 .map(admin -> new Explanation(
                                 Rule.STREAMS_THREAD_FAILED,
                                 trusted && symptoms.hasStopped() ? Severity.CRITICAL : Severity.WARNING,
-                                Words.count(failed(admin), "stream thread") + " failed.",
+                                HumanFormat.count(failed(admin), "stream thread") + " failed.",
                                 "Fix the uncaught exception in the application's log. If one record causes it, a deserialization or"
                                         + " processing exception handler can skip that record.")
                         .by(admin));
     }
 
     private static boolean fails(Instance admin) {
-        return (failed(admin) > 0 && admin.latest(Signal.ALIVE_THREADS) == 0)
-                || (failed(admin) >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS
-                        && Trends.tail(admin.series(Signal.FAILED_THREADS), Limits.REJOIN_MS)
-                                        .increase()
-                                > 0);
+        boolean allHaveFailed = failed(admin) > 0 && admin.latest(Signal.ALIVE_THREADS) == 0;
+double recentFailures = Trends.tail(admin.series(Signal.FAILED_THREADS), Limits.REJOIN_MS).increase();
+boolean keepFailing = failed(admin) >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS && recentFailures > 0;
+return allHaveFailed || keepFailing;
     }
 
     /**

@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Broker;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -39,7 +39,7 @@ final class FetchQuota implements Cause {
                 return Optional.of(new Explanation(
                                 Rule.THROTTLED_BY_QUOTA,
                                 blocked ? Severity.WARNING : Severity.ADVICE,
-                                "Brokers delay each fetch by " + Words.number(delayMs) + " ms on average.",
+                                "Brokers delay each fetch by " + HumanFormat.number(delayMs) + " ms on average.",
                                 "Raise consumer_byte_rate or request_percentage for this user or client id; kafka-configs.sh shows"
                                         + " which is set. Adding consumers does not help if they share the quota.")
                         .at(partition));

@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import java.util.DoubleSummaryStatistics;
 import java.util.Optional;
 
@@ -33,7 +33,7 @@ final class HotPartition implements Cause {
         return Optional.of(new Explanation(
                 Rule.HOT_PARTITION,
                 Severity.ADVICE,
-                worst.id() + " receives " + Words.percent(own / topic.getSum()) + " of its topic's records.",
+                worst.id() + " receives " + HumanFormat.percent(own / topic.getSum()) + " of its topic's records.",
                 "Adding members will not help. Make the producers use a key or partitioner that spreads the records"
                         + " evenly, or process this partition faster. 'client-metrics topics' lists the producers."));
     }

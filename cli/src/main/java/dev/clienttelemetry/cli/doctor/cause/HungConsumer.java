@@ -4,13 +4,14 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.doctor.evidence.PollLoop;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -23,14 +24,7 @@ final class HungConsumer implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         for (ConsumedPartition partition : symptoms.stopped()) {
-            // A rebalance waits for every member to poll, and all members of a share group read the same partitions.
-            Stream<Instance> suspects = partition.owner().isPresent()
-                            && symptoms.consumer().group().orElseThrow().type() != GroupType.SHARE
-                    ? symptoms.consumer().instance(partition).stream()
-                    : symptoms.consumer().instances().stream()
-                            .filter(each -> !each.memberIds().isEmpty()
-                                    || each.is(ClientKind.SHARE)
-                                    || symptoms.consumer().instance(partition).equals(Optional.of(each)));
+            Stream<Instance> suspects = suspects(symptoms.consumer(), partition);
             Optional<Instance> hung =
                     suspects.filter(instance -> hangs(instance, partition)).findFirst();
             if (hung.isPresent()) {
@@ -38,6 +32,15 @@ final class HungConsumer implements Cause {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the instances that would stall a partition if they stopped polling. */
+    private static Stream<Instance> suspects(ObservedConsumer consumer, ConsumedPartition partition) {
+        Optional<Instance> assignee = consumer.instance(partition);
+boolean hasSingleOwner = partition.owner().isPresent() && consumer.group().orElseThrow().type() != GroupType.SHARE;
+if (hasSingleOwner) { return assignee.stream(); }
+// A rebalance waits for every member to poll, and all members of a share group read the same partitions.
+return consumer.instances().stream().filter(each -> !each.memberIds().isEmpty() || each.is(ClientKind.SHARE) || assignee.equals(Optional.of(each)));
     }
 
     /**
@@ -72,7 +75,7 @@ final class HungConsumer implements Cause {
                         Rule.CONSUMER_HUNG,
                         !certain ? Severity.ADVICE : evicted ? symptoms.severityOfFailure(instance) : Severity.WARNING,
                         "At its last push, " + instance.clientId() + " had not called poll() for "
-                                + Words.seconds(seconds) + "."
+                                + HumanFormat.seconds(seconds) + "."
                                 + (evicted ? " It is no longer a member of its group." : ""),
                         PollLoop.HUNG_REMEDY)
                 .at(partition)

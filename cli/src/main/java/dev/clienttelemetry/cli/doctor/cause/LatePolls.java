@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.PushSample;
@@ -52,15 +52,14 @@ final class LatePolls implements Cause {
         boolean keepsMemberId = symptoms.consumer()
                         .group()
                         .filter(group -> group.type() != GroupType.CLASSIC)
-                        .isPresent()
-                && symptoms.allMembers().allMatch(member -> member.instanceId() != null)
+                        .isPresent();
+boolean sameMembers = symptoms.allMembers().allMatch(member -> member.instanceId() != null)
                 && symptoms.consumer().instances().stream()
                         .allMatch(each -> each.isPushing() && Trends.startMs(each) <= instance.firstMs());
-        return ongoing
-                && (memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= Limits.REJOINS
-                        || (keepsMemberId
-                                && rebalances.increase() >= Limits.REJOINS
-                                && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS));
+        boolean keepsChangingId = memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= Limits.REJOINS;
+boolean keepsRebalancing = rebalances.increase() >= Limits.REJOINS && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS;
+boolean rejoinsWithSameId = keepsMemberId && sameMembers && keepsRebalancing;
+return ongoing && (keepsChangingId || rejoinsWithSameId);
     }
 
     private static Stream<String> memberIds(Instance instance, long periodMs) {
@@ -84,13 +83,13 @@ final class LatePolls implements Cause {
         return new Explanation(
                         Rule.POLL_INTERVAL_EXCEEDED,
                         neverCommits ? Severity.CRITICAL : symptoms.severityOfFailure(instance),
-                        instance.clientId() + " has rejoined its group at least " + Words.count(rejoins, "time")
+                        instance.clientId() + " has rejoined its group at least " + HumanFormat.count(rejoins, "time")
                                 + " without a restart. "
                                 + (Double.isNaN(pollIntervalMs)
                                         ? "Either it is polling too slowly (MAXPOLL in its log), or its heartbeats"
                                                 + " are failing (SESSTMOUT)."
                                         : "The longest time between two polls was "
-                                                + Words.duration((long) pollIntervalMs) + "."),
+                                                + HumanFormat.duration((long) pollIntervalMs) + "."),
                         "Raise max.poll.interval.ms above the longest processing time, or "
                                 + (Double.isNaN(pollIntervalMs)
                                         ? "process fewer records between two polls."

@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -155,9 +155,9 @@ public final class LostOffsets {
         Causes.start(Symptoms.of(examination, consumer), Rule.OFFSETS_RESET, Severity.WARNING)
                 .event(first.getValue().timeMs())
                 .at(first.getKey(), first.getValue().to())
-                .evidence("The group lost its committed offsets in " + Words.list(reported.keySet())
+                .evidence("The group lost its committed offsets in " + HumanFormat.list(reported.keySet())
                         + ". With its next commit, they jumped " + (forward.isEmpty() ? "back" : "forward") + " by "
-                        + Words.count(records, "record") + ".")
+                        + HumanFormat.count(records, "record") + ".")
                 .consequence(
                         forward.isEmpty()
                                 ? "The group is consuming these records again."

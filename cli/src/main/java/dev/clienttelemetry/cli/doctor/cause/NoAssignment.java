@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -37,7 +37,7 @@ final class NoAssignment implements Cause {
             return Optional.of(new Explanation(
                     Rule.NO_ASSIGNMENT,
                     severity(symptoms, stable.get().lastSampleMs() - unassignedSinceMs(consumer)),
-                    "The group is stable with " + Words.count(consumer.members().size(), "member")
+                    "The group is stable with " + HumanFormat.count(consumer.members().size(), "member")
                             + ", but no partition is assigned.",
                     "Either the subscription matches no topic, or the principal is not authorized to describe the"
                             + " topic. Run kafka-topics.sh --list with the application's credentials, and compare the"
@@ -74,11 +74,7 @@ final class NoAssignment implements Cause {
             return Optional.empty();
         }
         return symptoms.impacted().stream()
-                .filter(each -> each.owner().isPresent()
-                        && each.committed().isEmpty()
-                        && each.pushed()
-                                .filter(pushed -> pushed.lag().latest() > 0)
-                                .isEmpty())
+                .filter(NoAssignment::awaitsFirstCommit)
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.NO_ASSIGNMENT,
@@ -88,6 +84,11 @@ final class NoAssignment implements Cause {
                                 "If no commit follows, look for an exception in the application's log. "
                                         + skipRisk(partition))
                         .at(partition));
+    }
+
+    private static boolean awaitsFirstCommit(ConsumedPartition partition) {
+        boolean pushesLag = partition.pushed().filter(pushed -> pushed.lag().latest() > 0).isPresent();
+return partition.owner().isPresent() && partition.committed().isEmpty() && !pushesLag;
     }
 
     private static String skipRisk(ConsumedPartition partition) {

@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -41,7 +41,7 @@ final class NoCommits implements Cause {
                                 Rule.NO_COMMITS,
                                 partition.verdict().overdue() ? Severity.WARNING : Severity.ADVICE,
                                 "The consumer is still consuming, but its committed offsets are behind by about "
-                                        + Words.duration(partition.ageMs()) + ".",
+                                        + HumanFormat.duration(partition.ageMs()) + ".",
                                 symptoms.consumer().hasMembers()
                                         ? REMEDY
                                         : "The consumer is no longer a member of its group. Check its log to see"

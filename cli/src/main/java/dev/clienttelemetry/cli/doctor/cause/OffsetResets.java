@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -173,11 +173,10 @@ final class OffsetResets {
     /** Offsets also jump over compacted, aborted and deleted records. */
     private static boolean hasGaps(Snapshot snapshot, Jump jump) {
         Topic topic = snapshot.topics().get(jump.partition().id().topic());
-        return (topic != null
-                        && topic.configs().getOrDefault("cleanup.policy", "").contains("compact"))
-                || jump.from() < jump.partition().log().start().latest()
-                || snapshot.transactions().values().stream()
-                        .anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT);
+        boolean compacted = topic != null && topic.configs().getOrDefault("cleanup.policy", "").contains("compact");
+boolean deleted = jump.from() < jump.partition().log().start().latest();
+boolean aborted = snapshot.transactions().values().stream().anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT);
+return compacted || deleted || aborted;
     }
 
     /**
@@ -210,10 +209,10 @@ final class OffsetResets {
                     .event(first.timeMs())
                     .at(first.partition().id(), first.to())
                     .evidence("The offsets of "
-                            + Words.list(jumps.stream()
+                            + HumanFormat.list(jumps.stream()
                                     .map(jump -> jump.partition().id())
                                     .toList()) + " jumped "
-                            + direction.formatted(Words.count(
+                            + direction.formatted(HumanFormat.count(
                                     Math.abs(jumps.stream()
                                             .mapToDouble(Jump::size)
                                             .sum()),

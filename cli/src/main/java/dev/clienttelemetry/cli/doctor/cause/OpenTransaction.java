@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.source.Transaction;
@@ -37,9 +37,9 @@ final class OpenTransaction implements Cause {
     static boolean isBlocked(ConsumedPartition partition) {
         double stable = partition.log().lastStable().latest();
         double offset = partition.committed().isEmpty() && partition.pushed().isEmpty() ? stable : partition.offset();
-        return stable < partition.log().end().latest()
-                && offset <= stable
-                && (offset >= stable - Limits.MARKER_LAG || partition.position() == stable);
+        boolean hasOpenTransaction = stable < partition.log().end().latest();
+boolean hasReachedIt = offset >= stable - Limits.MARKER_LAG || partition.position() == stable;
+return hasOpenTransaction && hasReachedIt && offset <= stable;
     }
 
     private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
@@ -69,8 +69,8 @@ final class OpenTransaction implements Cause {
         return Optional.of(new Explanation(
                         Rule.OPEN_TRANSACTION,
                         minSeverity,
-                        "Transaction " + transaction.id() + " has been open for " + Words.duration(openMs)
-                                + "; its timeout is " + Words.duration(transaction.timeoutMs()) + ".",
+                        "Transaction " + transaction.id() + " has been open for " + HumanFormat.duration(openMs)
+                                + "; its timeout is " + HumanFormat.duration(transaction.timeoutMs()) + ".",
                         "Make the producer commit or abort. Restarting it with the same transactional.id aborts the transaction."
                                 + " A lower transaction.timeout.ms limits how long read_committed consumers wait.")
                 .at(partition)

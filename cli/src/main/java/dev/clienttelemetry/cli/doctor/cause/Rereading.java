@@ -30,18 +30,17 @@ final class Rereading implements Cause {
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.PARTITION_STUCK,
-                                partition.verdict().overdue()
-                                                && symptoms.consumer()
-                                                        .instance(partition)
-                                                        .filter(symptoms.consumer()::trusts)
-                                                        .isPresent()
-                                        ? Severity.CRITICAL
-                                        : Severity.WARNING,
+                                severity(symptoms, partition),
                                 "The consumer keeps consuming the same records.",
                                 "The application is seeking back after a failure, so look for the exception in its"
                                         + " log. Fix the cause, or limit the"
                                         + " retries and send the record to a dead-letter topic.")
                         .at(partition));
+    }
+
+    private static Severity severity(Symptoms symptoms, ConsumedPartition partition) {
+        boolean trusted = symptoms.consumer().instance(partition).filter(symptoms.consumer()::trusts).isPresent();
+return trusted && partition.verdict().overdue() ? Severity.CRITICAL : Severity.WARNING;
     }
 
     private static boolean rereads(Symptoms symptoms, ConsumedPartition partition) {

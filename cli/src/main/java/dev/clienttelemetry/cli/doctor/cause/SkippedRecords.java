@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -194,10 +194,10 @@ public final class SkippedRecords {
         Progress earlier = growth.after;
         growth.after = now;
         double uncounted = growth.uncounted(now);
-        if (earlier == null
-                || uncounted != growth.uncounted(earlier)
-                || (growth.advanced(now) == growth.advanced(earlier)
-                        && !examination.snapshot().transactions().isEmpty())) {
+        boolean confirmed = earlier != null && uncounted == growth.uncounted(earlier);
+boolean idle = earlier != null && growth.advanced(now) == growth.advanced(earlier);
+boolean mayBeMarkers = idle && !examination.snapshot().transactions().isEmpty();
+if (!confirmed || mayBeMarkers) {
             return;
         }
         byGroup.remove(group.id());
@@ -233,10 +233,10 @@ public final class SkippedRecords {
         Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
                 .event(growth.unassignedMs)
                 .at(first, growth.added.values().iterator().next().start())
-                .evidence("The group has skipped " + Words.count(records, "record") + " that arrived before it was"
+                .evidence("The group has skipped " + HumanFormat.count(records, "record") + " that arrived before it was"
                         + " assigned "
                         + (single ? "an added partition: the offsets " : "added partitions: at least the offsets ")
-                        + Words.list(ranges) + ".")
+                        + HumanFormat.list(ranges) + ".")
                 .consequence("These records have never been consumed, although the group has no lag.")
                 .remedy("To consume them, stop the consumers and run 'kafka-consumer-groups.sh --reset-offsets "
                         + partitions + " --to-earliest --execute' for the group, which then also consumes the later"

@@ -72,23 +72,19 @@ record Symptoms(
 
     static List<ConsumedPartition> lagging(ObservedConsumer consumer) {
         return consumer.partitions().stream()
-                .filter(each -> each.isCurrent()
-                        && (each.hasLag()
+                .filter(ConsumedPartition::isCurrent).filter(each -> each.hasLag()
                                 || each.verdict().impact() == Impact.STALLED
-                                || each.verdict().impact() == Impact.LOSING_DATA))
+                                || each.verdict().impact() == Impact.LOSING_DATA)
                 .sorted(Comparator.comparingDouble(ConsumedPartition::lag).reversed())
                 .toList();
     }
 
     /** Early alerts apply only until the group has a baseline or a {@code max-lag}. */
     private static boolean isUndecided(Examination examination, ConsumedPartition partition) {
-        return partition.verdict().overdue()
-                || ((!partition.hasBaseline()
-                                || partition.committed().isEmpty()
-                                        && partition.owner().isEmpty()
-                                        && partition.hasActiveConsumer())
-                        && !partition.movedWithin(Limits.STANDSTILL_MS)
-                        && examination.settings().maxLag(partition.scope()).isEmpty());
+        if (partition.verdict().overdue()) { return true; }
+boolean awaitsAssignment = partition.committed().isEmpty() && partition.owner().isEmpty() && partition.hasActiveConsumer();
+boolean baselineApplies = partition.hasBaseline() && !awaitsAssignment;
+return !baselineApplies && !partition.movedWithin(Limits.STANDSTILL_MS) && examination.settings().maxLag(partition.scope()).isEmpty();
     }
 
     boolean is(Impact impact) {
@@ -133,12 +129,9 @@ record Symptoms(
     /** Returns whether a standstill that is visible only in the committed offset justifies a warning. */
     boolean justifiesWarning(ConsumedPartition partition) {
         Partition log = partition.log();
-        if (partition.committed().isEmpty()
-                && log.end().first() > log.start().first()
-                && partition
-                        .owner()
-                        .filter(member -> member.firstSeenMs() <= log.end().timeMs(0))
-                        .isPresent()) {
+        boolean hadRecords = log.end().first() > log.start().first();
+boolean hadOwner = partition.owner().filter(member -> member.firstSeenMs() <= log.end().timeMs(0)).isPresent();
+if (partition.committed().isEmpty() && hadRecords && hadOwner) {
             // The member has not committed any of the records that were there before the first sample.
             return true;
         }

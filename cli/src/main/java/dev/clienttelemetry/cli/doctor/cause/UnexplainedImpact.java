@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.DoubleSummaryStatistics;
@@ -62,7 +62,7 @@ final class UnexplainedImpact {
                             .noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS))) {
                 return Optional.of(advice(
                                 Rule.PARTITION_STUCK,
-                                "The group has not committed for " + Words.duration(partition.gapMs())
+                                "The group has not committed for " + HumanFormat.duration(partition.gapMs())
                                         + ", which may be normal for this group.",
                                 "Watch the group for longer, with 'doctor --for 11m' or the console.")
                         .at(partition));
@@ -83,7 +83,7 @@ final class UnexplainedImpact {
                 .summaryStatistics();
         return losses.getCount() < 2
                 ? ""
-                : "In total, the group has lost at least " + Words.count(losses.getSum(), "record") + " in "
+                : "In total, the group has lost at least " + HumanFormat.count(losses.getSum(), "record") + " in "
                         + losses.getCount() + " partitions.";
     }
 

@@ -19,7 +19,7 @@ public final class Checks {
             new ProducerLeaks(),
             new ProducerChurn(),
             new ClientErrors(),
-            new Configuration(),
+            new ConfigurationAdvice(),
             new RejectedPushes());
 
     private Checks() {}

@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -53,8 +53,8 @@ final class ClientErrors implements Check {
             examination
                     .report(counter.rule(), ongoing ? Severity.WARNING : Severity.ADVICE, instance)
                     .since(Trends.rises(errors).timeMs(0))
-                    .evidence(Words.count(errors.increase(), counter.noun()) + " failed within "
-                            + Words.duration(errors.spanMs()) + ".")
+                    .evidence(HumanFormat.count(errors.increase(), counter.noun()) + " failed within "
+                            + HumanFormat.duration(errors.spanMs()) + ".")
                     .remedy(counter.remedy());
         }
     }
@@ -72,7 +72,7 @@ final class ClientErrors implements Check {
             examination
                     .report(Rule.CONSUMER_HUNG, Severity.WARNING, instance)
                     .evidence(
-                            "At its last push, the consumer had not called poll() for " + Words.seconds(seconds) + ".")
+                            "At its last push, the consumer had not called poll() for " + HumanFormat.seconds(seconds) + ".")
                     .remedy(PollLoop.HUNG_REMEDY);
         }
     }
@@ -86,7 +86,7 @@ final class ClientErrors implements Check {
             boolean lost = instance.isActive() && (alive.latest() == 0 || alive.latest() < alive.max());
             examination
                     .reportApplication(Rule.STREAMS_THREAD_FAILED, lost ? Severity.WARNING : Severity.ADVICE, instance)
-                    .evidence(Words.count(failed, "stream thread") + " failed.")
+                    .evidence(HumanFormat.count(failed, "stream thread") + " failed.")
                     .remedy("Fix the uncaught exception in the application's log. If one record causes it, a"
                             + " deserialization or processing exception handler can skip that record.");
         }
@@ -94,7 +94,7 @@ final class ClientErrors implements Check {
         if (dropped > 0) {
             examination
                     .report(Rule.RECORDS_DROPPED, Severity.ADVICE, instance)
-                    .evidence("Tasks dropped " + Words.count(dropped, "record") + ".")
+                    .evidence("Tasks dropped " + HumanFormat.count(dropped, "record") + ".")
                     .remedy("The application's log gives the reason: a null key, a record after the grace period of"
                             + " its window, or an exception handler that continues.");
         }

@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Topic;
@@ -50,12 +50,12 @@ final class DeadLetters implements Check {
         FindingBuilder finding = examination
                 .report(Rule.DEAD_LETTERS, Double.isNaN(input) ? Severity.ADVICE : Severity.WARNING, "topic " + topic)
                 .topic(topic)
-                .evidence("The topic received " + Words.count(deadLetters, "record") + ".")
+                .evidence("The topic received " + HumanFormat.count(deadLetters, "record") + ".")
                 .remedy("Look for the exception in the application's log or in the headers of these"
                         + " records. Fix it, and then send the records to the source topic again.");
         if (!Double.isNaN(input)) {
             String name = source.orElseThrow().name();
-            finding.evidence("For comparison, " + Words.number(input)
+            finding.evidence("For comparison, " + HumanFormat.number(input)
                     + " records were produced to or consumed from its source topic " + name + ".");
         }
         producingGroup.ifPresent(

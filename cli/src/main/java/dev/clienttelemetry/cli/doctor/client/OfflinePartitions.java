@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Topic;
 import java.util.ArrayList;
@@ -49,7 +49,7 @@ final class OfflinePartitions implements Check {
                 .report(Rule.PARTITION_OFFLINE, Severity.WARNING, subject)
                 .pendingFor(Limits.OFFLINE_MS)
                 .at(ids.get(0), Double.NaN)
-                .evidence("Clients cannot produce to or consume from " + Words.list(ids) + ".")
+                .evidence("Clients cannot produce to or consume from " + HumanFormat.list(ids) + ".")
                 .remedy("Start a broker that has an in-sync replica; 'kafka-topics.sh --describe"
                         + " --unavailable-partitions' lists the affected partitions. An unclean leader"
                         + " election also restores them, but loses records.");

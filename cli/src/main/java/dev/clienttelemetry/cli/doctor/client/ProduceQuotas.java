@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.finding.FindingBuilder;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Broker.Quota;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -31,7 +31,7 @@ final class ProduceQuotas implements Check {
             + " (kafka-configs.sh shows which is set), or send less: compression and larger batches help.";
 
     static String describe(double delayMs) {
-        return "Brokers delay each produce request by " + Words.number(delayMs) + " ms on average.";
+        return "Brokers delay each produce request by " + HumanFormat.number(delayMs) + " ms on average.";
     }
 
     @Override

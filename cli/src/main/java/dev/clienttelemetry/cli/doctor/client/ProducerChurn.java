@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Broker;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -70,7 +70,7 @@ final class ProducerChurn implements Check {
             boolean explained = topic.isEmpty() && (!shortLived.isEmpty() || perMinute - deployed < limit);
             FindingBuilder finding =
                     examination.report(Rule.PRODUCER_CHURN, explained ? Severity.ADVICE : Severity.WARNING, "cluster");
-            explain(finding, "The brokers are issuing " + Words.number(perMinute) + " producer ids per minute.");
+            explain(finding, "The brokers are issuing " + HumanFormat.number(perMinute) + " producer ids per minute.");
             topic.ifPresentOrElse(
                     each -> finding.topic(each.name())
                             .evidence(singleUseIds(each) + " producer ids wrote only one record each."),
@@ -101,7 +101,7 @@ final class ProducerChurn implements Check {
     private static boolean isShortLived(Instance producer) {
         return producer.pushes().size() == 1
                 && !producer.isPushing()
-                && !Delivery.hasAborted(producer)
+                && !ProducerImpact.hasAborted(producer)
                 && producer.lastMs() - Trends.startMs(producer) < Limits.BRIEF_PRODUCER_MS;
     }
 

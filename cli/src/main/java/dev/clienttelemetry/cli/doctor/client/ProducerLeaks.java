@@ -24,7 +24,7 @@ final class ProducerLeaks implements Check {
     @Override
     public void examine(Examination examination) {
         examination.instances(ClientKind.PRODUCER).stream()
-                .filter(each -> each.isPushing() && Delivery.isIdle(each))
+                .filter(each -> each.isPushing() && ProducerImpact.isIdle(each))
                 .collect(Collectors.groupingBy(each -> List.of(each.application(), each.host())))
                 .values()
                 .forEach(idle -> examination.guard(

@@ -8,7 +8,7 @@ import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 /** Explains why the records of a producer fail or are delayed. A cause never changes the severity. */
 final class SendCauses {
     /** The causes in order of precedence. Some causes also apply when there is no impact, and then result in advice. */
-    static final List<Function<Delivery, Optional<Explanation>>> ALL = List.of(
+    static final List<Function<ProducerImpact, Optional<Explanation>>> ALL = List.of(
             SendCauses::fenced,
             SendCauses::quota,
             SendCauses::missingTopic,
@@ -36,36 +36,36 @@ final class SendCauses {
 
     private SendCauses() {}
 
-    private static Optional<Explanation> fenced(Delivery delivery) {
-        String id = delivery.producer().transactionalId();
+    private static Optional<Explanation> fenced(ProducerImpact impact) {
+        String id = impact.producer().transactionalId();
         return explainIf(
-                delivery.isDisplaced() || delivery.failsInTurn(),
+                impact.isDisplaced() || impact.failsInTurn(),
                 Rule.PRODUCER_FENCED,
-                delivery.isDisplaced()
+                impact.isDisplaced()
                         ? "The producer has stopped sending, and another producer is running with the same"
                                 + " transactional.id " + id + "."
-                        : delivery.rivals().failed().size() + " producers with the transactional.id " + id
+                        : impact.rivals().failed().size() + " producers with the transactional.id " + id
                                 + " failed one after the other.",
                 "Give each running instance its own transactional.id. Then restart the fenced producer, because it"
                         + " cannot recover.");
     }
 
-    private static Optional<Explanation> quota(Delivery delivery) {
-        double delayMs = delivery.producer().latest(Signal.PRODUCE_THROTTLE);
+    private static Optional<Explanation> quota(ProducerImpact impact) {
+        double delayMs = impact.producer().latest(Signal.PRODUCE_THROTTLE);
         return explainIf(
-                delayMs > 0 && (delivery.waits() || !delivery.fails()),
+                delayMs > 0 && (impact.waits() || !impact.fails()),
                 Rule.THROTTLED_BY_QUOTA,
                 ProduceQuotas.describe(delayMs)
-                        + (delivery.isSilencedByQuota()
+                        + (impact.isSilencedByQuota()
                                 ? " The producer has since stopped pushing: either the queued produce requests"
                                         + " are blocking its pushes, or the process has ended."
                                 : ""),
                 ProduceQuotas.REMEDY);
     }
 
-    private static Optional<Explanation> missingTopic(Delivery delivery) {
+    private static Optional<Explanation> missingTopic(ProducerImpact impact) {
         return explainIf(
-                delivery.missesMetadata() && delivery.topic().isEmpty() && (delivery.fails() || delivery.waits()),
+                impact.missesMetadata() && impact.topic().isEmpty() && (impact.fails() || impact.waits()),
                 Rule.SEND_ERRORS,
                 "The producer keeps requesting metadata, and its records are not being sent.",
                 "Either the topic or partition does not exist, or the principal is not authorized to"
@@ -73,46 +73,46 @@ final class SendCauses {
                         + " log names the topic, with UNKNOWN_TOPIC_OR_PARTITION or TOPIC_AUTHORIZATION_FAILED.");
     }
 
-    private static Optional<Explanation> tooLarge(Delivery delivery) {
-        double largest = delivery.producer().series(Signal.RECORD_SIZE_MAX).max();
-        Optional<String> limit = delivery.topic()
-                .map(delivery.snapshot().topics()::get)
+    private static Optional<Explanation> tooLarge(ProducerImpact impact) {
+        double largest = impact.producer().series(Signal.RECORD_SIZE_MAX).max();
+        Optional<String> limit = impact.topic()
+                .map(impact.snapshot().topics()::get)
                 .map(topic -> topic.configs().get("max.message.bytes"));
         return explainIf(
-                delivery.fails() && largest > Long.parseLong(limit.orElse(DEFAULT_MAX_MESSAGE_BYTES)),
+                impact.fails() && largest > Long.parseLong(limit.orElse(DEFAULT_MAX_MESSAGE_BYTES)),
                 Rule.SEND_ERRORS,
-                "The largest record has " + Words.number(largest) + " bytes"
+                "The largest record has " + HumanFormat.number(largest) + " bytes"
                         + limit.map(bytes -> "; max.message.bytes is " + bytes).orElse("") + ".",
                 "Send smaller records, or raise the topic's max.message.bytes.");
     }
 
-    private static Optional<Explanation> retried(Delivery delivery) {
-        Instance producer = delivery.producer();
+    private static Optional<Explanation> retried(ProducerImpact impact) {
+        Instance producer = impact.producer();
         boolean expire = producer.series(Signal.RECORD_RETRIES).increase()
-                        >= delivery.errors().increase()
+                        >= impact.errors().increase()
                 || Trends.recent(producer, Signal.BUFFER_EXHAUSTED).increase() > 0;
         return explainIf(
-                delivery.fails() ? expire : delivery.retriesAll(),
+                impact.fails() ? expire : impact.retriesAll(),
                 Rule.SEND_ERRORS,
                 "Records are being retried, or are waiting in the buffer until they expire.",
                 "Look for partitions without a leader or below min.insync.replicas, and for brokers that this host"
                         + " cannot reach. A higher delivery.timeout.ms tolerates longer outages.");
     }
 
-    private static Optional<Explanation> bufferFull(Delivery delivery) {
-        double share = Trends.recent(delivery.producer(), Signal.BUFFER_WAIT_NS).rate() / 1e9;
+    private static Optional<Explanation> bufferFull(ProducerImpact impact) {
+        double share = Trends.recent(impact.producer(), Signal.BUFFER_WAIT_NS).rate() / 1e9;
         return explainIf(
-                share > Limits.BLOCKED_SHARE && !delivery.fails(),
+                share > Limits.BLOCKED_SHARE && !impact.fails(),
                 Rule.PRODUCER_BUFFER_SHORT,
-                "send() waits for buffer memory " + Words.percent(Math.min(1, share)) + " of the time.",
+                "send() waits for buffer memory " + HumanFormat.percent(Math.min(1, share)) + " of the time.",
                 "The application is producing records faster than the brokers accept them. Use compression"
                         + " and a larger batch.size. More buffer.memory helps only with bursts.");
     }
 
-    private static Optional<Explanation> rejected(Delivery delivery) {
-        Optional<Series> sent = delivery.topic().map(delivery.producer().byTopic(Signal.TOPIC_RECORDS_SENT)::get);
+    private static Optional<Explanation> rejected(ProducerImpact impact) {
+        Optional<Series> sent = impact.topic().map(impact.producer().byTopic(Signal.TOPIC_RECORDS_SENT)::get);
         return explainIf(
-                delivery.fails() && delivery.isNearlyAll(Signal.RECORD_ERRORS, sent.orElse(Series.EMPTY)),
+                impact.fails() && impact.isNearlyAll(Signal.RECORD_ERRORS, sent.orElse(Series.EMPTY)),
                 Rule.SEND_ERRORS,
                 "All records for this topic fail, without retries.",
                 "Either the principal lacks WRITE on the topic, or the topic rejects these records, for"
@@ -120,17 +120,17 @@ final class SendCauses {
                         + " says which.");
     }
 
-    private static Optional<Explanation> lostTopic(Delivery delivery) {
+    private static Optional<Explanation> lostTopic(ProducerImpact impact) {
         return explainIf(
-                delivery.fails() && delivery.missesMetadata(),
+                impact.fails() && impact.missesMetadata(),
                 Rule.SEND_ERRORS,
                 "The producer keeps requesting metadata.",
                 "Either the topic was deleted, or a partition has no leader. kafka-topics.sh --describe shows which.");
     }
 
-    private static Optional<Explanation> unknown(Delivery delivery) {
+    private static Optional<Explanation> unknown(ProducerImpact impact) {
         return explainIf(
-                delivery.fails() || delivery.severity() != Severity.ADVICE,
+                impact.fails() || impact.severity() != Severity.ADVICE,
                 Rule.SEND_ERRORS,
                 "The producer's log has the cause.",
                 "Log the exception that send() passes to its callback. Typical causes are records above"

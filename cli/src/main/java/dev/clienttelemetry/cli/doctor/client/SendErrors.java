@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -30,38 +30,38 @@ final class SendErrors implements Check {
                         ? List.of(each.id())
                         : List.of(each.application().principal(), each.transactionalId())));
         for (List<Instance> producers : byId.values()) {
-            Delivery.Rivals rivals = Delivery.Rivals.of(producers);
+            ProducerImpact.Rivals rivals = ProducerImpact.Rivals.of(producers);
             examination.guardEach(
-                    producers, each -> examine(examination, new Delivery(examination.snapshot(), each, rivals)));
+                    producers, each -> examine(examination, new ProducerImpact(examination.snapshot(), each, rivals)));
         }
     }
 
-    private static void examine(Examination examination, Delivery delivery) {
-        Instance producer = delivery.producer();
-        Severity severity = delivery.severity();
-        Scope scope = delivery.topic().map(Scope.of(producer)::withTopic).orElse(Scope.of(producer));
+    private static void examine(Examination examination, ProducerImpact impact) {
+        Instance producer = impact.producer();
+        Severity severity = impact.severity();
+        Scope scope = impact.topic().map(Scope.of(producer)::withTopic).orElse(Scope.of(producer));
         SendCauses.ALL.stream()
-                .flatMap(cause -> cause.apply(delivery).stream())
+                .flatMap(cause -> cause.apply(impact).stream())
                 .filter(cause -> examination.settings().isOn(cause.rule(), scope)
                         || (cause.rule() == Rule.SEND_ERRORS && severity != Severity.ADVICE))
                 .findFirst()
-                .ifPresent(cause -> describeImpact(delivery, examination.report(cause.rule(), severity, producer))
+                .ifPresent(cause -> describeImpact(impact, examination.report(cause.rule(), severity, producer))
                         .evidence(cause.evidence())
                         .remedy(cause.remedy()));
     }
 
-    private static FindingBuilder describeImpact(Delivery delivery, FindingBuilder finding) {
-        Series errors = delivery.errors();
+    private static FindingBuilder describeImpact(ProducerImpact impact, FindingBuilder finding) {
+        Series errors = impact.errors();
         if (errors.increase() > 0) {
-            delivery.topic().ifPresent(finding::topic);
+            impact.topic().ifPresent(finding::topic);
             finding.since(Trends.rises(errors).timeMs(0))
-                    .evidence(Words.count(errors.increase(), "record") + " failed within "
-                            + Words.duration(errors.spanMs()) + ".")
+                    .evidence(HumanFormat.count(errors.increase(), "record") + " failed within "
+                            + HumanFormat.duration(errors.spanMs()) + ".")
                     .consequence("A failed record is lost unless the application sends it again.");
         }
-        double queuedMs = delivery.producer().latest(Signal.QUEUE_TIME);
+        double queuedMs = impact.producer().latest(Signal.QUEUE_TIME);
         if (queuedMs >= Limits.LONG_QUEUE_MS) {
-            finding.consequence("Records wait " + Words.seconds(queuedMs / 1000) + " in the producer's buffer.");
+            finding.consequence("Records wait " + HumanFormat.seconds(queuedMs / 1000) + " in the producer's buffer.");
         }
         return finding.impact();
     }

@@ -11,7 +11,7 @@ import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -68,11 +68,11 @@ final class SlowBrokers implements Check {
                     .pushedBy(each.producer().application())
                     .affects(each.producer())
                     .since(each.latency().timeMs(0))
-                    .evidence("The broker is slow for " + slow.size() + " of " + Words.count(views.size(), "producer")
+                    .evidence("The broker is slow for " + slow.size() + " of " + HumanFormat.count(views.size(), "producer")
                             + " that also use other brokers.")
                     .evidence(each.producer().clientId() + " waits "
-                            + Words.number(each.latency().latest()) + " ms for this broker,"
-                            + " and " + Words.number(each.othersMs())
+                            + HumanFormat.number(each.latency().latest()) + " ms for this broker,"
+                            + " and " + HumanFormat.number(each.othersMs())
                             + " ms for the others.")
                     .remedy("Either the broker or the network to it is slow. If its TotalTimeMs for Produce is high,"
                             + " look at its disk, CPU, garbage collection and followers; otherwise look at"

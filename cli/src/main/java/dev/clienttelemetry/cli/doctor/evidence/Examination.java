@@ -195,11 +195,15 @@ public final class Examination {
         reports.forEach(report -> report.addPushedGroups(this::belongsToClaimedGroup));
         Map<String, FindingBuilder> merged = new LinkedHashMap<>();
         reports.stream()
-                .filter(report -> (settings.isOn(report.rule(), report.scope())
-                                || (report.isImpact() && report.severity() != Severity.ADVICE))
-                        && !settings.silences(report.rule(), report.scope()))
+                .filter(this::isShown)
                 .sorted(WORST_FIRST)
                 .forEach(report -> merged.merge(report.id(), report, FindingBuilder::absorb));
         return merged.values().stream().map(FindingBuilder::build).toList();
+    }
+
+    private boolean isShown(FindingBuilder report) {
+        boolean cannotBeDisabled = report.isImpact() && report.severity() != Severity.ADVICE;
+boolean enabled = cannotBeDisabled || settings.isOn(report.rule(), report.scope());
+return enabled && !settings.silences(report.rule(), report.scope());
     }
 }

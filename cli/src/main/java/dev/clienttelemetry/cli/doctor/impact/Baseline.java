@@ -13,7 +13,7 @@ import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
 import dev.clienttelemetry.cli.finding.HourlyPeaks;
 import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.PageLimit;
+import dev.clienttelemetry.cli.finding.AlertLimit;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -63,7 +63,7 @@ final class Baseline {
      *
      * @param incident a period that is not usual, unless the signal has been constant
      */
-    void learnLevel(long valueMs, long minimumMs, boolean paging, Interval incident) {
+    void learnLevel(long valueMs, long minimumMs, boolean critical, Interval incident) {
         if (levelHour == peaks.hour()) {
             return;
         }
@@ -74,7 +74,7 @@ final class Baseline {
             return;
         }
         long earlierMs = SECOND_MS * (day.length == 1 ? day[0] / LIMIT_FACTOR : Math.min(day[0], day[1]));
-        if (constant || (!paging && valueMs <= Math.max(normalMs(), Math.min(minimumMs, earlierMs)))) {
+        if (constant || (!critical && valueMs <= Math.max(normalMs(), Math.min(minimumMs, earlierMs)))) {
             int recent = Arrays.stream(day).limit(RECENT_HOURS).min().orElseThrow();
             levelMs = SECOND_MS * Math.max(median(Arrays.stream(day)), recent);
             levelHour = peaks.hour();
@@ -154,7 +154,7 @@ final class Baseline {
     }
 
     /** Returns twice the normal value, or the minimum if that is higher. */
-    PageLimit limit(PageLimit minimum) {
+    AlertLimit limit(AlertLimit minimum) {
         return minimum.atLeast(LIMIT_FACTOR * levelMs, "twice the usual hourly peak")
                 .atLeast(LIMIT_FACTOR * dailyMs, "twice the usual peak at this time of day")
                 .atLeast(LIMIT_FACTOR * weeklyMs, "twice the usual peak at this time of the week");

@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Scope;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -20,14 +20,14 @@ import org.apache.kafka.common.TopicPartition;
 public final class ConsumedPartition {
     private final ConsumerOffsets offsets;
     private final TopicMemory memory;
-    private final ProgressGap gap;
+    private final PartitionProgress progress;
     private final Scope scope;
     private Verdict verdict = Verdict.OK;
 
     ConsumedPartition(ConsumerOffsets offsets, TopicMemory memory, Scope scope) {
         this.offsets = offsets;
         this.memory = memory;
-        this.gap = memory.gaps().computeIfAbsent(offsets.log().id().partition(), number -> new ProgressGap());
+        this.progress = memory.progressByPartition().computeIfAbsent(offsets.log().id().partition(), number -> new PartitionProgress());
         this.scope = scope;
     }
 
@@ -85,7 +85,7 @@ public final class ConsumedPartition {
 
     /** Returns the offset of the first record that the consumer is not known to have processed. */
     public double offset() {
-        return gap.offset();
+        return progress.offset();
     }
 
     /** Returns the lag in records. */
@@ -113,7 +113,7 @@ public final class ConsumedPartition {
 
     /** Returns the time lag, which is the estimated age of the oldest unconsumed record. */
     public long ageMs() {
-        return Math.max(ageMs(offset()), gap.lengthMs());
+        return Math.max(ageMs(offset()), progress.lengthMs());
     }
 
     /**
@@ -125,7 +125,7 @@ public final class ConsumedPartition {
             return ageMs(position())
                     - (sampleMs() - pushed().orElseThrow().instance().lastMs());
         }
-        return ageMs() - (gap.startMs() == 0 ? 0 : sampleMs() - gap.startMs());
+        return ageMs() - (progress.startMs() == 0 ? 0 : sampleMs() - progress.startMs());
     }
 
     /**
@@ -133,21 +133,21 @@ public final class ConsumedPartition {
      * partition, there are none until the end offset advances.
      */
     public boolean hasLag() {
-        return gap.hasLag(offsets);
+        return progress.hasLag(offsets);
     }
 
     /** Returns whether verified pushes show progress that the commits do not. */
     public boolean isAdvancingWithoutCommits() {
         return offsets.verified().isPresent()
-                && gap.standstillMs() < Math.min(gap.lengthMs(), Limits.STANDSTILL_MS)
-                && gap.msSincePushedProgress(offsets) != Long.MAX_VALUE;
+                && progress.standstillMs() < Math.min(progress.lengthMs(), Limits.STANDSTILL_MS)
+                && progress.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }
 
     /**
      * Returns the time without progress: how long samples have shown lag while the consumer's offset did not change.
      */
     public long gapMs() {
-        return gap.lengthMs();
+        return progress.lengthMs();
     }
 
     /** Returns a sentence for a finding that says how long the offset has not changed. */
@@ -156,15 +156,15 @@ public final class ConsumedPartition {
     }
 
     String describeGap(long durationMs) {
-        return id() + " has stayed at offset " + (long) offset() + " for at least " + Words.exactDuration(durationMs)
+        return id() + " has stayed at offset " + (long) offset() + " for at least " + HumanFormat.exactDuration(durationMs)
                 + ".";
     }
 
     String describeTimeLag() {
-        return "The time lag in " + id() + " is about " + Words.exactDuration(timeLagMs() + Limits.SECOND_MS / 2) + ".";
+        return "The time lag in " + id() + " is about " + HumanFormat.exactDuration(timeLagMs() + Limits.SECOND_MS / 2) + ".";
     }
 
-    /** Returns the signal that {@link Stalls} compares with its limit. It is 0 while a deliberate delay can explain the gap. */
+    /** Returns the signal that {@link StallDetector} compares with its limit. It is 0 while a deliberate delay can explain the gap. */
     long stallMs() {
         long lengthMs = unchangedMs();
         return lengthMs <= 0 || lengthMs <= explainedMs() ? 0 : lengthMs;
@@ -172,28 +172,28 @@ public final class ConsumedPartition {
 
     /** Returns the time without progress. Once the commits are overdue, pushes that show progress decide instead. */
     long unchangedMs() {
-        return !hasLag() ? 0 : isJudgedByPushes() ? Math.max(0, gap.standstillMs()) : gap.lengthMs();
+        return !hasLag() ? 0 : isJudgedByPushes() ? Math.max(0, progress.standstillMs()) : progress.lengthMs();
     }
 
     /** Returns the gap that a consumer with a fixed delay can have, because it repeats the gaps of its input. */
     private long explainedMs() {
         long expectedMs = Math.min(
-                gap.expectedMs(),
-                Math.max(Limits.LONG_GAP_MS, memory.alarm().timeLags().normalMs()));
+                progress.expectedMs(),
+                Math.max(Limits.LONG_GAP_MS, memory.alert().limits().timeLags().normalMs()));
         // The ages of old records are imprecise, so the gaps of a sparse topic are known only on average.
         double errorShare = Math.min(Limits.TIME_LAG_ERROR_SHARE, Limits.SPARSE_GAP_FACTOR / lag());
         long errorMs = Math.min(Limits.LONG_GAP_MS, (long) (errorShare * delayMs()));
         return Math.max(errorMs, expectedMs + Math.min(expectedMs, Limits.LONG_GAP_MS));
     }
 
-    /** Returns the signal that the {@link Alarm} compares with its limit. The first unconsumed offset may be an old transaction marker. */
+    /** Returns the signal that the {@link TopicAlert} compares with its limit. The first unconsumed offset may be an old transaction marker. */
     long timeLagMs() {
         if (!hasLag()) {
             return 0;
         }
         return isJudgedByPushes()
                 ? Math.max(0, delayMs())
-                : Math.max(ageMs(offset() + Limits.MARKER_LAG), gap.lengthMs());
+                : Math.max(ageMs(offset() + Limits.MARKER_LAG), progress.lengthMs());
     }
 
     private boolean isJudgedByPushes() {
@@ -202,12 +202,12 @@ public final class ConsumedPartition {
 
     /** Returns the time of the first sample that showed lag without progress, or 0 if there is no such lag. */
     public long gapStartMs() {
-        return gap.startMs();
+        return progress.startMs();
     }
 
     /** Returns whether the consumer's offset changed less than {@code periodMs} before the last sample. */
     public boolean movedWithin(long periodMs) {
-        return sampleMs() - gap.movedMs() < periodMs;
+        return sampleMs() - progress.movedMs() < periodMs;
     }
 
     /** Returns whether the partition's topic had an active consumer in the last sample outside a rebalance. */
@@ -234,7 +234,7 @@ public final class ConsumedPartition {
      * Returns the longest time without progress that is normal for the consumer in this topic, or 0 if none is known.
      */
     public long baselineGapMs() {
-        return memory.alarm().normalStallMs();
+        return memory.alert().limits().normalStallMs();
     }
 
     /**
@@ -258,8 +258,8 @@ public final class ConsumedPartition {
         return offsets;
     }
 
-    ProgressGap gap() {
-        return gap;
+    PartitionProgress progress() {
+        return progress;
     }
 
     TopicMemory memory() {

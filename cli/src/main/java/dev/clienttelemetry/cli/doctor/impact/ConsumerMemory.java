@@ -62,13 +62,13 @@ final class ConsumerMemory {
     }
 
     boolean has(TopicPartition id) {
-        return topics.containsKey(id.topic()) && topic(id.topic()).gaps().containsKey(id.partition());
+        return topics.containsKey(id.topic()) && topic(id.topic()).progressByPartition().containsKey(id.partition());
     }
 
     boolean isStalled(TopicPartition id) {
         TopicMemory topic = topics.get(id.topic());
-        ProgressGap gap = topic == null ? null : topic.gaps().get(id.partition());
-        return gap != null && gap.isStalled();
+        PartitionProgress progress = topic == null ? null : topic.progressByPartition().get(id.partition());
+        return progress != null && progress.isStalled();
     }
 
     /** Returns whether the consumer is expected to continue in any topic. */
@@ -79,14 +79,14 @@ final class ConsumerMemory {
     List<TopicPartition> partitions() {
         List<TopicPartition> all = new ArrayList<>();
         topics.forEach(
-                (name, topic) -> topic.gaps().keySet().forEach(number -> all.add(new TopicPartition(name, number))));
+                (name, topic) -> topic.progressByPartition().keySet().forEach(number -> all.add(new TopicPartition(name, number))));
         return all;
     }
 
     /** Removes the partitions that match, and the topics that have no partitions left. */
     void forget(Predicate<TopicPartition> isGone) {
         topics.forEach((name, topic) -> topic.forget(number -> isGone.test(new TopicPartition(name, number))));
-        topics.values().removeIf(topic -> topic.gaps().isEmpty());
+        topics.values().removeIf(topic -> topic.progressByPartition().isEmpty());
     }
 
     boolean isInteractive() {

@@ -66,7 +66,7 @@ public final class Impacts {
             all.forEach(
                     consumer -> examination.guard(consumer.subject(), () -> update(examination.snapshot(), consumer)));
         }
-        Stalls stalls = new Stalls(examination);
+        StallDetector stalls = new StallDetector(examination);
         Takeovers takeovers = new Takeovers(all);
         all.forEach(consumer -> examination.guard(consumer.subject(), () -> consumer.partitions().stream()
                 .filter(stalls::isAbandoned)
@@ -79,7 +79,7 @@ public final class Impacts {
                 consumer.partitions().forEach(stalls::remember);
                 List<TopicSignals> topics = consumer.byTopic().values().stream()
                         .map(topic ->
-                                new Backlogs(examination, consumer, topic, open.apply(consumer.id())).judge(stalls))
+                                new BacklogDetector(examination, consumer, topic, open.apply(consumer.id())).judge(stalls))
                         .toList();
                 consumer.group().ifPresent(group -> signals.put(group.id(), topics));
                 current.put(consumer.id(), consumer);
@@ -103,7 +103,7 @@ public final class Impacts {
             }
         });
         for (ConsumedPartition each : consumer.partitions()) {
-            each.gap().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L));
+            each.progress().queueBehind(oldestReadMs.getOrDefault(each.consumerId(), -1L));
             if (each.isCurrent() && RetentionRisk.appliesTo(snapshot, each)) {
                 each.memory().lostRecords().update(each.offsets());
             }
@@ -133,9 +133,9 @@ public final class Impacts {
                     .isPresent();
         }
         ConsumerMemory memory = consumers.memories().get(finding.id());
-        if (!consumer.group().map(Group::current).orElse(true)
-                || consumer.unreadable()
-                        .anyMatch(id -> isAbout(finding, id) || (memory != null && memory.isStalled(id)))) {
+        boolean groupIsCurrent = consumer.group().map(Group::current).orElse(true);
+boolean missesEvidence = consumer.unreadable().anyMatch(id -> isAbout(finding, id) || (memory != null && memory.isStalled(id)));
+if (!groupIsCurrent || missesEvidence) {
             return false;
         }
         // A partition that is neither unreadable nor present has been deleted, or the consumer has stopped using it.

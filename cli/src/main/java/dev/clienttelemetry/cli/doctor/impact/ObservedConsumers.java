@@ -148,10 +148,8 @@ final class ObservedConsumers {
             boolean dropped = memory.has(offsets.id())
                     && memory.topic(offsets.id().topic()).isHandedOver();
             // A topic with an open stall is not retired, although a new process has never seen its consumer.
-            if (dropped
-                    || !offsets.retired()
-                    || (memory.has(offsets.id())
-                            && memory.topic(offsets.id().topic()).expectsProgress())) {
+            boolean expectsProgress = memory.has(offsets.id()) && memory.topic(offsets.id().topic()).expectsProgress();
+if (dropped || expectsProgress || !offsets.retired()) {
                 add(
                         examination,
                         consumer,

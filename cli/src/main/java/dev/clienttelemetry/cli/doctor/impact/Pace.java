@@ -6,7 +6,7 @@ package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Series;
 import java.util.List;
 import java.util.function.Function;
@@ -96,7 +96,7 @@ public record Pace(double written, double read, double lag, boolean fallingBehin
 
     /** Returns a sentence for a finding that states both rates, which must be known. */
     public String describe() {
-        return "The consumer is consuming " + Words.number(read) + " records/s, and its partitions receive "
-                + Words.number(written) + " records/s.";
+        return "The consumer is consuming " + HumanFormat.number(read) + " records/s, and its partitions receive "
+                + HumanFormat.number(written) + " records/s.";
     }
 }

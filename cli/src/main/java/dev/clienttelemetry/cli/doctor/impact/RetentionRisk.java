@@ -5,7 +5,7 @@
 package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.Topic;
@@ -26,7 +26,7 @@ public record RetentionRisk(boolean lost, String evidence) {
         if (partition.lostRecords() > 0) {
             return Optional.of(new RetentionRisk(
                     true,
-                    "Retention deleted at least " + Words.count(partition.lostRecords(), "record") + " of "
+                    "Retention deleted at least " + HumanFormat.count(partition.lostRecords(), "record") + " of "
                             + partition.id() + " before the group committed them."));
         }
         Series start = partition.log().start();
@@ -36,7 +36,7 @@ public record RetentionRisk(boolean lost, String evidence) {
             return Optional.of(new RetentionRisk(
                     false,
                     "The oldest unconsumed record of " + partition.id() + " is about "
-                            + Words.duration(partition.ageMs()) + " old, and retention.ms is " + retention + "."));
+                            + HumanFormat.duration(partition.ageMs()) + " old, and retention.ms is " + retention + "."));
         }
         double headroom = committed.latest() - start.latest();
         if (start.increase() > 0
@@ -44,7 +44,7 @@ public record RetentionRisk(boolean lost, String evidence) {
                 && partition.lag() >= Limits.RETENTION_SHARE * (partition.lag() + headroom)) {
             return Optional.of(new RetentionRisk(
                     false,
-                    "The group is only " + Words.count(headroom, "offset") + " ahead of the log start offset of "
+                    "The group is only " + HumanFormat.count(headroom, "offset") + " ahead of the log start offset of "
                             + partition.id() + ", and retention is deleting the oldest records."));
         }
         return Optional.empty();

@@ -56,7 +56,7 @@ final class Takeovers {
     }
 
     private static boolean isDropped(ObservedConsumer consumer, ConsumedPartition partition, long deployedMs) {
-        return !partition.gap().isStalled()
+        return !partition.progress().isStalled()
                 && consumer.hasMembers()
                 && consumer.members().stream()
                         .allMatch(member -> member.firstSeenMs()

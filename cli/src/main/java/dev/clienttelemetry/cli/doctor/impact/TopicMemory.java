@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 /** Holds the state that is kept between snapshots for one consumer in one topic. */
 final class TopicMemory {
     private Activity activity = new Activity();
-    private Alarm alarm = new Alarm();
-    private final Map<Integer, ProgressGap> gaps = new TreeMap<>();
+    private TopicAlert alert = new TopicAlert();
+    private final Map<Integer, PartitionProgress> progressByPartition = new TreeMap<>();
 
     private LostRecords lostRecords = new LostRecords(Map.of());
 
@@ -29,13 +29,13 @@ final class TopicMemory {
     TopicMemory() {}
 
     TopicMemory(SavedConsumer.Topic saved) {
-        SavedConsumer.Alarm savedAlarm = saved.alarm();
+        SavedConsumer.Alert savedAlert = saved.alert();
         // Without its limits, a periodic consumer that is still expected to continue would page at once.
-        if (savedAlarm != null) {
+        if (savedAlert != null) {
             activity = new Activity(saved.activity());
-            alarm = new Alarm(savedAlarm);
+            alert = new TopicAlert(savedAlert);
         }
-        saved.partitions().forEach((number, progress) -> gaps.put(number, new ProgressGap(progress)));
+        saved.partitions().forEach((number, progress) -> progressByPartition.put(number, new PartitionProgress(progress)));
         lostRecords = new LostRecords(saved.losses());
         hasActiveConsumer = saved.hasActiveConsumer();
         handedOver = saved.handedOver();
@@ -43,9 +43,9 @@ final class TopicMemory {
 
     SavedConsumer.Topic save() {
         Map<Integer, SavedConsumer.Progress> partitions = new TreeMap<>();
-        gaps.forEach((number, gap) -> partitions.put(number, gap.save()));
+        progressByPartition.forEach((number, progress) -> partitions.put(number, progress.save()));
         return new SavedConsumer.Topic(
-                activity.save(), alarm.save(), partitions, lostRecords.save(), hasActiveConsumer, handedOver);
+                activity.save(), alert.save(), partitions, lostRecords.save(), hasActiveConsumer, handedOver);
     }
 
     /**
@@ -55,8 +55,8 @@ final class TopicMemory {
         List<ConsumerOffsets> moved = new ArrayList<>();
         boolean again = false;
         for (ConsumerOffsets partition : partitions) {
-            boolean hasMoved = gapOf(partition).movedMs() != 0;
-            if (gapOf(partition).update(partition, activity, members)) {
+            boolean hasMoved = progressOf(partition).movedMs() != 0;
+            if (progressOf(partition).update(partition, activity, members)) {
                 moved.add(partition);
                 again |= hasMoved;
             }
@@ -68,7 +68,7 @@ final class TopicMemory {
         boolean before = hasActiveConsumer;
         hasActiveConsumer = members.assigned().orElse(hasActiveConsumer);
         if (hasActiveConsumer && !before && !activity.isEstablished()) {
-            gaps.values().forEach(ProgressGap::restartLimit);
+            progressByPartition.values().forEach(PartitionProgress::restartLimit);
         }
         if (!hasActiveConsumer) {
             activity.scaledToZero();
@@ -79,47 +79,47 @@ final class TopicMemory {
     }
 
     private boolean hasNoLag(ConsumerOffsets partition) {
-        return partition.current() && !gapOf(partition).hasLag(partition);
+        return partition.current() && !progressOf(partition).hasLag(partition);
     }
 
-    private ProgressGap gapOf(ConsumerOffsets partition) {
-        return Objects.requireNonNull(gaps.get(partition.log().id().partition()));
+    private PartitionProgress progressOf(ConsumerOffsets partition) {
+        return Objects.requireNonNull(progressByPartition.get(partition.log().id().partition()));
     }
 
     /** Continues from what was learned about a group that this consumer has replaced. */
     void inherit(TopicMemory predecessor) {
         activity.inherit(predecessor.activity);
-        alarm.learnFrom(predecessor.alarm.save());
+        alert.limits().inherit(predecessor.alert.save());
     }
 
     /** Discards what was learned, so that the consumer is no longer expected to make progress in this topic. */
     void handOver() {
         activity = new Activity();
-        alarm = new Alarm();
+        alert = new TopicAlert();
         handedOver = true;
-        gaps.values().forEach(gap -> gap.setStalled(false));
+        progressByPartition.values().forEach(progress -> progress.setStalled(false));
     }
 
     /** Returns whether the consumer is expected to continue, or has stalled and has made no progress since. */
     boolean expectsProgress() {
-        return activity.isEstablished() || gaps.values().stream().anyMatch(ProgressGap::isStalled);
+        return activity.isEstablished() || progressByPartition.values().stream().anyMatch(PartitionProgress::isStalled);
     }
 
     Activity activity() {
         return activity;
     }
 
-    Alarm alarm() {
-        return alarm;
+    TopicAlert alert() {
+        return alert;
     }
 
     /** Forgets the partitions with the given numbers. */
     void forget(Predicate<Integer> isGone) {
-        gaps.keySet().removeIf(isGone);
+        progressByPartition.keySet().removeIf(isGone);
     }
 
-    Map<Integer, ProgressGap> gaps() {
-        return gaps;
+    Map<Integer, PartitionProgress> progressByPartition() {
+        return progressByPartition;
     }
 
     LostRecords lostRecords() {

@@ -9,7 +9,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Report;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -235,7 +235,7 @@ public final class Lifecycle {
                         "The problem is no longer observed, so " + finding.subject() + " is recovering.",
                         List.of(),
                         "No action is needed. The finding resolves if the problem does not return within "
-                                + Words.duration(Limits.RECOVERY_MS) + ".");
+                                + HumanFormat.duration(Limits.RECOVERY_MS) + ".");
     }
 
     /** Returns the findings that resolved within {@link Limits#HISTORY_MS}, the latest first. */

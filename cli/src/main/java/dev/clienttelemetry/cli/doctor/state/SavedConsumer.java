@@ -49,11 +49,11 @@ public record SavedConsumer(
     /**
      * The consumer's state in one topic.
      *
-     * @param alarm null in older state files, whose baselines had another form and are discarded
+     * @param alert null in older state files, whose baselines had another form and are discarded
      */
     public record Topic(
             @JsonProperty("usual") Activity activity,
-            @JsonProperty("alarm") @Nullable Alarm alarm,
+            @JsonProperty("alarm") @Nullable Alert alert,
             @JsonProperty("pauses") Map<Integer, Progress> partitions,
             @JsonProperty("losses") Map<Integer, Loss> losses,
             @JsonProperty("attended") boolean hasActiveConsumer,
@@ -95,9 +95,9 @@ public record SavedConsumer(
         }
     }
 
-    /** The limits that were learned in one topic, and the state of the current page. */
+    /** The limits that were learned in one topic, and the state of the current alert. */
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
-    public record Alarm(
+    public record Alert(
             @JsonProperty("stalls") Baseline stalls,
             @JsonProperty("timeLags") Baseline timeLags,
             @JsonProperty("shortStalls") List<Interval> shortStalls,
@@ -108,11 +108,11 @@ public record SavedConsumer(
             @JsonProperty("stallMs") long stallMs,
             @JsonProperty("startDelayMs") long startDelayMs,
             @JsonProperty("highestLag") double highestLag,
-            @JsonProperty("paging") boolean paging,
+            @JsonProperty("paging") boolean critical,
             @JsonProperty("worstMs") long worstMs,
             @JsonProperty("worstAtMs") long worstAtMs,
             @JsonProperty("adoptedMs") long adoptedMs) {
-        public Alarm {
+        public Alert {
             Objects.requireNonNull(stalls, "stalls");
             Objects.requireNonNull(timeLags, "timeLags");
             shortStalls = List.copyOf(Objects.requireNonNullElse(shortStalls, List.of()));

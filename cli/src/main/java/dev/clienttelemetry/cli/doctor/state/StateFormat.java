@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.clienttelemetry.cli.finding.Words;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -111,8 +111,8 @@ public final class StateFormat {
         int droppedConsumers = allConsumers.size() - consumers.size();
         int droppedFindings = allOpen.size() - open.size() + allResolved.size() - resolved.size();
         if (droppedConsumers + droppedFindings > 0) {
-            log.accept("This release cannot understand " + Words.count(droppedFindings, "finding")
-                    + " and the baselines of " + Words.count(droppedConsumers, "consumer")
+            log.accept("This release cannot understand " + HumanFormat.count(droppedFindings, "finding")
+                    + " and the baselines of " + HumanFormat.count(droppedConsumers, "consumer")
                     + " in the saved state. Another release may have written these entries."
                     + " They were dropped, and the rest was restored.");
         }

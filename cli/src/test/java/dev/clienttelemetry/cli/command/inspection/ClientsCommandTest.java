@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.cli.command.CommandRun;
 import dev.clienttelemetry.cli.command.option.ExitCode;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -49,7 +49,7 @@ class ClientsCommandTest {
     @CsvSource({"3.9.2, true", "4.0.1, true", "4.0.2, false", "4.1.0, true", "4.1.1, false"})
     void namesTheDefectThatCanSilenceSomeInstancesOfAVersion(String version, boolean affected) {
         long nowMs = 1_800_000_000_000L;
-        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         fleet.add(push(1, "spark", version, nowMs - 300_000));
         fleet.add(push(2, "shop", version, nowMs));
 

@@ -13,14 +13,14 @@ import dev.clienttelemetry.cli.command.RootCommand;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.drill.Replay;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.history.Samples;
 import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.Source;
 import dev.clienttelemetry.cli.source.TopicStatus;
@@ -130,11 +130,11 @@ class DoctorCommandTest {
         "HIDDEN, 0",
         "CLOCK, 0"
     })
-    void exitsWith3IfAReadFailed(Gap.Kind kind, int exitCode) throws Exception {
+    void exitsWith3IfAReadFailed(CoverageGap.Kind kind, int exitCode) throws Exception {
         List<Observation> observations = producer("checkout", 0, 0);
         long timeMs = observations.remove(observations.size() - 1).timeMs();
         observations.add(new ClusterSample(
-                timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new Gap(kind, "A gap.")), null));
+                timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new CoverageGap(kind, "A gap.")), null));
 
         assertThat(run(observations).exitCode()).isEqualTo(exitCode);
     }
@@ -142,8 +142,8 @@ class DoctorCommandTest {
     @Test
     void namesBothReasonsIfTheTopicAndTheAdminApiFail() {
         List<Observation> observations = List.of(
-                new TopicStatus(1_000_000, 0, 0, new Gap(Gap.Kind.NO_PLUGIN, "The topic is missing.")),
-                ClusterSample.failed(1_000_000, new Gap(Gap.Kind.UNAVAILABLE, "The Admin API fails.")));
+                new TopicStatus(1_000_000, 0, 0, new CoverageGap(CoverageGap.Kind.NO_PLUGIN, "The topic is missing.")),
+                ClusterSample.failed(1_000_000, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The Admin API fails.")));
 
         assertThatThrownBy(() -> run(observations))
                 .hasMessageContainingAll("The topic is missing.", "The Admin API fails.");
@@ -215,7 +215,7 @@ class DoctorCommandTest {
 
     @Test
     void alsoSamplesAGroupWhoseLagIsStillBelowTheThreshold() {
-        Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         for (int second = 0; second <= 40; second += 20) {
             fleet.add(new Samples()
                     .topic("orders", "id", 10L * second)
@@ -240,7 +240,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void thePageDocumentsAllFieldsOfTheJson() throws Exception {
+    void theDocsDescribeAllFieldsOfTheJson() throws Exception {
         String page = Files.readString(Path.of("../src/site/markdown/findings.md"));
         JsonNode json = Json.mapper()
                 .readTree(run(producer("producer-1", 0, 5, 10, 15), "--format", "json")

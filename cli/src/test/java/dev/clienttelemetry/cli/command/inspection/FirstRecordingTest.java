@@ -13,9 +13,9 @@ import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.Recordings;
+import dev.clienttelemetry.cli.source.recording.Recordings;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.core.label.Label;
 import java.io.ByteArrayInputStream;
@@ -69,8 +69,8 @@ class FirstRecordingTest {
         assertThat(sample.deferred().groupIds()).containsExactly("old");
         assertThat(sample.selection().topics().excluded()).containsExactly("tmp-*");
         assertThat(sample.gaps())
-                .filteredOn(Gap::isFailure)
-                .extracting(Gap::message)
+                .filteredOn(CoverageGap::isFailure)
+                .extracting(CoverageGap::message)
                 .containsExactly("unavailable", "denied");
     }
 }

@@ -13,7 +13,7 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.SavedFleet;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.RuleSettings;
-import dev.clienttelemetry.cli.source.Recordings;
+import dev.clienttelemetry.cli.source.recording.Recordings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

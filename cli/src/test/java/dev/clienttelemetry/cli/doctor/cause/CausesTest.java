@@ -80,7 +80,7 @@ class CausesTest {
     }
 
     @Test
-    void aGroupWithoutOffsetsPagesOnceIfItsVerifiedPositionStalls() {
+    void aGroupWithoutOffsetsAlertsOnceIfItsVerifiedPositionStalls() {
         story.group("billing", second -> -1);
         story.member("billing").position(until(240)).pushes(0, NEVER, 15);
 
@@ -94,7 +94,7 @@ class CausesTest {
     }
 
     @Test
-    void anUnverifiedPositionDoesNotPageAGroupWithoutOffsets() {
+    void anUnverifiedPositionDoesNotAlertAGroupWithoutOffsets() {
         story.group("billing", second -> -1).members(second -> "m=");
         story.client("x")
                 .group("billing", second -> "forged")

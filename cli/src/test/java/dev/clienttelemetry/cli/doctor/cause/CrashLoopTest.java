@@ -53,7 +53,7 @@ class CrashLoopTest {
     }
 
     @Test
-    void threeRunsWithoutProgressPageEarly() {
+    void threeRunsWithoutProgressAlertEarly() {
         story.group("job", until(0)).members(second -> second % 90 < 30 ? "m" + second / 90 : "");
 
         assertThat(story.to(400).changes()).containsExactly("300 critical crash-loop");

@@ -17,7 +17,7 @@ class EndlessRebalanceTest {
     private final Story story = new Story();
 
     @Test
-    void givesAdviceThenAWarningAndPagesOnceTheGroupIsStalled() {
+    void givesAdviceThenAWarningAndAlertsOnceTheGroupIsStalled() {
         story.group("billing", until(0)).state(GroupState.PREPARING_REBALANCE).members(second -> "m=");
 
         assertThat(story.to(0).diagnosis().suspectGroups()).containsExactly("billing");

@@ -37,7 +37,7 @@ class FailedStreamThreadsTest {
         "a, 5, 1, ''",
         "stranger, 1, 0, ''"
     })
-    void theFailureOfTheLastThreadPagesEarly(String user, int failed, int alive, String expected) {
+    void theFailureOfTheLastThreadAlertsEarly(String user, int failed, int alive, String expected) {
         play(user, second -> failed, alive);
 
         assertThat(story.to(150).verdicts()).isEqualTo(expected);
@@ -53,7 +53,7 @@ class FailedStreamThreadsTest {
 
     @ParameterizedTest
     @CsvSource({"m, app, critical streams-thread-failed", "forged, app, warning streams-thread-failed", "m, other, ''"})
-    void onlyTheProcessOfAVerifiedMemberPages(String memberId, String process, String expected) {
+    void onlyTheProcessOfAVerifiedMemberAlerts(String memberId, String process, String expected) {
         story.group("app", until(15)).clientId(CONSUMER);
         story.client(CONSUMER).group("app", second -> memberId);
         story.client(process + "-admin")

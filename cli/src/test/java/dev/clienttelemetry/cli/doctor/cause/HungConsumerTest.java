@@ -30,7 +30,7 @@ class HungConsumerTest {
     }
 
     @Test
-    void warnsEarlyAndPagesEarlyAfterTheEviction() {
+    void warnsEarlyAndAlertsEarlyAfterTheEviction() {
         story.group("billing", until(15)).leavesAt(300);
         story.member("billing").hangsAt(15);
 

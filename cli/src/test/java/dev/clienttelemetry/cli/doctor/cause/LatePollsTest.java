@@ -38,7 +38,7 @@ class LatePollsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0})
-    void pagesIfNoCommitSucceeds(int committed) {
+    void alertsIfNoCommitSucceeds(int committed) {
         rejoining(second -> committed, 60)
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
                 .with(Signal.REBALANCES, second -> second / 60);
@@ -124,7 +124,7 @@ class LatePollsTest {
     }
 
     @Test
-    void anUnverifiedConsumerNeverPages() {
+    void anUnverifiedConsumerNeverAlerts() {
         story.group("billing", second -> -1);
         story.client("billing")
                 .group("billing", second -> "forged" + second)

@@ -40,7 +40,7 @@ class NoCommitsTest {
 
     @ParameterizedTest
     @CsvSource({"true, 270", "false, 195"})
-    void aGroupWithoutOffsetsNeverPagesWhileItMayBeConsuming(boolean pushes, int second) {
+    void aGroupWithoutOffsetsNeverAlertsWhileItMayBeConsuming(boolean pushes, int second) {
         story.group("billing", each -> -1);
         if (pushes) {
             story.member("billing").position(until(NEVER)).with(Signal.RECORDS_CONSUMED, each -> 10 * each);

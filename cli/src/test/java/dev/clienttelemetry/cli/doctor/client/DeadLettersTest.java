@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -107,7 +107,7 @@ class DeadLettersTest {
         run("stock-dlt", 120, 120, 120);
         assertThat(scene.verdicts(10)).isEqualTo("warning dead-letters");
 
-        scene.add(ClusterSample.failed(Scene.ms(15), new Gap(Gap.Kind.UNAVAILABLE, "No answer.")));
+        scene.add(ClusterSample.failed(Scene.ms(15), new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "No answer.")));
 
         assertThat(scene.verdicts(15)).isEmpty();
     }

@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
-import dev.clienttelemetry.cli.source.Gap;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -99,7 +99,7 @@ class OfflinePartitionsTest {
     @Test
     void staleLeadersAreNotJudged() {
         scene.sample(0, List.of(ORDERS), List.of());
-        scene.add(ClusterSample.failed(Scene.ms(5), new Gap(Gap.Kind.UNAVAILABLE, "No answer.")));
+        scene.add(ClusterSample.failed(Scene.ms(5), new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "No answer.")));
 
         assertThat(scene.verdicts(5)).isEmpty();
     }

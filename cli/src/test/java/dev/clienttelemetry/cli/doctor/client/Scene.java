@@ -12,7 +12,7 @@ import dev.clienttelemetry.cli.finding.Report;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -38,7 +38,7 @@ import org.apache.kafka.common.TopicPartition;
 final class Scene {
     private static final long START_MS = 1_800_000_000_000L;
 
-    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private RuleSettings settings = RuleSettings.defaults();
     private int clients;
 

@@ -60,7 +60,7 @@ class SendErrorsLifecycleTest {
     }
 
     @Test
-    void oneFailedRecordNeverPagesAndResolves() {
+    void oneFailedRecordNeverAlertsAndResolves() {
         Scene.Client producer = scene.client("billing");
         List<String> seen = new ArrayList<>();
 

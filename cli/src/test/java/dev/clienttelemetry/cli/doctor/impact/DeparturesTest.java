@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeparturesTest {
     private final Story story = new Story();
 
-    private List<String> pages() {
+    private List<String> alerts() {
         return story.findings().stream()
                 .filter(finding -> finding.severity() == Severity.CRITICAL)
                 .map(Finding::subject)
@@ -53,7 +53,7 @@ class DeparturesTest {
     }
 
     @Test
-    void aMemberThatWasOnlyIdleStillPagesEarlyAfterItsEviction() {
+    void aMemberThatWasOnlyIdleStillAlertsEarlyAfterItsEviction() {
         story.orders().end(second -> 10 * Math.max(0, second - 900));
         story.group("billing", until(0)).leavesAt(1200);
         story.member("billing").hangsAt(900).position(until(0));
@@ -118,13 +118,13 @@ class DeparturesTest {
 
     @ParameterizedTest
     @CsvSource({"930, 990, 1140", "930, 945, 1095", "870, 930, 1080"})
-    void aSuccessorThatStopsPagesInPlaceOfItsPredecessor(int from, int to, int page) throws IOException {
+    void aSuccessorThatStopsAlertsInPlaceOfItsPredecessor(int from, int to, int alert) throws IOException {
         deploy("a", 0, 900);
         deploy("b", from, to);
 
-        assertThat(story.to(1500).changes()).containsExactly(page + " critical group-empty");
+        assertThat(story.to(1500).changes()).containsExactly(alert + " critical group-empty");
         story.restartAt(1515).to(2000);
-        assertThat(pages()).containsExactly("group b");
+        assertThat(alerts()).containsExactly("group b");
     }
 
     @Test
@@ -133,23 +133,23 @@ class DeparturesTest {
         deploy("b", 720, 780);
 
         assertThat(story.to(2000).changes()).containsExactly("1050 critical group-empty");
-        assertThat(pages()).containsExactly("group a");
+        assertThat(alerts()).containsExactly("group a");
     }
 
     @ParameterizedTest
     @CsvSource({"1200, group d", "99999, ''"})
-    void onlyTheLastOfSeveralSuccessorsCanPage(int lastStops, String expected) {
+    void onlyTheLastOfSeveralSuccessorsCanAlert(int lastStops, String expected) {
         deploy("a", 0, 900);
         deploy("b", 930, 990);
         deploy("c", 1020, 1080);
         deploy("d", 1110, lastStops);
 
         assertThat(story.to(2000).changes()).hasSize(expected.isEmpty() ? 0 : 1);
-        assertThat(String.join(";", pages())).isEqualTo(expected);
+        assertThat(String.join(";", alerts())).isEqualTo(expected);
     }
 
     @Test
-    void aRollbackResolvesThePageOfTheSuccessor() {
+    void aRollbackResolvesTheAlertOfTheSuccessor() {
         story.group("a", pausing(900, 1500))
                 .members(second -> second <= 900 || second >= 1500 ? "m" : "")
                 .clientId("app");

@@ -55,7 +55,7 @@ class FallingBehindTest {
         story.group("billing", consumed(end, capacity));
     }
 
-    private List<Long> pages() {
+    private List<Long> alerts() {
         return story.changes().stream()
                 .filter(change -> change.contains("critical"))
                 .map(change -> Long.parseLong(change.split(" ")[0]))
@@ -63,74 +63,74 @@ class FallingBehindTest {
     }
 
     /** Asserts that there was one page within a period, and that nothing has changed since. */
-    private void assertPagesOnceBetween(long from, long to) {
-        assertThat(pages()).as(story.changes().toString()).hasSize(1);
-        assertThat(pages().get(0)).isBetween(from, to);
+    private void assertAlertsOnceBetween(long from, long to) {
+        assertThat(alerts()).as(story.changes().toString()).hasSize(1);
+        assertThat(alerts().get(0)).isBetween(from, to);
         assertThat(story.changes()).last().asString().contains("critical");
     }
 
     @Test
-    void aConsumerThatReadsHalfOfItsInputPagesAndStaysCriticalForADay() {
+    void aConsumerThatReadsHalfOfItsInputAlertsAndStaysCriticalForADay() {
         story.group("billing", second -> 5 * second);
 
         story.to(2 * HOUR).step(60).to(DAY + 15);
 
-        assertPagesOnceBetween(20 * MINUTE, 21 * MINUTE);
+        assertAlertsOnceBetween(20 * MINUTE, 21 * MINUTE);
         assertThat(story.finding().evidence()).startsWith("The time lag in orders-0 is about 12 h");
     }
 
     @Test
     @Tag("extended")
-    void aConsumerThatCommitsOneRecordAMinutePages() {
+    void aConsumerThatCommitsOneRecordAMinuteAlerts() {
         story.group("billing", second -> second / MINUTE);
 
         story.to(6 * HOUR);
 
-        assertPagesOnceBetween(10 * MINUTE, 12 * MINUTE);
+        assertAlertsOnceBetween(10 * MINUTE, 12 * MINUTE);
     }
 
     @Test
     @Tag("extended")
-    void aConsumerThatIsThreePercentTooSlowWarnsAndThenPages() {
+    void aConsumerThatIsThreePercentTooSlowWarnsAndThenAlerts() {
         story.group("billing", second -> 97 * second / 10);
 
         story.step(60).to(DAY);
 
-        assertPagesOnceBetween(20_000, 20_200);
+        assertAlertsOnceBetween(20_000, 20_200);
         assertThat(story.changes()).hasSize(2).first().asString().endsWith("warning lag-grows");
     }
 
     @ParameterizedTest
     @CsvSource({"1, 5", "2, 5", "3, 8", "4, 9"})
     @Tag("extended")
-    void noisyInputCausesNoSecondPage(int seed, int capacity) {
+    void noisyInputCausesNoSecondAlert(int seed, int capacity) {
         consumes(noisy(seed, 10), second -> second < HOUR ? 30 : capacity);
 
         story.to(8 * HOUR);
 
-        assertPagesOnceBetween(HOUR + 10 * MINUTE, 4 * HOUR);
+        assertAlertsOnceBetween(HOUR + 10 * MINUTE, 4 * HOUR);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {5, 10})
     @Tag("extended")
-    void inputThatArrivesInBatchesCausesNoSecondPage(int minutes) {
+    void inputThatArrivesInBatchesCausesNoSecondAlert(int minutes) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : 5);
 
         story.to(6 * HOUR);
 
-        assertPagesOnceBetween(HOUR + 10 * MINUTE, HOUR + 45 * MINUTE);
+        assertAlertsOnceBetween(HOUR + 10 * MINUTE, HOUR + 45 * MINUTE);
     }
 
     @ParameterizedTest
     @CsvSource({"15, 6", "30, 8", "60, 5", "60, 8"})
     @Tag("extended")
-    void aPageDoesNotFadeBetweenLargeBatches(int minutes, int capacity) {
+    void anAlertDoesNotFadeBetweenLargeBatches(int minutes, int capacity) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : capacity);
 
         story.step(30).to(6 * HOUR);
 
-        assertPagesOnceBetween(HOUR + 10 * MINUTE, 2 * HOUR + 5 * MINUTE);
+        assertAlertsOnceBetween(HOUR + 10 * MINUTE, 2 * HOUR + 5 * MINUTE);
     }
 
     @Test
@@ -146,7 +146,7 @@ class FallingBehindTest {
     @ParameterizedTest
     @ValueSource(ints = {20, 300})
     @Tag("extended")
-    void aConsumerThatWouldNeedDaysForItsLagPagesEvenIfTheInputStops(int secondsPerRecord) {
+    void aConsumerThatWouldNeedDaysForItsLagAlertsEvenIfTheInputStops(int secondsPerRecord) {
         consumes(
                 produced(second -> second < HOUR ? 10 : second < HOUR + MINUTE ? 1000 : 0),
                 second -> second < HOUR ? 30 : 1.0 / secondsPerRecord);
@@ -160,7 +160,7 @@ class FallingBehindTest {
 
     @Test
     @Tag("extended")
-    void aLagThatIsSkippedEveryHourPagesUntilItHasBecomeNormal() {
+    void aLagThatIsSkippedEveryHourAlertsUntilItHasBecomeNormal() {
         // The consumer jumps to the end once an hour, keeps up for ten minutes, and then processes half of its input.
         story.group("billing", second -> 10 * second - 5 * Math.max(0, second % HOUR - 10 * MINUTE));
 
@@ -171,32 +171,32 @@ class FallingBehindTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     @Tag("extended")
-    void aSlightlySlowConsumerThatLooksSteadyAtFirstSightStillPages(int seed) {
+    void aSlightlySlowConsumerThatLooksSteadyAtFirstSightStillAlerts(int seed) {
         // Its lag happens to stay level for the first quarter of an hour.
         double[] noise = new Random(seed).doubles(3 * DAY + 1, -5, 5).toArray();
         consumes(TEN_A_SECOND, second -> (second / (15 * MINUTE) == 48 ? 10 : 9.7) + noise[(int) second]);
 
         story.startAt(12 * HOUR).step(30).to(16 * HOUR);
 
-        assertPagesOnceBetween(13 * HOUR, 15 * HOUR + 30 * MINUTE);
+        assertAlertsOnceBetween(13 * HOUR, 15 * HOUR + 30 * MINUTE);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {25, 40})
     @Tag("extended")
-    void aConsumerWithAFixedDelayDoesNotPageAfterAGapInItsInput(int minutes) {
+    void aConsumerWithAFixedDelayDoesNotAlertAfterAGapInItsInput(int minutes) {
         LongUnaryOperator end = produced(second -> second > 2 * HOUR && second < 2 * HOUR + minutes * MINUTE ? 0 : 10);
         story.orders().end(end);
         story.group("billing", second -> end.applyAsLong(second - 30 * MINUTE));
 
         story.startAt(HOUR).step(30).to(3 * HOUR + minutes * MINUTE);
 
-        assertThat(pages()).isEmpty();
+        assertThat(alerts()).isEmpty();
     }
 
     @Test
     @Tag("extended")
-    void aConsumerWithALongFixedDelayDoesNotPageOnASparseTopic() {
+    void aConsumerWithALongFixedDelayDoesNotAlertOnASparseTopic() {
         Story.Consumers group = story.group("billing", second -> 0);
         Random random = new Random(1);
         for (int partition = 0; partition < 3; partition++) {
@@ -207,33 +207,33 @@ class FallingBehindTest {
 
         story.startAt(3 * HOUR).to(7 * HOUR);
 
-        assertThat(pages()).isEmpty();
+        assertThat(alerts()).isEmpty();
     }
 
     @Test
-    void aConsumerWithAFixedDelayOnABusyTopicPagesPromptlyIfItStops() {
+    void aConsumerWithAFixedDelayOnABusyTopicAlertsPromptlyIfItStops() {
         story.group("billing", second -> 10 * (Math.min(second, 5 * HOUR) - 2 * HOUR));
 
         story.startAt(4 * HOUR).to(5 * HOUR + 10 * MINUTE);
 
-        assertPagesOnceBetween(5 * HOUR + 2 * MINUTE, 5 * HOUR + 3 * MINUTE);
+        assertAlertsOnceBetween(5 * HOUR + 2 * MINUTE, 5 * HOUR + 3 * MINUTE);
     }
 
     @Test
     @Tag("extended")
-    void aSlowConsumerThatCommitsRarelyPages() {
+    void aSlowConsumerThatCommitsRarelyAlerts() {
         LongUnaryOperator position = consumed(TEN_A_SECOND, second -> second < 2 * HOUR ? 20 : 5);
         story.group("billing", second -> position.applyAsLong(second - second % (8 * MINUTE)));
 
         story.to(6 * HOUR);
 
-        assertPagesOnceBetween(2 * HOUR + 20 * MINUTE, 2 * HOUR + 35 * MINUTE);
+        assertAlertsOnceBetween(2 * HOUR + 20 * MINUTE, 2 * HOUR + 35 * MINUTE);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"m", "a=orders-0 b=orders-1,orders-2,orders-3"})
     @Tag("extended")
-    void oneSlowPartitionPagesBesideBusyOnes(String members) {
+    void oneSlowPartitionAlertsBesideBusyOnes(String members) {
         Story.Consumers group = story.group("billing", second -> 5 * second).members(second -> members);
         for (int partition = 1; partition <= 3; partition++) {
             LongUnaryOperator end = noisy(partition, 1000);
@@ -243,7 +243,7 @@ class FallingBehindTest {
 
         story.to(2 * HOUR);
 
-        assertPagesOnceBetween(20 * MINUTE, 25 * MINUTE);
+        assertAlertsOnceBetween(20 * MINUTE, 25 * MINUTE);
         assertThat(story.finding().partition()).isZero();
     }
 
@@ -259,14 +259,14 @@ class FallingBehindTest {
 
     @Test
     @Tag("extended")
-    void aSlowConsumerThatReadsItsPartitionsInTurnPages() {
+    void aSlowConsumerThatReadsItsPartitionsInTurnAlerts() {
         // It reads 15 records/s from one partition for 90 s, and then turns to the other one.
         story.group("billing", consumed(TEN_A_SECOND, second -> second / 90 % 2 == 0 ? 15 : 0))
                 .commits("orders", 1, consumed(TEN_A_SECOND, second -> second / 90 % 2 == 1 ? 15 : 0));
 
         story.to(4 * HOUR);
 
-        assertPagesOnceBetween(20 * MINUTE, HOUR);
+        assertAlertsOnceBetween(20 * MINUTE, HOUR);
     }
 
     /** Scripts a consumer of three partitions that, after an hour, reads only from one partition at a time. */
@@ -284,23 +284,23 @@ class FallingBehindTest {
 
     @Test
     @Tag("extended")
-    void aSlightlySlowConsumerPagesAlthoughTheLagOfEachPartitionFallsDuringItsTurn() {
+    void aSlightlySlowConsumerAlertsAlthoughTheLagOfEachPartitionFallsDuringItsTurn() {
         consumesInTurn(TEN_A_SECOND, MINUTE, second -> 29);
 
         story.step(30).to(7 * HOUR);
 
-        assertPagesOnceBetween(5 * HOUR, 6 * HOUR + 10 * MINUTE);
+        assertAlertsOnceBetween(5 * HOUR, 6 * HOUR + 10 * MINUTE);
         assertThat(story.finding().evidence()).doesNotContain("recovering");
     }
 
     @Test
-    void aPageDoesNotFadeWhenLongTurnsDrainOnePartitionAfterTheOther() {
+    void anAlertDoesNotFadeWhenLongTurnsDrainOnePartitionAfterTheOther() {
         story.rules("rules: {partition-stuck: {stall-seconds: 3600}}");
         consumesInTurn(noisy(1, 10), 15 * MINUTE, second -> 26);
 
         story.step(30).to(5 * HOUR);
 
-        assertPagesOnceBetween(HOUR + 10 * MINUTE, 3 * HOUR);
+        assertAlertsOnceBetween(HOUR + 10 * MINUTE, 3 * HOUR);
     }
 
     @Test
@@ -309,7 +309,7 @@ class FallingBehindTest {
 
         story.step(30).to(4 * HOUR);
 
-        assertThat(pages()).hasSize(1);
+        assertThat(alerts()).hasSize(1);
         assertThat(story.verdicts()).isEqualTo("critical lag-grows");
         assertThat(story.finding().evidence()).contains("is recovering");
     }
@@ -356,16 +356,16 @@ class FallingBehindTest {
         story.to(2 * HOUR + 10 * MINUTE);
 
         assertThat(story.finding().evidence()).contains("The limit is 2 min, the minimum set by stall-seconds");
-        assertPagesOnceBetween(2 * HOUR + 2 * MINUTE, 2 * HOUR + 4 * MINUTE);
+        assertAlertsOnceBetween(2 * HOUR + 2 * MINUTE, 2 * HOUR + 4 * MINUTE);
     }
 
     @Test
-    void aCrashLoopThatCommitsALittlePages() {
+    void aCrashLoopThatCommitsALittleAlerts() {
         story.group("billing", second -> second / 30).members(second -> "m" + second / 30);
 
         story.to(HOUR);
 
-        assertPagesOnceBetween(10 * MINUTE, 12 * MINUTE);
+        assertAlertsOnceBetween(10 * MINUTE, 12 * MINUTE);
         assertThat(story.verdicts()).isEqualTo("critical crash-loop");
     }
 
@@ -385,40 +385,40 @@ class FallingBehindTest {
 
         story.to(HOUR);
 
-        assertPagesOnceBetween(20 * MINUTE, 23 * MINUTE);
+        assertAlertsOnceBetween(20 * MINUTE, 23 * MINUTE);
     }
 
     @Test
-    void aConsumerThatIsAlreadyFarBehindPagesOnceItsTimeLagHasClearlyGrown() {
+    void aConsumerThatIsAlreadyFarBehindAlertsOnceItsTimeLagHasClearlyGrown() {
         story.group("billing", second -> 5 * second);
 
         story.startAt(DAY).to(DAY + HOUR);
 
-        assertPagesOnceBetween(DAY + 20 * MINUTE, DAY + 21 * MINUTE);
+        assertAlertsOnceBetween(DAY + 20 * MINUTE, DAY + 21 * MINUTE);
     }
 
     @ParameterizedTest
     @CsvSource({"5, 1", "10, 0", "15, 0"})
     @Tag("extended")
-    void aTimeLagThatIsOlderThanTheHistoryPagesOnlyIfTheLagGrows(int rate, int pages) {
+    void aTimeLagThatIsOlderThanTheHistoryAlertsOnlyIfTheLagGrows(int rate, int alerts) {
         story.orders().end(second -> 1_000_000 + 10 * second);
         story.group("billing", second -> rate * second);
 
         story.to(3 * HOUR);
 
-        assertThat(pages()).hasSize(pages);
+        assertThat(alerts()).hasSize(alerts);
         assertThat(story.changes()).noneMatch(change -> change.contains("resolved"));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {5, 100})
     @Tag("extended")
-    void aRestartWithTheStateKeepsThePage(int commitSeconds) throws IOException {
+    void aRestartWithTheStateKeepsTheAlert(int commitSeconds) throws IOException {
         story.group("billing", second -> 5 * (second - second % commitSeconds));
 
         story.to(HOUR).restartAt(HOUR + 15).to(2 * HOUR).restartAt(3 * HOUR).to(4 * HOUR);
 
-        assertPagesOnceBetween(19 * MINUTE, 25 * MINUTE);
+        assertAlertsOnceBetween(19 * MINUTE, 25 * MINUTE);
     }
 
     @Test
@@ -427,7 +427,7 @@ class FallingBehindTest {
 
         story.startAt(HOUR).to(3 * HOUR).restartAt(3 * HOUR + 15).to(5 * HOUR);
 
-        assertPagesOnceBetween(4 * HOUR - MINUTE, 4 * HOUR + MINUTE);
+        assertAlertsOnceBetween(4 * HOUR - MINUTE, 4 * HOUR + MINUTE);
         assertThat(story.finding().evidence())
                 .containsPattern("The limit is (59|60) min.*, twice the usual hourly peak");
     }
@@ -445,7 +445,7 @@ class FallingBehindTest {
 
         story.to(3 * HOUR);
 
-        assertPagesOnceBetween(second, second + MINUTE);
+        assertAlertsOnceBetween(second, second + MINUTE);
     }
 
     @Test
@@ -462,12 +462,12 @@ class FallingBehindTest {
 
     @Test
     @Tag("extended")
-    void aConsumerThatStopsCatchingUpKeepsItsPage() {
+    void aConsumerThatStopsCatchingUpKeepsItsAlert() {
         consumes(TEN_A_SECOND, second -> second > 2 * HOUR && second < 2 * HOUR + 30 * MINUTE ? 20 : 5);
 
         story.to(3 * HOUR);
 
-        assertPagesOnceBetween(20 * MINUTE, 21 * MINUTE);
+        assertAlertsOnceBetween(20 * MINUTE, 21 * MINUTE);
     }
 
     @Test
@@ -477,7 +477,7 @@ class FallingBehindTest {
 
         story.to(6 * HOUR);
 
-        assertPagesOnceBetween(HOUR + 20 * MINUTE, HOUR + 21 * MINUTE);
+        assertAlertsOnceBetween(HOUR + 20 * MINUTE, HOUR + 21 * MINUTE);
     }
 
     @ParameterizedTest
@@ -500,14 +500,14 @@ class FallingBehindTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
     @Tag("extended")
-    void aBackfillThatDrainsDoesNotPageAndIsNotNormalOnTheNextDay(int seed) {
+    void aBackfillThatDrainsDoesNotAlertAndIsNotNormalOnTheNextDay(int seed) {
         LongUnaryOperator end = noisy(seed, 10);
         story.orders().end(end);
         story.group("billing", consumed(end, second -> second < 2 * HOUR ? 0 : second < DAY ? 15 : 5));
 
         story.startAt(2 * HOUR).step(60).to(DAY + HOUR);
 
-        assertPagesOnceBetween(DAY + 10 * MINUTE, DAY + 35 * MINUTE);
+        assertAlertsOnceBetween(DAY + 10 * MINUTE, DAY + 35 * MINUTE);
     }
 
     @Test
@@ -520,7 +520,7 @@ class FallingBehindTest {
                         .to(30 * MINUTE)
                         .finding()
                         .criticalSince())
-                .isEqualTo(Instant.ofEpochMilli(Story.ms(pages().get(0))))
+                .isEqualTo(Instant.ofEpochMilli(Story.ms(alerts().get(0))))
                 .isAfter(story.finding().start());
     }
 
@@ -542,7 +542,7 @@ class FallingBehindTest {
     }
 
     @Test
-    void aBackfillThatStartsSlowlyDoesNotPage() {
+    void aBackfillThatStartsSlowlyDoesNotAlert() {
         // After the reset, the consumer needs three minutes to reach its full speed.
         story.group("billing", second -> {
             long since = second - 2 * HOUR;
@@ -551,24 +551,24 @@ class FallingBehindTest {
 
         story.to(3 * HOUR);
 
-        assertThat(pages()).isEmpty();
+        assertThat(alerts()).isEmpty();
     }
 
     @Test
     @Tag("extended")
-    void aResetToTheStartDoesNotPage() {
+    void aResetToTheStartDoesNotAlert() {
         story.group(
                 "billing", second -> second < 2 * HOUR ? 10 * second : Math.min(10 * second, 15 * (second - 2 * HOUR)));
 
         story.to(7 * HOUR);
 
-        assertThat(pages()).isEmpty();
+        assertThat(alerts()).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300, 540})
     @Tag("extended")
-    void aBurstThatDrainsDoesNotPage(int seconds) {
+    void aBurstThatDrainsDoesNotAlert(int seconds) {
         LongUnaryOperator baseline = noisy(1, 10);
         consumes(
                 second -> baseline.applyAsLong(second)
@@ -577,14 +577,14 @@ class FallingBehindTest {
 
         story.to(4 * HOUR);
 
-        assertThat(pages()).isEmpty();
+        assertThat(alerts()).isEmpty();
         assertThat(story.findings()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"1, 10, 900", "2, 10, 3600", "3, 10, 14400", "4, 0.02, 1800", "5, 0.002, 1800"})
     @Tag("extended")
-    void aFixedDelayNeverPagesAndRaisesNoWarningOnceItIsKnown(int seed, double rate, int delay) {
+    void aFixedDelayNeverAlertsAndRaisesNoWarningOnceItIsKnown(int seed, double rate, int delay) {
         LongUnaryOperator end = noisy(seed, rate);
         story.orders().end(end);
         story.group("billing", second -> end.applyAsLong(second - delay));
@@ -598,7 +598,7 @@ class FallingBehindTest {
 
     @Test
     @Tag("extended")
-    void aDailyPeakPagesUntilItHasBeenSeenTwice() throws IOException {
+    void aDailyPeakAlertsUntilItHasBeenSeenTwice() throws IOException {
         consumes(produced(second -> second % DAY / HOUR == 12 ? 30 : 10), second -> 20);
 
         story.step(60)
@@ -608,13 +608,13 @@ class FallingBehindTest {
                 .restartAt(2 * DAY + 60)
                 .to(3 * DAY);
 
-        assertThat(pages()).extracting(second -> second / DAY).containsExactly(0L, 1L);
+        assertThat(alerts()).extracting(second -> second / DAY).containsExactly(0L, 1L);
         assertThat(story.changes()).allMatch(change -> Long.parseLong(change.split(" ")[0]) < 2 * DAY);
     }
 
     @Test
     @Tag("extended")
-    void aPeriodicJobThatNeverReachesTheEndPagesOnlyWhileItsCycleIsLearned() {
+    void aPeriodicJobThatNeverReachesTheEndAlertsOnlyWhileItsCycleIsLearned() {
         // Each run takes five minutes, and reads what was there when it started.
         LongUnaryOperator end = noisy(1, 10);
         story.orders().end(end);

@@ -9,7 +9,7 @@ import static dev.clienttelemetry.cli.doctor.Story.pausing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
-import dev.clienttelemetry.cli.finding.PageLimit;
+import dev.clienttelemetry.cli.finding.AlertLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,19 +30,19 @@ class LearnedLimitsTest {
     private final Story story = new Story().step(90);
 
     /** Returns the second at which each page began. A change of its rule is not a new page. */
-    private List<Long> pages() {
+    private List<Long> alerts() {
         List<Long> starts = new ArrayList<>();
-        boolean paging = false;
+        boolean critical = false;
         for (String change : story.changes()) {
-            if (!paging && change.contains("critical")) {
+            if (!critical && change.contains("critical")) {
                 starts.add(Long.valueOf(change.split(" ")[0]));
             }
-            paging = change.contains("critical");
+            critical = change.contains("critical");
         }
         return starts;
     }
 
-    private PageLimit stallLimit() {
+    private AlertLimit stallLimit() {
         return story.diagnosis().signals().get("billing").get(0).stall().limit();
     }
 
@@ -52,7 +52,7 @@ class LearnedLimitsTest {
     }
 
     @Test
-    void aSinkThatCommitsAfterANumberOfRecordsPagesOnlyWhileLearningAndIfItGetsStuck() {
+    void aSinkThatCommitsAfterANumberOfRecordsAlertsOnlyWhileLearningAndIfItGetsStuck() {
         Story.Consumers group = story.group("billing", second -> 0);
         for (int partition = 0; partition < 3; partition++) {
             double rate = 12.0 / (partition + 2);
@@ -63,7 +63,7 @@ class LearnedLimitsTest {
 
         story.to(5 * DAY + 16 * HOUR);
 
-        assertThat(pages())
+        assertThat(alerts())
                 .filteredOn(second -> second > 2 * DAY)
                 .singleElement()
                 .matches(second -> second > 5 * DAY + 12 * HOUR);
@@ -71,7 +71,7 @@ class LearnedLimitsTest {
     }
 
     @Test
-    void aPageThatBeganWhileLearningEndsEvenIfThePartitionsNeverCatchUpTogether() {
+    void anAlertThatBeganWhileLearningEndsEvenIfThePartitionsNeverCatchUpTogether() {
         Story.Consumers group = story.group("billing", second -> 0);
         for (int partition = 0; partition < 6; partition++) {
             long phase = partition * 20 * MINUTE;
@@ -83,7 +83,7 @@ class LearnedLimitsTest {
     }
 
     @Test
-    void anHourlyJobThatNoLongerKeepsUpPages() {
+    void anHourlyJobThatNoLongerKeepsUpAlerts() {
         // Each run has ten minutes. From the tenth hour on, it consumes only two thirds of an hour's records.
         story.group("billing", second -> {
                     double runs = Math.floorDiv(second, HOUR) + Math.min(1, second % HOUR / 600.0);
@@ -93,7 +93,7 @@ class LearnedLimitsTest {
 
         story.to(20 * HOUR);
 
-        assertThat(pages())
+        assertThat(alerts())
                 .as(story.changes().toString())
                 .filteredOn(second -> second > 3 * HOUR)
                 .singleElement()
@@ -102,7 +102,7 @@ class LearnedLimitsTest {
     }
 
     @Test
-    void theThirdSlowdownInNineDaysPagesLikeTheFirst() {
+    void theThirdSlowdownInNineDaysAlertsLikeTheFirst() {
         long[] starts = {DAY + 10 * HOUR, 4 * DAY + 15 * HOUR, 8 * DAY + 13 * HOUR};
         // The consumer processes half of its input for two hours, and catches up in the third.
         story.group(
@@ -115,7 +115,7 @@ class LearnedLimitsTest {
 
         story.to(9 * DAY);
 
-        assertThat(pages()).containsExactly(starts[0] + 21 * MINUTE, starts[1] + 21 * MINUTE, starts[2] + 21 * MINUTE);
+        assertThat(alerts()).containsExactly(starts[0] + 21 * MINUTE, starts[1] + 21 * MINUTE, starts[2] + 21 * MINUTE);
     }
 
     @ParameterizedTest
@@ -128,29 +128,29 @@ class LearnedLimitsTest {
             story.to(second);
             assertThat(stallLimit().ms()).as("day %d", second / DAY).isEqualTo(120_000);
         }
-        assertThat(pages()).hasSize(1);
+        assertThat(alerts()).hasSize(1);
     }
 
     @ParameterizedTest
     @CsvSource({"4, 30", "4, 100", "14, 200"})
-    void aRelapseAfterALongOutagePagesAsQuicklyAsTheOutage(long hours, long minutesLater) {
+    void aRelapseAfterALongOutageAlertsAsQuicklyAsTheOutage(long hours, long minutesLater) {
         long repaired = DAY + hours * HOUR;
         long relapse = repaired + minutesLater * MINUTE;
         story.group("billing", pausing(DAY, repaired, relapse, NEVER));
 
         story.to(relapse + 10 * MINUTE);
 
-        assertThat(pages()).hasSize(2).last().matches(second -> second - relapse < 5 * MINUTE);
+        assertThat(alerts()).hasSize(2).last().matches(second -> second - relapse < 5 * MINUTE);
     }
 
     /** This is a documented limit: such stalls look like the cycle of a periodic consumer. */
     @Test
-    void aConsumerThatIsStuckForEightOfEveryNineMinutesStopsPaging() {
+    void aConsumerThatIsStuckForEightOfEveryNineMinutesStopsAlerting() {
         story.step(30).group("billing", second -> 10 * (second < 3 * HOUR ? second : second - second % (9 * MINUTE)));
 
         story.to(6 * HOUR);
 
-        assertThat(pages()).hasSize(2).allMatch(second -> second < 3 * HOUR + 20 * MINUTE);
+        assertThat(alerts()).hasSize(2).allMatch(second -> second < 3 * HOUR + 20 * MINUTE);
         assertThat(story.verdicts()).isEmpty();
     }
 
@@ -174,7 +174,7 @@ class LearnedLimitsTest {
         assertThat(stallLimit().origin()).isEqualTo("twice the usual peak at this time of day");
         story.to(3 * DAY + 12 * HOUR);
         assertThat(stallLimit().ms()).isEqualTo(120_000);
-        assertThat(pages()).extracting(second -> second / DAY).containsExactly(0L, 1L);
+        assertThat(alerts()).extracting(second -> second / DAY).containsExactly(0L, 1L);
     }
 
     @Test
@@ -185,7 +185,7 @@ class LearnedLimitsTest {
         story.to(2 * week + 6 * DAY);
 
         assertThat(stallLimit().origin()).isEqualTo("twice the usual peak at this time of the week");
-        assertThat(pages()).extracting(second -> second / DAY).containsExactly(5L, 12L);
+        assertThat(alerts()).extracting(second -> second / DAY).containsExactly(5L, 12L);
     }
 
     @Test
@@ -200,22 +200,22 @@ class LearnedLimitsTest {
 
     @ParameterizedTest
     @CsvSource({"5, 1", "15, 26"})
-    void aDelayThatAReleaseAddsPagesOnceUntilItHasBecomeNormal(long minutes, long hours) {
+    void aDelayThatAReleaseAddsAlertsOnceUntilItHasBecomeNormal(long minutes, long hours) {
         story.group("billing", second -> 10 * Math.max(Math.min(second, DAY), second - minutes * MINUTE));
 
         assertThat(story.to(DAY + hours * HOUR).verdicts()).doesNotContain("critical");
         story.to(3 * DAY);
 
-        assertThat(pages()).hasSize(1);
+        assertThat(alerts()).hasSize(1);
     }
 
     @Test
-    void aShortStallThatPagedTwiceIsNormalForFifteenDays() {
+    void aShortStallThatAlertedTwiceIsNormalForFifteenDays() {
         story.group(
                 "billing", pausing(5 * HOUR, 5 * HOUR + 450, 15 * HOUR, 15 * HOUR + 450, 30 * HOUR, 30 * HOUR + 450));
 
         story.to(2 * DAY);
-        assertThat(pages()).hasSize(2);
+        assertThat(alerts()).hasSize(2);
         assertThat(stallLimit().origin()).contains("short interruption");
         story.to(17 * DAY);
         assertThat(stallLimit().ms()).isEqualTo(120_000);

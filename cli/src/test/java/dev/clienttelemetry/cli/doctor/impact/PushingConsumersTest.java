@@ -36,7 +36,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void aConsumerThatClosesWithoutASuccessorPagesForADay() {
+    void aConsumerThatClosesWithoutASuccessorAlertsForADay() {
         story.client("flink").position(until(900)).closesAt(900);
 
         assertThat(story.to(1500).changes()).containsExactly("1140 critical group-empty");
@@ -95,7 +95,7 @@ class PushingConsumersTest {
     }
 
     @Test
-    void anotherPrincipalCanNeitherResolveAFindingNorCauseAPage() {
+    void anotherPrincipalCanNeitherResolveAFindingNorCauseAAlert() {
         story.group("stuck", until(900)).leavesAt(900);
         story.group("new", until(60)).leavesAt(60);
         story.client("x").as("stranger").group("stuck", second -> "forged").position(until(NEVER));
@@ -119,13 +119,13 @@ class PushingConsumersTest {
 
     @ParameterizedTest
     @CsvSource({"60, 1425", "300, 1665"})
-    void aVerifiedConsumerThatAdvancesWithoutCommitsPagesOnlyWhenItsPositionStops(int interval, int page) {
+    void aVerifiedConsumerThatAdvancesWithoutCommitsAlertsOnlyWhenItsPositionStops(int interval, int alert) {
         story.group("billing", until(900));
         story.member("billing")
                 .position(second -> 10 * Math.min(second, 1230) - 5)
                 .pushes(30, NEVER, interval);
 
-        assertThat(story.to(2000).changes()).last().isEqualTo(page + " critical partition-stuck");
+        assertThat(story.to(2000).changes()).last().isEqualTo(alert + " critical partition-stuck");
     }
 
     @ParameterizedTest
@@ -135,7 +135,7 @@ class PushingConsumersTest {
         "shop-global-consumer, true",
         "shop-global-consumer, false"
     })
-    void aStoppedApplicationPagesOnlyThroughItsGroup(String clientId, boolean closes) {
+    void aStoppedApplicationAlertsOnlyThroughItsGroup(String clientId, boolean closes) {
         story.log("changelog", 0);
         story.group("shop", until(900)).leavesAt(900);
         for (Story.Client client : List.of(

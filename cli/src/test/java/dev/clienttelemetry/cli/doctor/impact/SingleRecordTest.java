@@ -57,7 +57,7 @@ class SingleRecordTest {
     }
 
     @Test
-    void aSecondRecordTurnsTheWarningIntoAPage() {
+    void aSecondRecordTurnsTheWarningIntoAAlert() {
         story.orders().end(second -> second / 300);
         story.group("billing", ALL_BUT_THE_LAST);
 

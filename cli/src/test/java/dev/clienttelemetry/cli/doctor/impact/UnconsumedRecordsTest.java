@@ -10,7 +10,7 @@ import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.history.Fleet;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
@@ -35,7 +35,7 @@ class UnconsumedRecordsTest {
     private static final TopicPartition FIRST = new TopicPartition("orders", 0);
     private static final TopicPartition SECOND = new TopicPartition("orders", 1);
 
-    private final Fleet fleet = new Fleet(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+    private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private final Doctor doctor = new Doctor(RuleSettings.defaults());
     private final Records records = Records.of(1, "billing").with("push_interval_ms", "60000");
     private final long[] end = {1000, 1000};
@@ -75,7 +75,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void aStuckPartitionOfADelayedConsumerPagesAfterItsLimitAndTheDelay() {
+    void aStuckPartitionOfADelayedConsumerAlertsAfterItsLimitAndTheDelay() {
         Runnable retries = () -> {
             end[0] += now % 300 == 0 ? 2 : 0;
             end[1] += now % 300 == 285 ? 2 : 0;
@@ -90,7 +90,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void aHangBetweenRareCommitsPagesWithinTwiceTheBaselinePlusAMinute() {
+    void aHangBetweenRareCommitsAlertsWithinTwiceTheBaselinePlusAMinute() {
         pushGap = 60;
         run(1800 + 135, () -> readAndCommitEvery(300));
 
@@ -98,7 +98,7 @@ class UnconsumedRecordsTest {
     }
 
     @Test
-    void aClosedConsumerWithRarePushesPagesWithinTwiceTheBaselinePlusAMinute() {
+    void aClosedConsumerWithRarePushesAlertsWithinTwiceTheBaselinePlusAMinute() {
         hasGroup = false;
         pushGap = 180;
         run(1800 - STEP, this::keepUp);

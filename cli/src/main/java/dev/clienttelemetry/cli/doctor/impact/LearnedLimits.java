@@ -1,0 +1,143 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.Comparator;
+import dev.clienttelemetry.cli.finding.AlertLimit;
+import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.finding.HourlyPeaks;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+/** Learns the limits for the time without progress and for the time lag of a consumer in one topic. */
+final class LearnedLimits {
+    private Baseline stalls = new Baseline();
+    private Baseline timeLags = new Baseline();
+    private ShortStalls shortStalls = new ShortStalls(List.of());
+
+    /** The last alert, from the time that its lag began. It has no length if another alert ended less than a day before it. */
+    private Interval incident = Interval.NONE;
+
+    private long firstMs;
+    private long sampledMs;
+
+    /** The highest time without progress since the last stall ended. */
+    private long stallMs;
+
+    LearnedLimits() {}
+
+    LearnedLimits(SavedConsumer.Alert saved) {
+        inherit(saved);
+        sampledMs = saved.sampledMs();
+        stallMs = saved.stallMs();
+    }
+
+    /** Takes over what was learned about a consumer, but not its current stall. */
+    void inherit(SavedConsumer.Alert saved) {
+        stalls = new Baseline(saved.stalls());
+        timeLags = new Baseline(saved.timeLags());
+        shortStalls = new ShortStalls(saved.shortStalls());
+        incident = saved.incident();
+        firstMs = saved.firstMs();
+    }
+
+    /**
+     * Learns from a sample.
+     *
+     * @param alert the state of the alert before this sample
+     * @param minStallMs the threshold {@code stall-seconds}
+     * @param minTimeLagMs the threshold {@code critical-lag-seconds}
+     */
+    void learn(SignalSample sample, AlertState alert, long minStallMs, long minTimeLagMs) {
+        long nowMs = sample.timeMs();
+        firstMs = firstMs == 0 ? nowMs : firstMs;
+        long endedMs = followStall(sample);
+        if (endedMs > 0) {
+            shortStalls.add(new Interval(endedMs, nowMs), alert.isCritical(), sampledMs);
+        }
+        stalls.add(nowMs, sample.stallMs(), minStallMs);
+        timeLags.add(nowMs, sample.timeLagMs(), minTimeLagMs);
+        // An alert must not end only because the time of a usual peak has come.
+        if (!alert.isCritical() || alert.hasHalved(sample)) {
+            stalls.learnSeasons();
+            timeLags.learnSeasons();
+        }
+        stalls.learnLevel(sample.stallMs(), minStallMs, alert.isCritical(), incident);
+        timeLags.learnLevel(sample.timeLagMs(), minTimeLagMs, alert.isCritical(), incident);
+
+        // The hourly peaks cannot show a cycle in the first hour, or during an alert.
+        boolean firstHour = nowMs - firstMs < Limits.HOUR_MS;
+        long presumedMs = firstHour && endedMs > 0 ? endedMs : sample.cycleMs();
+        stalls.presume(presumedMs);
+        timeLags.presume(presumedMs);
+        sampledMs = nowMs;
+    }
+
+    /**
+     * Returns the length of the stall that a sample has ended, or 0. The time without progress also falls if a stuck partition seems to
+     * be queued, so only a commit in that partition ends a stall.
+     */
+    private long followStall(SignalSample sample) {
+        long endedMs = sample.stallMs() < stallMs ? Math.min(stallMs, sample.endedMs()) : 0;
+        stallMs = Math.max(endedMs > 0 ? 0 : stallMs, sample.stallMs());
+        return endedMs;
+    }
+
+    /**
+     * Excludes the time up to a critical sample from what is usual. A second alert within a day may be part of a cycle, so it ends the
+     * exclusion.
+     */
+    void excludeIncident(SignalSample sample, boolean wasCritical) {
+        long sinceMs = sample.timeMs() - incident.endMs();
+        long lengthMs = 0;
+        if (sinceMs > Limits.DAY_MS) {
+            lengthMs = sample.timeLagMs();
+        } else if (wasCritical && incident.lengthMs() > 0) {
+            lengthMs = incident.lengthMs() + sinceMs;
+        }
+        incident = new Interval(lengthMs, sample.timeMs());
+    }
+
+    /** Returns the limit for the time without progress, given the threshold {@code stall-seconds}. */
+    AlertLimit stallLimit(long minimumMs) {
+        return stalls.limit(new AlertLimit(minimumMs, "the minimum set by stall-seconds"))
+                .atLeast(LIMIT_FACTOR * shortStalls.normalMs(sampledMs), "twice the longest short interruption of the last 15 days");
+    }
+
+    /** Returns the limit for the time lag, given the threshold {@code critical-lag-seconds}. */
+    AlertLimit timeLagLimit(long minimumMs) {
+        return timeLags.limit(new AlertLimit(minimumMs, "the minimum set by critical-lag-seconds"));
+    }
+
+long normalStallMs() {
+        return Math.max(stalls.normalMs(), shortStalls.normalMs(sampledMs));
+    }
+
+    Baseline stalls() {
+        return stalls;
+    }
+
+    Baseline timeLags() {
+        return timeLags;
+    }
+
+    ShortStalls shortStalls() {
+        return shortStalls;
+    }
+
+    Interval incident() {
+        return incident;
+    }
+
+    long firstMs() {
+        return firstMs;
+    }
+
+    long stallMs() {
+        return stallMs;
+    }
+}

@@ -1,0 +1,67 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web.server;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Specifies where the console listens and who may use it.
+ *
+ * @param address the local address; port 0 selects a free port
+ * @param pathPrefix the path under which everything is served, such as {@code /kafka}; empty for none
+ * @param externalUrl the console's address as its users see it, for links in alerts
+ * @param basicAuthFile a file with one {@code user:password} per line
+ * @param behindProxy whether a proxy authenticates the users
+ * @param certificate a PEM file with the certificate chain
+ * @param key a PEM file with the unencrypted PKCS#8 key
+ */
+public record ServerSettings(
+        InetSocketAddress address,
+        String pathPrefix,
+        @Nullable URI externalUrl,
+        @Nullable Path basicAuthFile,
+        boolean behindProxy,
+        @Nullable Path certificate,
+        @Nullable Path key) {
+
+    /**
+     * Validates the settings.
+     *
+     * @throws IllegalArgumentException with a message that names the command's option
+     */
+    public ServerSettings {
+        if (address.isUnresolved()) {
+            throw new IllegalArgumentException("--bind: cannot resolve " + address.getHostString());
+        }
+        if (!address.getAddress().isLoopbackAddress() && basicAuthFile == null && !behindProxy) {
+            throw new IllegalArgumentException("--bind " + address.getHostString()
+                    + " makes the console reachable from other machines; add --basic-auth-file, or --behind-proxy"
+                    + " if a proxy authenticates its users");
+        }
+        if ((certificate == null) != (key == null)) {
+            throw new IllegalArgumentException("--tls-certificate and --tls-key must be set together");
+        }
+        pathPrefix = pathPrefix.replaceFirst("/$", "");
+        if (!pathPrefix.matches("(/\\w[\\w.~-]*)*")) {
+            throw new IllegalArgumentException("--path-prefix must be a path such as /kafka");
+        }
+        if (externalUrl != null) {
+            if (externalUrl.getHost() == null || !externalUrl.toString().matches("https?://[^@?#]+")) {
+                throw new IllegalArgumentException("--external-url must be a URL such as https://example.com/kafka");
+            }
+            externalUrl = URI.create(externalUrl.toString().replaceFirst("/?$", "/"));
+        }
+    }
+
+    /** Returns the settings for plain HTTP on the loopback address. */
+    public static ServerSettings loopback(int port) {
+        return new ServerSettings(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), "", null, null, false, null, null);
+    }
+}

@@ -1,0 +1,89 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.finding.Rule;
+import dev.clienttelemetry.cli.finding.RuleSettings;
+import dev.clienttelemetry.cli.finding.Scope;
+import dev.clienttelemetry.cli.finding.Threshold;
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+class FindingsDocsTest {
+    private final String page;
+
+    FindingsDocsTest() throws IOException {
+        page = Files.readString(Path.of("../src/site/markdown/findings.md"));
+    }
+
+    @Test
+    void eachRuleHasExactlyOneSection() {
+        assertThat(Pattern.compile("(?m)^#### `([a-z-]+)`$")
+                        .matcher(page)
+                        .results()
+                        .map(heading -> Rule.named(heading.group(1))))
+                .containsExactlyInAnyOrder(Rule.values());
+    }
+
+    @Test
+    void listsThresholdsAndHarmfulVersions() {
+        for (Threshold threshold : Threshold.values()) {
+            assertThat(page)
+                    .contains(
+                            "| `" + threshold.rule() + "` | `" + threshold + "` | " + threshold.defaultValue() + " |");
+        }
+        HarmfulVersions.all().stream()
+                .filter(defect -> defect.trigger() != HarmfulVersions.Trigger.DISCONNECT)
+                .forEach(defect -> assertThat(page).contains("| " + defect.text() + " | " + defect.reference() + " |"));
+    }
+
+    @Test
+    void theRecipeForAPassiveClusterSilencesOnlyGroupsWithoutMembers() {
+        assertThat(mirrored(new Story(), Story.NEVER).to(6000).changes())
+                .anyMatch(change -> change.contains("critical"));
+
+        String recipe =
+                page.split("### A passive cluster")[1].split("```yaml")[1].split("```")[0];
+        Story story = mirrored(new Story().rules(recipe), 6000);
+
+        assertThat(story.to(5985).changes()).isEmpty();
+        assertThat(story.to(6015).verdicts()).isEqualTo("critical partition-stuck");
+    }
+
+    /**
+     * Simulates MirrorMaker 2, which commits translated offsets once a minute. They fall further and further behind the
+     * mirrored topic while it is busy, and stay behind when it goes quiet. After a failover, the group gets a member
+     * that never commits.
+     */
+    private static Story mirrored(Story story, long failover) {
+        story.log("primary.orders", 0).end(Story.until(3600));
+        story.group("billing", second -> -1)
+                .commits("primary.orders", 0, second -> 5 * (Math.min(second, 3600) / 60 * 60))
+                .members(second -> second < failover ? "" : "m=primary.orders-0");
+        return story;
+    }
+
+    @Test
+    void theRulesFileWorksAsDescribed() {
+        RuleSettings settings = RuleSettings.parse(page.split("```yaml")[1].split("```")[0]);
+
+        assertThat(settings.isOn(Rule.DEFAULT_CLIENT_ID, Scope.CLUSTER)).isFalse();
+        assertThat(settings.isDeadLetterTopic("orders.failed", Scope.CLUSTER)).isTrue();
+        assertThat(settings.maxLag(new Scope(null, "nightly-export", null, null)))
+                .contains(Duration.ofHours(26));
+        assertThat(settings.of(Threshold.LAG_SECONDS, new Scope("price-cache", null, null, null)))
+                .isEqualTo(300);
+        assertThat(settings.silences(Rule.SLOW_BROKER, new Scope(null, null, null, "broker 3")))
+                .isTrue();
+        RuleSettings.DEAD_LETTER_TOPICS.forEach(pattern -> assertThat(page).contains("`" + pattern + "`"));
+    }
+}
