@@ -24,7 +24,7 @@ final class BrokerQuotaMetrics {
     static final int MAX_SERIES = 100;
     static final int MAX_TRACKED = 20_000;
 
-    private static final Set<String> GROUPS = Set.of("Produce", "Fetch");
+    private static final Set<String> GROUPS = Set.of("Produce", "Fetch", "Request");
 
     /** Kafka's throttle time metrics. With a default quota, there is one for each client id seen in the last hour. */
     private final Map<MetricName, KafkaMetric> throttleTimes = new ConcurrentHashMap<>();
@@ -82,6 +82,7 @@ final class BrokerQuotaMetrics {
     }
 
     private String value(Label label, MetricName name, String tag) {
-        return redaction.value(label, BrokerNetworkMetrics.truncatedTag(name, tag));
+        // A quota callback, such as Strimzi's, omits the tags of a quota that all clients share.
+return name.tags().containsKey(tag) ? redaction.value(label, BrokerNetworkMetrics.truncatedTag(name, tag)) : "";
     }
 }

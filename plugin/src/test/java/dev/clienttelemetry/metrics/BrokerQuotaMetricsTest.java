@@ -4,6 +4,10 @@
  */
 package dev.clienttelemetry.metrics;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.opentelemetry.sdk.metrics.data.LongPointData;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.label.Redaction;
@@ -44,11 +48,31 @@ class BrokerQuotaMetricsTest {
         });
     }
 
-    private KafkaMetric throttle(String clientId, double delayMs) {
+    @ParameterizedTest
+@ValueSource(strings = {"Produce", "Fetch", "Request"})
+void exportsByteRateAndRequestQuotas(String type) {
+throttle(type, Map.of("user", "", "client-id", "billing"), 1000);
+
+assertThat(delays()).isEqualTo(Map.of("billing", 1000L));
+}
+
+@Test
+void aQuotaWithoutUserAndClientIdTagsIsShared() {
+// These are the tags of Strimzi's quotas plugin.
+throttle("Fetch", Map.of("quota.type", "FETCH"), 700);
+
+assertThat(points()).singleElement().satisfies(point -> assertThat(point.getAttributes().asMap()).containsEntry(AttributeKey.stringKey("user"), "").containsEntry(AttributeKey.stringKey("client_id"), ""));
+}
+
+private KafkaMetric throttle(String clientId, double delayMs) {
+return throttle("Produce", Map.of("user", "", "client-id", clientId), delayMs);
+}
+
+private KafkaMetric throttle(String type, Map<String, String> tags, double delayMs) {
         Gauge<Double> gauge = (config, now) -> delayMs;
         KafkaMetric metric = new KafkaMetric(
                 new Object(),
-                new MetricName("throttle-time", "Produce", "", Map.of("user", "", "client-id", clientId)),
+                new MetricName("throttle-time", type, "", tags),
                 gauge,
                 new MetricConfig(),
                 Time.SYSTEM);
@@ -57,15 +81,17 @@ class BrokerQuotaMetricsTest {
     }
 
     private Map<String, Long> delays() {
+return points().stream().collect(Collectors.toMap(point -> point.getAttributes().get(AttributeKey.stringKey("client_id")), LongPointData::getValue));
+}
+
+private List<LongPointData> points() {
         CollectingReader reader = new CollectingReader("cumulative");
         try (SdkMeterProvider provider =
                 SdkMeterProvider.builder().registerMetricReader(reader).build()) {
             metrics.registerHostInstruments(provider.get("test"));
             return reader.collect().stream()
                     .flatMap(metric -> metric.getLongGaugeData().getPoints().stream())
-                    .collect(Collectors.toMap(
-                            point -> point.getAttributes().get(AttributeKey.stringKey("client_id")),
-                            point -> point.getValue()));
+                    .toList();
         }
     }
 }
