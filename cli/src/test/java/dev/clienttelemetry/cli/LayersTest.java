@@ -21,7 +21,35 @@ class LayersTest {
     private static final String ROOT = "dev.clienttelemetry.cli";
     /** A package may use only packages of a lower layer. */
     private static final Map<String, Integer> LAYERS = Map.ofEntries(
-            Map.entry("", 19),Map.entry(".command", 18),Map.entry(".command.inspection", 17),Map.entry(".command.subscription", 17),Map.entry(".command.option", 16),Map.entry(".history", 15),Map.entry(".terminal", 15),Map.entry(".web", 15),Map.entry(".web.page", 14),Map.entry(".web.state", 13),Map.entry(".web.html", 12),Map.entry(".view", 11),Map.entry(".export", 11),Map.entry(".web.server", 11),Map.entry(".doctor", 10),Map.entry(".doctor.cause", 9),Map.entry(".doctor.client", 8),Map.entry(".doctor.impact", 8),Map.entry(".doctor.lifecycle", 8),Map.entry(".doctor.state", 7),Map.entry(".doctor.evidence", 7),Map.entry(".finding", 6),Map.entry(".fleet", 5),Map.entry(".source.live", 4),Map.entry(".source.topic", 3),Map.entry(".source.admin", 2),Map.entry(".source.connection", 1),Map.entry(".source.recording", 1),Map.entry(".source", 0));
+            Map.entry("", 19),
+            Map.entry(".command", 18),
+            Map.entry(".command.inspection", 17),
+            Map.entry(".command.subscription", 17),
+            Map.entry(".command.option", 16),
+            Map.entry(".history", 15),
+            Map.entry(".terminal", 15),
+            Map.entry(".web", 15),
+            Map.entry(".web.page", 14),
+            Map.entry(".web.state", 13),
+            Map.entry(".web.html", 12),
+            Map.entry(".view", 11),
+            Map.entry(".export", 11),
+            Map.entry(".web.server", 11),
+            Map.entry(".doctor", 10),
+            Map.entry(".doctor.cause", 9),
+            Map.entry(".doctor.client", 8),
+            Map.entry(".doctor.impact", 8),
+            Map.entry(".doctor.lifecycle", 8),
+            Map.entry(".doctor.state", 7),
+            Map.entry(".doctor.evidence", 7),
+            Map.entry(".finding", 6),
+            Map.entry(".fleet", 5),
+            Map.entry(".source.live", 4),
+            Map.entry(".source.topic", 3),
+            Map.entry(".source.admin", 2),
+            Map.entry(".source.connection", 1),
+            Map.entry(".source.recording", 1),
+            Map.entry(".source", 0));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importUrl(ClientMetrics.class.getProtectionDomain().getCodeSource().getLocation());

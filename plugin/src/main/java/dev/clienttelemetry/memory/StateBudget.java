@@ -153,7 +153,8 @@ public final class StateBudget {
                     return;
                 }
                 SharesByPurpose.EvictionTarget target = shares.nextToEvict();
-                Account account = Objects.requireNonNull(accounts(target.purpose()).get(target.owner()));
+                Account account =
+                        Objects.requireNonNull(accounts(target.purpose()).get(target.owner()));
                 lease = Objects.requireNonNull(account.newest);
                 lease.close();
                 countLoss(account, StateDropReason.EVICTED);

@@ -83,6 +83,6 @@ final class BrokerQuotaMetrics {
 
     private String value(Label label, MetricName name, String tag) {
         // A quota callback, such as Strimzi's, omits the tags of a quota that all clients share.
-return name.tags().containsKey(tag) ? redaction.value(label, BrokerNetworkMetrics.truncatedTag(name, tag)) : "";
+        return name.tags().containsKey(tag) ? redaction.value(label, BrokerNetworkMetrics.truncatedTag(name, tag)) : "";
     }
 }

@@ -4,15 +4,13 @@
  */
 package dev.clienttelemetry.metrics;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.opentelemetry.sdk.metrics.data.LongPointData;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.core.label.Redaction;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import io.opentelemetry.sdk.metrics.data.LongPointData;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +20,8 @@ import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.utils.Time;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerQuotaMetricsTest {
     private final TelemetryMetrics metrics = new TelemetryMetrics();
@@ -49,42 +49,44 @@ class BrokerQuotaMetricsTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"Produce", "Fetch", "Request"})
-void exportsByteRateAndRequestQuotas(String type) {
-throttle(type, Map.of("user", "", "client-id", "billing"), 1000);
+    @ValueSource(strings = {"Produce", "Fetch", "Request"})
+    void exportsByteRateAndRequestQuotas(String type) {
+        throttle(type, Map.of("user", "", "client-id", "billing"), 1000);
 
-assertThat(delays()).isEqualTo(Map.of("billing", 1000L));
-}
+        assertThat(delays()).isEqualTo(Map.of("billing", 1000L));
+    }
 
-@Test
-void aQuotaWithoutUserAndClientIdTagsIsShared() {
-// These are the tags of Strimzi's quotas plugin.
-throttle("Fetch", Map.of("quota.type", "FETCH"), 700);
+    @Test
+    void aQuotaWithoutUserAndClientIdTagsIsShared() {
+        // These are the tags of Strimzi's quotas plugin.
+        throttle("Fetch", Map.of("quota.type", "FETCH"), 700);
 
-assertThat(points()).singleElement().satisfies(point -> assertThat(point.getAttributes().asMap()).containsEntry(AttributeKey.stringKey("user"), "").containsEntry(AttributeKey.stringKey("client_id"), ""));
-}
+        assertThat(points()).singleElement().satisfies(point -> assertThat(
+                        point.getAttributes().asMap())
+                .containsEntry(AttributeKey.stringKey("user"), "")
+                .containsEntry(AttributeKey.stringKey("client_id"), ""));
+    }
 
-private KafkaMetric throttle(String clientId, double delayMs) {
-return throttle("Produce", Map.of("user", "", "client-id", clientId), delayMs);
-}
+    private KafkaMetric throttle(String clientId, double delayMs) {
+        return throttle("Produce", Map.of("user", "", "client-id", clientId), delayMs);
+    }
 
-private KafkaMetric throttle(String type, Map<String, String> tags, double delayMs) {
+    private KafkaMetric throttle(String type, Map<String, String> tags, double delayMs) {
         Gauge<Double> gauge = (config, now) -> delayMs;
         KafkaMetric metric = new KafkaMetric(
-                new Object(),
-                new MetricName("throttle-time", type, "", tags),
-                gauge,
-                new MetricConfig(),
-                Time.SYSTEM);
+                new Object(), new MetricName("throttle-time", type, "", tags), gauge, new MetricConfig(), Time.SYSTEM);
         broker.changed(metric);
         return metric;
     }
 
     private Map<String, Long> delays() {
-return points().stream().collect(Collectors.toMap(point -> point.getAttributes().get(AttributeKey.stringKey("client_id")), LongPointData::getValue));
-}
+        return points().stream()
+                .collect(Collectors.toMap(
+                        point -> point.getAttributes().get(AttributeKey.stringKey("client_id")),
+                        LongPointData::getValue));
+    }
 
-private List<LongPointData> points() {
+    private List<LongPointData> points() {
         CollectingReader reader = new CollectingReader("cumulative");
         try (SdkMeterProvider provider =
                 SdkMeterProvider.builder().registerMetricReader(reader).build()) {

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.doctor.cause.Causes;
 import dev.clienttelemetry.cli.doctor.cause.LostOffsets;
 import dev.clienttelemetry.cli.doctor.cause.SkippedRecords;
@@ -19,12 +18,13 @@ import dev.clienttelemetry.cli.doctor.state.FutureTimes;
 import dev.clienttelemetry.cli.doctor.state.SavedState;
 import dev.clienttelemetry.cli.doctor.state.StateFormat;
 import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.ClientKind;
+import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -223,9 +223,11 @@ public final class Doctor {
     /** Returns whether a snapshot would show a problem of a client or a broker if it still existed. */
     private static boolean isWatched(Snapshot snapshot, Finding finding) {
         if (finding.principal() == null) {
-            List<Coverage.SourceState> sources = List.of(snapshot.coverage().admin(), snapshot.coverage().topic());
-boolean hasLostSource = sources.stream().anyMatch(source -> !source.current() && source.lastSuccessMs() != 0);
-return !hasLostSource && sources.stream().anyMatch(Coverage.SourceState::current);
+            List<Coverage.SourceState> sources =
+                    List.of(snapshot.coverage().admin(), snapshot.coverage().topic());
+            boolean hasLostSource =
+                    sources.stream().anyMatch(source -> !source.current() && source.lastSuccessMs() != 0);
+            return !hasLostSource && sources.stream().anyMatch(Coverage.SourceState::current);
         }
         Application application = snapshot.applications()
                 .get(new ApplicationId(Objects.requireNonNull(finding.application()), finding.principal()));

@@ -54,7 +54,10 @@ record Metric(
                     metricPoints -> metricPoints.bySignal(
                             TopicSignals::stall, each -> each.limit().ms())),
             counter("traffic.bytes", "Bytes between clients and brokers, by zone.", MetricPoints::traffic),
-            gauge("console.ready", "1 if the evaluation is recent and the cluster can be read.", MetricPoints::readiness),
+            gauge(
+                    "console.ready",
+                    "1 if the evaluation is recent and the cluster can be read.",
+                    MetricPoints::readiness),
             gauge("console.gaps", "Parts of the cluster that cannot be read.", MetricPoints::gaps),
             counter("console.errors", "Internal errors.", MetricPoints::errorCount),
             gauge("console.evaluation.timestamp.seconds", "Time of the last evaluation.", MetricPoints::evaluationTime),
@@ -66,7 +69,10 @@ record Metric(
                     "console.backlog.records",
                     "Unconsumed records in the telemetry topic.",
                     metricPoints -> metricPoints.health(Coverage::remaining)),
-            gauge("console.model.bytes", "Estimated size of the model.", metricPoints -> metricPoints.health(Coverage::bytes)),
+            gauge(
+                    "console.model.bytes",
+                    "Estimated size of the model.",
+                    metricPoints -> metricPoints.health(Coverage::bytes)),
             counter("console.pushes", "Pushes read.", metricPoints -> metricPoints.health(Coverage::pushes)),
             counter(
                     "console.skipped_records",
@@ -76,7 +82,12 @@ record Metric(
                     "console.evictions",
                     "Entries evicted to stay within the memory budget.",
                     metricPoints -> metricPoints.health(Coverage::evicted)),
-            exporter("consumer_group.lag", "consumergroup_lag", "1", "Lag in a partition.", MetricPoints::lagOfPartitions),
+            exporter(
+                    "consumer_group.lag",
+                    "consumergroup_lag",
+                    "1",
+                    "Lag in a partition.",
+                    MetricPoints::lagOfPartitions),
             exporter(
                     "consumer_group.lag_sum",
                     "consumergroup_lag_sum",
@@ -98,7 +109,12 @@ record Metric(
             exporter("consumer_group.members", "consumergroup_members", "{members}", "Members.", MetricPoints::members),
             exporter("brokers", "brokers", "{brokers}", "Brokers in the cluster.", MetricPoints::brokerCount),
             exporterOnly("broker_info", "Address of a broker.", MetricPoints::brokerAddresses),
-            exporter("topic.partitions", "topic_partitions", "{partitions}", "Partitions.", MetricPoints::partitionCounts),
+            exporter(
+                    "topic.partitions",
+                    "topic_partitions",
+                    "{partitions}",
+                    "Partitions.",
+                    MetricPoints::partitionCounts),
             exporter(
                     "partition.current_offset",
                     "topic_partition_current_offset",
@@ -122,7 +138,8 @@ record Metric(
                     "topic_partition_in_sync_replica",
                     "{replicas}",
                     "In-sync replicas.",
-                    metricPoints -> metricPoints.byLog(log -> log.inSyncReplicas().size())),
+                    metricPoints ->
+                            metricPoints.byLog(log -> log.inSyncReplicas().size())),
             exporterOnly(
                     "topic_partition_leader",
                     "Broker id of the leader.",

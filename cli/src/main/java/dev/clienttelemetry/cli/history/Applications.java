@@ -5,12 +5,12 @@
 package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.Application;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
-import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.ArrayList;
 import java.util.Collection;

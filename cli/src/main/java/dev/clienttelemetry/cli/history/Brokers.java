@@ -7,9 +7,9 @@ package dev.clienttelemetry.cli.history;
 import dev.clienttelemetry.cli.fleet.Broker;
 import dev.clienttelemetry.cli.fleet.Broker.Counter;
 import dev.clienttelemetry.cli.fleet.Broker.Quota;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Payloads;
 import dev.clienttelemetry.cli.fleet.Series;
-import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.VersionOrder;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.Label;
@@ -137,7 +137,8 @@ final class Brokers {
             double increase = deltas.contains(counter) || value < before ? value : value - before;
             counters.put(
                     counter,
-                    downsampling.append(totals, record.receivedMs(), totals.isEmpty() ? 0 : totals.latest() + increase));
+                    downsampling.append(
+                            totals, record.receivedMs(), totals.isEmpty() ? 0 : totals.latest() + increase));
         });
         return new Entry(
                 new Broker(

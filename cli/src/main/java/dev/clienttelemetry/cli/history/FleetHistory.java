@@ -382,7 +382,8 @@ public final class FleetHistory {
         }
         gaps.addAll(sampleGaps);
         if (isStale(admin) && admin.failure() == null) {
-            gaps.add(new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The last sample of groups and offsets is too old."));
+            gaps.add(
+                    new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The last sample of groups and offsets is too old."));
         }
         if (instances.evicted() + cluster.evicted() + traffic.evicted() > evicted) {
             evicted = instances.evicted() + cluster.evicted() + traffic.evicted();

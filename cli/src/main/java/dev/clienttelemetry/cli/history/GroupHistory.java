@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.history;
 
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -11,7 +12,6 @@ import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.SharedTimes;
-import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Topic;
 import dev.clienttelemetry.cli.history.Instances.Entry;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;

@@ -58,7 +58,12 @@ final class HiddenResources {
         }
         List<CoverageGap> gaps = new ArrayList<>();
         // Any client can push any name, so pushes alone prove a failure only if no group is visible at all.
-        add(gaps, groups.isEmpty() ? CoverageGap.Kind.DENIED : CoverageGap.Kind.HIDDEN, "the members and lag", "group", groupIds);
+        add(
+                gaps,
+                groups.isEmpty() ? CoverageGap.Kind.DENIED : CoverageGap.Kind.HIDDEN,
+                "the members and lag",
+                "group",
+                groupIds);
         add(gaps, CoverageGap.Kind.HIDDEN, "the transactions", "transactional id", transactionalIds);
         return gaps;
     }
@@ -67,7 +72,8 @@ final class HiddenResources {
         return gaps.stream().anyMatch(gap -> gap.kind() == kind);
     }
 
-    private static void add(List<CoverageGap> gaps, CoverageGap.Kind kind, String subject, String resource, SortedSet<String> names) {
+    private static void add(
+            List<CoverageGap> gaps, CoverageGap.Kind kind, String subject, String resource, SortedSet<String> names) {
         if (!names.isEmpty()) {
             gaps.add(new CoverageGap(
                     kind,

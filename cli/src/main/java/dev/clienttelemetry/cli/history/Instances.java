@@ -93,7 +93,8 @@ final class Instances {
             }
             return;
         }
-        RecordOrder order = entry == null ? RecordOrder.FIRST : RecordOrder.of(record.receivedMs(), entry.lastMs(), nowMs);
+        RecordOrder order =
+                entry == null ? RecordOrder.FIRST : RecordOrder.of(record.receivedMs(), entry.lastMs(), nowMs);
         if (order == RecordOrder.REPEATED) {
             return;
         }

@@ -5,9 +5,9 @@
 package dev.clienttelemetry.cli.history;
 
 import dev.clienttelemetry.cli.fleet.ClientKind;
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.SeriesKey;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.core.otlp.AttributeReader;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.MetricFilter;

@@ -4,12 +4,12 @@
  */
 package dev.clienttelemetry.cli.history;
 
+import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Identity;
 import dev.clienttelemetry.cli.fleet.RetainedPushes;
 import dev.clienttelemetry.cli.fleet.Route;
 import dev.clienttelemetry.cli.fleet.Route.Direction;
 import dev.clienttelemetry.cli.fleet.SeriesKey;
-import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Traffic;
 import dev.clienttelemetry.cli.fleet.Traffic.Total;
 import dev.clienttelemetry.cli.fleet.Zones;

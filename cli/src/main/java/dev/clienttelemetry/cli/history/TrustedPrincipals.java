@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.history;
 
-import dev.clienttelemetry.cli.fleet.PushSample;
 import dev.clienttelemetry.cli.fleet.ClientStrings;
+import dev.clienttelemetry.cli.fleet.PushSample;
 import dev.clienttelemetry.cli.history.Instances.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param throttled whether a quota has delayed a recent fetch; false in older recordings
  */
 public record TopicStatus(
-        long timeMs, long remaining, long invalid, @Nullable CoverageGap failure, boolean throttled) implements Observation {
+        long timeMs, long remaining, long invalid, @Nullable CoverageGap failure, boolean throttled)
+        implements Observation {
     /** Tells the operator how to end the throttling. */
     public static final String THROTTLING =
             "A quota is throttling the fetches. Raise consumer_byte_rate for this principal or client id.";

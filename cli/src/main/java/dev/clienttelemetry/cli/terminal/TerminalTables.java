@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.terminal;
 
-import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.MetricValue;
 import dev.clienttelemetry.cli.view.ApplicationRow;

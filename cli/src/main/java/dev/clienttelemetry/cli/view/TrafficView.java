@@ -279,7 +279,8 @@ public final class TrafficView {
         if (!unmeasured.isEmpty()) {
             notes.add("Traffic is missing for applications whose clients have stopped pushing, have not pushed enough"
                     + " valid values for a rate, or push no bytes by broker, such as those based on librdkafka: "
-                    + HumanFormat.list(unmeasured.stream().map(ApplicationId::name).toList()) + ".");
+                    + HumanFormat.list(
+                            unmeasured.stream().map(ApplicationId::name).toList()) + ".");
         }
         if (!rows.isEmpty()) {
             notes.add("Replication between brokers is not included. These are the clients' own numbers, and not a basis"
@@ -291,7 +292,8 @@ public final class TrafficView {
     private void addUnknown(List<String> notes, Function<Route, String> zone, String subjects, String remedy) {
         double rate = total.part(route -> zone.apply(route).equals(Zones.UNKNOWN));
         if (rate > 0) {
-            notes.add(HumanFormat.compact(rate) + " bytes per second (" + HumanFormat.percent(rate / total.sum(route -> true))
+            notes.add(HumanFormat.compact(rate) + " bytes per second ("
+                    + HumanFormat.percent(rate / total.sum(route -> true))
                     + " of all traffic) belong to " + subjects
                     + " without a known zone, and count as neither local nor cross-zone. " + remedy);
         }

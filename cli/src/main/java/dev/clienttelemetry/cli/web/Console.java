@@ -4,17 +4,17 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.state.ConsoleState;
-import dev.clienttelemetry.cli.web.server.WebServer;
-import dev.clienttelemetry.cli.web.server.ServerSettings;
-import dev.clienttelemetry.cli.web.page.FindingsPage;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.export.MetricPoints;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.web.page.FindingsPage;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
+import dev.clienttelemetry.cli.web.server.WebServer;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

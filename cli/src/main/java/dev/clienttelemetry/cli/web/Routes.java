@@ -4,22 +4,22 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.state.ConsoleState;
-import dev.clienttelemetry.cli.web.server.Reply;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.page.TrafficPage;
-import dev.clienttelemetry.cli.web.page.TopicPages;
-import dev.clienttelemetry.cli.web.page.SoftwarePage;
-import dev.clienttelemetry.cli.web.page.SearchPage;
-import dev.clienttelemetry.cli.web.page.PageLayout;
-import dev.clienttelemetry.cli.web.page.Page;
-import dev.clienttelemetry.cli.web.page.OverviewPage;
-import dev.clienttelemetry.cli.web.page.InstancePage;
-import dev.clienttelemetry.cli.web.page.FindingsPage;
-import dev.clienttelemetry.cli.web.page.ApplicationPage;
 import dev.clienttelemetry.cli.export.MetricPoints;
 import dev.clienttelemetry.cli.export.Scrape;
+import dev.clienttelemetry.cli.web.page.ApplicationPage;
+import dev.clienttelemetry.cli.web.page.FindingsPage;
+import dev.clienttelemetry.cli.web.page.InstancePage;
+import dev.clienttelemetry.cli.web.page.OverviewPage;
+import dev.clienttelemetry.cli.web.page.Page;
+import dev.clienttelemetry.cli.web.page.PageLayout;
+import dev.clienttelemetry.cli.web.page.SearchPage;
+import dev.clienttelemetry.cli.web.page.SoftwarePage;
+import dev.clienttelemetry.cli.web.page.TopicPages;
+import dev.clienttelemetry.cli.web.page.TrafficPage;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.server.Reply;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -4,10 +4,13 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.GROUP_EMPTY;
+import static dev.clienttelemetry.cli.finding.Rule.PARTITION_STUCK;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.fleet.Load;
@@ -38,44 +41,55 @@ class ClockStepTest {
     void aConsumerThatStopsAfterAClockStepStillAlerts(long ahead, long from, long to, boolean restart)
             throws IOException {
         story.clockAhead(second -> second >= from && second <= to ? ahead : 0);
-        story.group("billing", until(1200)).leavesAt(1200);
-        story.group("slow-commits", every(300, NEVER));
+        story.group("billing", steady().until(ofSeconds(1200))).leavesAt(ofSeconds(1200));
+        story.group("slow-commits", catchingUpEvery(ofSeconds(300)));
 
-        story.to(900);
+        story.runUntil(ofSeconds(900));
 
-        assertThat((restart ? story.restartAt(915) : story).to(1500).changes())
-                .containsExactly("1350 critical group-empty");
+        assertThat((restart ? story.restartAt(ofSeconds(915)) : story)
+                        .runUntil(ofSeconds(1500))
+                        .changes())
+                .containsExactly(criticalAt(ofSeconds(1350), GROUP_EMPTY));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aStandaloneConsumerAlertsAfterAStep(boolean restart) throws IOException {
-        story.clockAhead(second -> second <= 900 ? DAY : 0).client("cache").position(until(1500));
+        story.clockAhead(second -> second <= 900 ? DAY : 0).client("cache").position(steady().until(ofSeconds(1500)));
 
-        story.to(900);
+        story.runUntil(ofSeconds(900));
 
-        assertThat((restart ? story.restartAt(915) : story).to(1800).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat((restart ? story.restartAt(ofSeconds(915)) : story)
+                        .runUntil(ofSeconds(1800))
+                        .verdicts())
+                .isEqualTo("critical partition-stuck");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aFindingThatStartedInTheFutureStaysCriticalUntilItRecovers(boolean restart) throws IOException {
-        story.clockAhead(second -> second <= 1200 ? DAY : 0).group("billing", pausing(900, 1500));
+        story.clockAhead(second -> second <= 1200 ? DAY : 0)
+                .group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(1500)));
 
-        story.to(1200);
+        story.runUntil(ofSeconds(1200));
 
-        assertThat((restart ? story.restartAt(1215) : story).to(1800).changes())
-                .containsExactly("1050 critical partition-stuck", "1590 resolved");
+        assertThat((restart ? story.restartAt(ofSeconds(1215)) : story)
+                        .runUntil(ofSeconds(1800))
+                        .changes())
+                .containsExactly(criticalAt(ofSeconds(1050), PARTITION_STUCK), resolvedAt(ofSeconds(1590)));
         assertThat(story.diagnosis().resolved().get(0).start()).isEqualTo(Instant.ofEpochMilli(Story.ms(1215)));
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void eachStepIsLoggedOnce(boolean restart) throws IOException {
-        story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", until(NEVER));
+        story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", steady());
 
-        story.to(60);
-        (restart ? story.restartAt(75) : story).to(120).restartAt(135).to(180);
+        story.runUntil(ofSeconds(60));
+        (restart ? story.restartAt(ofSeconds(75)) : story)
+                .runUntil(ofSeconds(120))
+                .restartAt(ofSeconds(135))
+                .runUntil(ofSeconds(180));
 
         assertThat(story.logged()).hasSize(2);
         assertThat(story.logged().get(0)).contains("stepped forward by about 24 h");
@@ -87,22 +101,23 @@ class ClockStepTest {
         story.rules("overrides: [{group: billing, max-lag: 5m}]").clockAhead(second -> second == 900 ? DAY : 0);
         story.group("billing", second -> 10 * Math.max(0, second - 20));
 
-        assertThat(story.to(1500).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
     }
 
     @Test
     void aStepDuringAnOutageResolvesNothing() {
-        story.clockAhead(second -> second == 1260 ? DAY : 0).away(second -> second > 1200 && second < 1400);
-        story.group("billing", until(900));
+        story.clockAhead(second -> second == 1260 ? DAY : 0).adminUnavailable(second -> second > 1200 && second < 1400);
+        story.group("billing", steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1800).changes()).containsExactly("1050 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1800)).changes())
+                .containsExactly(criticalAt(ofSeconds(1050), PARTITION_STUCK));
     }
 
     @Test
     void theChartsOfApplicationsContinue() {
-        story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", until(NEVER));
+        story.clockAhead(second -> second == 60 ? DAY : 0).group("billing", steady());
 
-        List<Load> history = story.to(150)
+        List<Load> history = story.runUntil(ofSeconds(150))
                 .snapshot()
                 .applications()
                 .values()

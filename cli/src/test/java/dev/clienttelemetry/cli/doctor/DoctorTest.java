@@ -4,12 +4,24 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.finding.Rule.CONSUMER_HUNG;
+import static dev.clienttelemetry.cli.finding.Rule.GROUP_EMPTY;
+import static dev.clienttelemetry.cli.finding.Rule.NO_COMMITS;
+import static dev.clienttelemetry.cli.finding.Rule.PARTITION_OFFLINE;
+import static dev.clienttelemetry.cli.finding.Rule.PARTITION_STUCK;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.finding.Finding;
@@ -21,10 +33,14 @@ import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DoctorTest {
@@ -32,29 +48,38 @@ class DoctorTest {
 
     @Test
     void savedStateKeepsOpenFindingsAndBaselines() throws IOException {
-        story.group("stuck", until(900)).leavesAt(900);
-        story.group("flink", every(300, 2400)).members(second -> "");
+        story.group("stuck", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("flink", catchingUpEvery(ofSeconds(300)).until(ofSeconds(2400)))
+                .withoutMembers();
 
-        story.to(1500).restartAt(1800).to(3200);
+        story.runUntil(ofSeconds(1500)).restartAt(ofSeconds(1800)).runUntil(ofSeconds(3200));
 
-        assertThat(story.changes()).containsExactly("1050 critical group-empty", "2970 critical group-empty");
+        assertThat(story.changes())
+                .containsExactly(criticalAt(ofSeconds(1050), GROUP_EMPTY), criticalAt(ofSeconds(2970), GROUP_EMPTY));
         assertThat(story.findings()).extracting(Finding::start).contains(Instant.ofEpochMilli(ms(1050)));
     }
 
     @Test
     void aRestartDuringAnOutageResolvesNothing() throws IOException {
-        story.away(second -> second > 1200).group("stuck", until(900));
+        story.adminUnavailable(second -> second > 1200).group("stuck", steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1200).restartAt(1300).to(2000).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1200))
+                        .restartAt(ofSeconds(1300))
+                        .runUntil(ofSeconds(2000))
+                        .verdicts())
+                .isEqualTo("critical partition-stuck");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDeletedGroupResolvesAtOnce(boolean restart) throws IOException {
-        story.group("stuck", until(900)).exists(second -> second <= 1200);
-        story.to(1200);
+        story.group("stuck", steady().until(ofSeconds(900))).exists(second -> second <= 1200);
+        story.runUntil(ofSeconds(1200));
 
-        assertThat((restart ? story.restartAt(1215) : story).to(1215).changes()).endsWith("1215 resolved");
+        assertThat((restart ? story.restartAt(ofSeconds(1215)) : story)
+                        .runUntil(ofSeconds(1215))
+                        .changes())
+                .endsWith(resolvedAt(ofSeconds(1215)));
         assertThat(story.diagnosis().resolved()).hasSize(1);
     }
 
@@ -77,36 +102,41 @@ class DoctorTest {
                 "subject: group billing"
             })
     void aSilenceResolvesAFindingAtOnce(String silence) {
-        story.group("billing", until(900));
-        story.member("billing").hangsAt(900);
-        story.to(1200).rules("silence: [{" + silence + "}]");
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing").hangsAt(ofSeconds(900));
+        story.runUntil(ofSeconds(1200)).rules("silence: [{" + silence + "}]");
 
-        assertThat(story.to(1500).changes()).containsExactly("1050 critical consumer-hung", "1215 resolved");
+        assertThat(story.runUntil(ofSeconds(1500)).changes())
+                .containsExactly(criticalAt(ofSeconds(1050), CONSUMER_HUNG), resolvedAt(ofSeconds(1215)));
     }
 
     @Test
     void aSilencedTopicDoesNotHideAnother() {
-        story.rules("silence: [{topic: orders}]").group("billing", until(700)).commits("returns", 0, until(900));
+        story.rules("silence: [{topic: orders}]")
+                .group("billing", steady().until(ofSeconds(700)))
+                .commits("returns", 0, steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1200).finding().topic()).isEqualTo("returns");
+        assertThat(story.runUntil(ofSeconds(1200)).finding().topic()).isEqualTo("returns");
     }
 
     @Test
     void disablingACauseStillReportsTheImpact() {
-        story.group("billing", until(900));
-        story.member("billing").hangsAt(900);
-        story.to(1200).rules("rules: {consumer-hung: off, partition-stuck: off}");
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing").hangsAt(ofSeconds(900));
+        story.runUntil(ofSeconds(1200)).rules("rules: {consumer-hung: off, partition-stuck: off}");
 
-        assertThat(story.to(1500).changes())
-                .containsExactly("1050 critical consumer-hung", "1215 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1500)).changes())
+                .containsExactly(
+                        criticalAt(ofSeconds(1050), CONSUMER_HUNG), criticalAt(ofSeconds(1215), PARTITION_STUCK));
     }
 
     @Test
     void disablingAWarningResolvesIt() {
-        story.group("billing", second -> -1);
-        story.to(600).rules("rules: {no-commits: off}");
+        story.group("billing", noCommits());
+        story.runUntil(ofSeconds(600)).rules("rules: {no-commits: off}");
 
-        assertThat(story.to(700).changes()).containsExactly("195 warning no-commits", "615 resolved");
+        assertThat(story.runUntil(ofSeconds(700)).changes())
+                .containsExactly(warningAt(ofSeconds(195), NO_COMMITS), resolvedAt(ofSeconds(615)));
     }
 
     @ParameterizedTest
@@ -116,35 +146,38 @@ class DoctorTest {
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.RECORD_ERRORS, second -> Math.min(second, 900))
                 .with(Signal.RECORDS_SENT, second -> second)
-                .pushes(30, lastPush, 60);
+                .lastPushAt(ofSeconds(lastPush));
 
-        assertThat(story.to(3000).diagnosis().findings())
+        assertThat(story.runUntil(ofSeconds(3000)).diagnosis().findings())
                 .filteredOn(each -> each.severity() == Severity.CRITICAL)
                 .hasSize(open);
     }
 
     @Test
     void aFindingOfTheClusterResolvesOnlyWhileItCanBeRead() {
-        story.away(second -> second > 400 && second < 1500).orders().offline(second -> second > 100 && second < 1000);
+        story.adminUnavailable(second -> second > 400 && second < 1500)
+                .orders()
+                .offline(second -> second > 100 && second < 1000);
 
-        assertThat(story.to(1800).changes()).containsExactly("105 warning partition-offline", "1590 resolved");
+        assertThat(story.runUntil(ofSeconds(1800)).changes())
+                .containsExactly(warningAt(ofSeconds(105), PARTITION_OFFLINE), resolvedAt(ofSeconds(1590)));
     }
 
     @Test
     void aDeletedTopicThatIsStillAssignedIsNotReportedAsAMissingPermission() {
-        story.log("returns", 0).deletedAt(60);
-        story.group("billing", until(NEVER)).commits("returns", 0, until(60));
+        story.log("returns", 0).deletedAt(ofSeconds(60));
+        story.group("billing", steady()).commits("returns", 0, steady().until(ofSeconds(60)));
 
-        assertThat(story.to(120).snapshot().coverage().gaps()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(120)).snapshot().coverage().gaps()).isEmpty();
         assertThat(story.snapshot().groups().get("billing").lag()).isZero();
     }
 
     @Test
     void saysWhatItCannotCheck() {
-        story.group("quiet", until(NEVER));
+        story.group("quiet", steady());
         story.client("once").with(Signal.PRODUCER_LATENCY, second -> 1);
 
-        assertThat(story.to(30).diagnosis().notChecked())
+        assertThat(story.runUntil(ofSeconds(30)).diagnosis().notChecked())
                 .containsExactly(
                         "Only offsets and membership were checked for groups whose members do not push metrics: quiet.",
                         "Rates and errors are unknown for clients that have pushed only once: once.",
@@ -167,74 +200,105 @@ class DoctorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', -1, 30, false", "m=, -1, 30, true", "'', 0, 30, true", "'', -1, 90, true"})
-    void anExaminationNeedsAMemberAnOffsetOrTwoPushes(String members, int committed, int now, boolean expected) {
+    @MethodSource
+    void anExaminationNeedsAMemberAnOffsetOrTwoPushes(
+            List<GroupMember> members, int committed, int now, boolean expected) {
         story.group("billing", second -> committed).members(second -> members);
         story.client("app");
 
-        assertThat(Doctor.canExamine(story.to(now).snapshot())).isEqualTo(expected);
+        assertThat(Doctor.canExamine(story.runUntil(ofSeconds(now)).snapshot())).isEqualTo(expected);
+    }
+
+    static Stream<Arguments> anExaminationNeedsAMemberAnOffsetOrTwoPushes() {
+        return Stream.of(
+                arguments(List.of(), -1, 30, false),
+                arguments(List.of(idleMember("worker")), -1, 30, true),
+                arguments(List.of(), 0, 30, true),
+                arguments(List.of(), -1, 90, true));
     }
 
     @Test
     void watchesOnlyGroupsThatHaveAnOpenFindingOrAreExpectedToContinue() {
-        story.group("steady", until(NEVER));
-        story.group("new", until(NEVER)).exists(second -> second >= 600);
-        story.group("warned", second -> -1);
-        story.client("cache").position(until(NEVER));
+        story.group("steady", steady());
+        story.group("new", steady()).exists(second -> second >= 600);
+        story.group("warned", noCommits());
+        story.client("cache").position(steady());
 
-        assertThat(story.step(30).to(900).diagnosis().watchedGroups()).containsExactlyInAnyOrder("steady", "warned");
+        assertThat(story.examinedEvery(ofSeconds(30))
+                        .runUntil(ofSeconds(900))
+                        .diagnosis()
+                        .watchedGroups())
+                .containsExactlyInAnyOrder("steady", "warned");
     }
 
     @ParameterizedTest
-    @CsvSource({"SHARE, m=, -1, true", "SHARE, '', -1, false", "SHARE, m, 0, false", "CLASSIC, m=, -1, false"})
-    void saysIfTheLagOfAShareGroupIsUnknown(GroupType type, String members, int committed, boolean expected) {
+    @MethodSource
+    void saysIfTheLagOfAShareGroupIsUnknown(
+            GroupType type, List<GroupMember> members, int committed, boolean expected) {
         story.group("queue", second -> committed).type(type).members(second -> members);
 
-        assertThat(story.to(0).diagnosis().notChecked().stream().anyMatch(note -> note.contains("share group")))
+        assertThat(story.runUntil(ofSeconds(0)).diagnosis().notChecked().stream()
+                        .anyMatch(note -> note.contains("share group")))
                 .isEqualTo(expected);
+    }
+
+    static Stream<Arguments> saysIfTheLagOfAShareGroupIsUnknown() {
+        return Stream.of(
+                arguments(GroupType.SHARE, List.of(idleMember("worker")), -1, true),
+                arguments(GroupType.SHARE, List.of(), -1, false),
+                arguments(GroupType.SHARE, List.of(member("worker")), 0, false),
+                arguments(GroupType.CLASSIC, List.of(idleMember("worker")), -1, false));
     }
 
     @Test
     void aCompleteViewHasNoNoteAndAFailedReadHasOne() {
-        story.away(second -> second > 90).group("billing", until(NEVER));
-        story.member("billing");
+        story.adminUnavailable(second -> second > 90).group("billing", steady());
+        story.pushingMember("billing");
         story.client("checkout").with(Signal.RECORD_ERRORS, second -> 0);
 
-        assertThat(story.to(90).diagnosis().notChecked()).isEmpty();
-        assertThat(story.to(105).diagnosis().notChecked()).containsExactly("Away.");
+        assertThat(story.runUntil(ofSeconds(90)).diagnosis().notChecked()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(105)).diagnosis().notChecked()).containsExactly("Away.");
     }
 
     @ParameterizedTest
     @CsvSource({"0, true", "60, false"})
     void aFindingOfTheClusterNeedsOnlyTheSourcesThatHaveEverWorked(int telemetryFails, boolean resolves) {
-        story.telemetryAway(second -> second >= telemetryFails).orders().offline(second -> second > 30 && second < 120);
+        story.telemetryUnavailable(second -> second >= telemetryFails)
+                .orders()
+                .offline(second -> second > 30 && second < 120);
 
-        assertThat(story.to(240).changes().contains("210 resolved")).isEqualTo(resolves);
+        assertThat(story.runUntil(ofSeconds(240)).changes().contains(resolvedAt(ofSeconds(210))))
+                .isEqualTo(resolves);
     }
 
     @Test
     void aRestartWithoutAnySourceResolvesNothing() throws IOException {
-        story.away(second -> second > 60)
-                .telemetryAway(second -> second > 60)
+        story.adminUnavailable(second -> second > 60)
+                .telemetryUnavailable(second -> second > 60)
                 .orders()
                 .offline(second -> second > 30);
 
-        assertThat(story.to(60).restartAt(75).to(240).changes()).containsExactly("45 warning partition-offline");
+        assertThat(story.runUntil(ofSeconds(60))
+                        .restartAt(ofSeconds(75))
+                        .runUntil(ofSeconds(240))
+                        .changes())
+                .containsExactly(warningAt(ofSeconds(45), PARTITION_OFFLINE));
     }
 
     @Test
     void aStallStaysOpenDuringAnOutageEvenIfItsRuleIsDisabled() {
         story.rules("rules: {partition-stuck: off}")
-                .away(second -> second > 240)
-                .group("billing", until(60));
+                .adminUnavailable(second -> second > 240)
+                .group("billing", steady().until(ofSeconds(60)));
 
-        assertThat(story.to(400).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(400)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @Test
     void anInactiveGroupAddsNothingToTheSavedState() {
-        story.group("old", until(10)).members(second -> "");
+        story.group("old", steady().until(ofSeconds(10))).withoutMembers();
 
-        assertThat(story.startAt(7200).to(7200).savedState()).isEqualTo(new Doctor(RuleSettings.defaults()).save());
+        assertThat(story.startAt(ofSeconds(7200)).runUntil(ofSeconds(7200)).savedState())
+                .isEqualTo(new Doctor(RuleSettings.defaults()).save());
     }
 }

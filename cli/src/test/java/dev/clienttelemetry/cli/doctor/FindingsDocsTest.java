@@ -4,6 +4,10 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.finding.Rule;
@@ -15,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -48,15 +53,15 @@ class FindingsDocsTest {
 
     @Test
     void theRecipeForAPassiveClusterSilencesOnlyGroupsWithoutMembers() {
-        assertThat(mirrored(new Story(), Story.NEVER).to(6000).changes())
-                .anyMatch(change -> change.contains("critical"));
+        assertThat(mirrored(new Story(), Story.NEVER).runUntil(ofSeconds(6000)).changes())
+                .anyMatch(FindingChange::isCritical);
 
         String recipe =
                 page.split("### A passive cluster")[1].split("```yaml")[1].split("```")[0];
-        Story story = mirrored(new Story().rules(recipe), 6000);
+        Story story = mirrored(new Story().rules(recipe), ofSeconds(6000));
 
-        assertThat(story.to(5985).changes()).isEmpty();
-        assertThat(story.to(6015).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(5985)).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(6015)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     /**
@@ -64,11 +69,13 @@ class FindingsDocsTest {
      * mirrored topic while it is busy, and stay behind when it goes quiet. After a failover, the group gets a member
      * that never commits.
      */
-    private static Story mirrored(Story story, long failover) {
-        story.log("primary.orders", 0).end(Story.until(3600));
-        story.group("billing", second -> -1)
+    private static Story mirrored(Story story, Duration failover) {
+        story.log("primary.orders", 0).end(steady().until(ofSeconds(3600)));
+        story.group("billing", noCommits())
                 .commits("primary.orders", 0, second -> 5 * (Math.min(second, 3600) / 60 * 60))
-                .members(second -> second < failover ? "" : "m=primary.orders-0");
+                .members(second -> second < failover.toSeconds()
+                        ? List.of()
+                        : List.of(member("worker").assigned("primary.orders", 0)));
         return story;
     }
 

@@ -4,10 +4,11 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -17,6 +18,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
@@ -55,32 +57,33 @@ public final class SavedFleet {
 
     static Story story() {
         Story story = new Story();
-        story.group("stuck", until(SAVED - 600));
-        story.group("gone", until(SAVED - 600)).leavesAt(SAVED - 600);
-        story.group("checkpoints", every(300, SAVED)).members(second -> "");
-        story.group("nightly", every(86_400, NEVER)).members(second -> "");
-        story.group("repaired", pausing(SAVED - 3000, SAVED - 2400));
-        story.group("recovering", pausing(SAVED - 600, SAVED - 30));
+        story.group("stuck", steady().until(ofSeconds(SAVED - 600)));
+        story.group("gone", steady().until(ofSeconds(SAVED - 600))).leavesAt(ofSeconds(SAVED - 600));
+        story.group("checkpoints", catchingUpEvery(ofSeconds(300)).until(ofSeconds(SAVED)))
+                .withoutMembers();
+        story.group("nightly", catchingUpEvery(ofSeconds(86_400))).withoutMembers();
+        story.group("repaired", steady().stalledBetween(ofSeconds(SAVED - 3000), ofSeconds(SAVED - 2400)));
+        story.group("recovering", steady().stalledBetween(ofSeconds(SAVED - 600), ofSeconds(SAVED - 30)));
         story.group("slow", second -> 10 * second - 5 * Math.max(0, second - (SAVED - 900)));
         story.group("rewound", second -> 10 * second - (second == SAVED - 300 ? 50_000 : 0));
-        story.group("debugging", until(SAVED - 900))
+        story.group("debugging", steady().until(ofSeconds(SAVED - 900)))
                 .clientId("console-consumer")
-                .leavesAt(SAVED - 900);
-        story.group("blue", second -> -1)
-                .commits("payments", 0, until(SAVED - 1800))
+                .leavesAt(ofSeconds(SAVED - 900));
+        story.group("blue", noCommits())
+                .commits("payments", 0, steady().until(ofSeconds(SAVED - 1800)))
                 .clientId("payments")
-                .members(second -> second <= SAVED - 1800 ? "b=payments-0" : "");
-        story.group("green", second -> -1)
-                .commits("payments", 0, until(NEVER))
+                .members(second -> second <= SAVED - 1800 ? List.of(member("b").assigned("payments", 0)) : List.of());
+        story.group("green", noCommits())
+                .commits("payments", 0, steady())
                 .clientId("payments")
-                .members(second -> "g=payments-0")
+                .members(member("g").assigned("payments", 0))
                 .exists(second -> second >= SAVED - 1890);
-        story.client("cache").position(until(SAVED - 600)).pushes(SAVED - 3570, NEVER, 60);
+        story.client("cache").position(steady().until(ofSeconds(SAVED - 600))).firstPushAt(ofSeconds(SAVED - 3570));
         story.client("checkout")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.RECORD_ERRORS, second -> second)
                 .with(Signal.RECORDS_SENT, second -> second)
-                .pushes(SAVED - 1770, NEVER, 60);
+                .firstPushAt(ofSeconds(SAVED - 1770));
         return story;
     }
 }

@@ -4,12 +4,13 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.SavedFleet.SAVED;
 import static dev.clienttelemetry.cli.doctor.SavedFleet.editedState;
 import static dev.clienttelemetry.cli.doctor.SavedFleet.json;
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,9 +52,9 @@ class SavedStateTest {
 
     @Test
     void theFirstStateFileKeepsItsFindingsAndItsDiscardedBaselinesCauseNoAlert() throws IOException {
-        Story story = SavedFleet.story().restartAt(SAVED + 15, SavedFleet.file("state"));
+        Story story = SavedFleet.story().restartAt(ofSeconds(SAVED + 15), SavedFleet.file("state"));
 
-        assertThat(alerts(story.to(SAVED + 60).diagnosis().findings()))
+        assertThat(alerts(story.runUntil(ofSeconds(SAVED + 60)).diagnosis().findings()))
                 .containsExactlyInAnyOrder(
                         "client checkout critical -1710",
                         "consumers of cache critical -435",
@@ -63,7 +64,7 @@ class SavedStateTest {
                         "group rewound warning -300");
         assertThat(alerts(story.diagnosis().resolved()))
                 .containsExactly("group recovering critical -450", "group repaired critical -2850");
-        assertThat(alerts(story.to(SAVED + 900).diagnosis().findings()))
+        assertThat(alerts(story.runUntil(ofSeconds(SAVED + 900)).diagnosis().findings()))
                 .contains("group stuck critical -450", "group gone critical -450")
                 .noneMatch(alert -> alert.matches("group (checkpoints|nightly|blue|debugging) .*"));
     }
@@ -107,7 +108,7 @@ class SavedStateTest {
                 .filter(finding -> finding.get("subject").asText().matches("group (rewound|repaired)"))
                 .forEach(finding -> ((ObjectNode) finding).set(name, invalid)));
 
-        Story story = SavedFleet.story().restartAt(SAVED + 15, state).to(SAVED + 60);
+        Story story = SavedFleet.story().restartAt(ofSeconds(SAVED + 15), state).runUntil(ofSeconds(SAVED + 60));
 
         assertThat(alerts(story.diagnosis().findings()))
                 .hasSize(5)
@@ -121,7 +122,7 @@ class SavedStateTest {
         byte[] state =
                 editedState(root -> root.findValues("worst").forEach(worst -> ((ObjectNode) worst).put("rule", "x")));
 
-        Story story = SavedFleet.story().restartAt(SAVED + 15, state).to(SAVED + 60);
+        Story story = SavedFleet.story().restartAt(ofSeconds(SAVED + 15), state).runUntil(ofSeconds(SAVED + 60));
 
         assertThat(alerts(story.diagnosis().findings())).hasSize(6).contains("group stuck critical -450");
         assertThat(story.diagnosis().resolved()).extracting(Finding::rule).containsOnly("partition-stuck");
@@ -172,9 +173,12 @@ class SavedStateTest {
     @CsvSource({"a, a, critical group-empty", "'', b, critical group-empty", "a, '', critical group-empty", "a, b, ''"})
     void theStateOfAnotherClusterIsNotUsed(String saved, String found, String alerts) throws IOException {
         Story story = new Story().clusterId(saved);
-        story.group("billing", until(900)).leavesAt(900);
+        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
 
-        story.to(1200).clusterId(found).restartAt(1215).to(1230);
+        story.runUntil(ofSeconds(1200))
+                .clusterId(found)
+                .restartAt(ofSeconds(1215))
+                .runUntil(ofSeconds(1230));
 
         assertThat(story.verdicts().replace("advice group-empty", "")).isEqualTo(alerts);
     }
@@ -188,10 +192,13 @@ class SavedStateTest {
         story.group("steady", second -> Math.max(0, 10 * second - random.nextInt(100)));
         story.group(
                 "hourly",
-                second ->
-                        Math.max(0, Story.every(3600, NEVER).applyAsLong(second) - 10L * jitter[(int) second / 3600]));
-        SavedState two =
-                StateFormat.read(story.step(90).to(HourlyPeaks.HOURS * 3600).savedState(), Assertions::fail);
+                second -> Math.max(
+                        0, catchingUpEvery(ofSeconds(3600)).applyAsLong(second) - 10L * jitter[(int) second / 3600]));
+        SavedState two = StateFormat.read(
+                story.examinedEvery(ofSeconds(90))
+                        .runUntil(ofSeconds(HourlyPeaks.HOURS * 3600))
+                        .savedState(),
+                Assertions::fail);
         Map<String, SavedConsumer> consumers = new HashMap<>();
         for (int i = 0; i < 30_000; i++) {
             consumers.put("group " + i, two.consumers().get(i % 5 == 0 ? "group hourly" : "group steady"));
@@ -211,13 +218,13 @@ class SavedStateTest {
     @Tag("extended")
     void aStateThatIsTooLargeIsTruncatedSoThatItCanBeRead() throws IOException {
         Story story = new Story();
-        story.group("stuck", until(60));
-        story.to(300);
+        story.group("stuck", steady().until(ofSeconds(60)));
+        story.runUntil(ofSeconds(300));
         for (int i = 0; i < 2200; i++) {
-            story.group(i + "x".repeat(32_000), until(NEVER)).clientId("other");
+            story.group(i + "x".repeat(32_000), steady()).clientId("other");
         }
 
-        doctor.restore(story.to(315).savedState());
+        doctor.restore(story.runUntil(ofSeconds(315)).savedState());
 
         assertThat(doctor.watchedGroups()).contains("stuck");
     }

@@ -4,10 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
@@ -20,17 +19,23 @@ class SlowSamplingTest {
     @ParameterizedTest
     @ValueSource(ints = {105, 150, 300, 900})
     void aStopAlertsWithinFourSamples(int period) {
-        story.sampledEvery(period).group("billing", until(7200));
+        story.sampledEvery(ofSeconds(period)).group("billing", steady().until(ofSeconds(7200)));
 
-        assertThat(story.to(7200).changes()).isEmpty();
-        assertThat(story.to(7200 + 4 * period).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(7200)).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(7200 + 4 * period)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @Test
     void aStopAlertsIfLongAndShortStepsAlternate() {
-        story.group("billing", until(900)).leavesAt(900);
+        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
 
-        story.to(900).step(200).to(915).step(5).to(1115).step(200).to(1320);
+        story.runUntil(ofSeconds(900))
+                .examinedEvery(ofSeconds(200))
+                .runUntil(ofSeconds(915))
+                .examinedEvery(ofSeconds(5))
+                .runUntil(ofSeconds(1115))
+                .examinedEvery(ofSeconds(200))
+                .runUntil(ofSeconds(1320));
 
         assertThat(story.verdicts()).isEqualTo("critical group-empty");
     }
@@ -38,17 +43,17 @@ class SlowSamplingTest {
     @ParameterizedTest
     @ValueSource(ints = {105, 150, 255, 450})
     void healthyConsumersDoNotAlert(int period) {
-        story.sampledEvery(period).group("steady", second -> 10 * Math.max(0, second - 5));
-        story.group("checkpoints", every(300, NEVER)).members(second -> "");
+        story.sampledEvery(ofSeconds(period)).group("steady", second -> 10 * Math.max(0, second - 5));
+        story.group("checkpoints", catchingUpEvery(ofSeconds(300))).withoutMembers();
 
-        assertThat(story.to(10_000).changes()).noneMatch(change -> change.contains("critical"));
+        assertThat(story.runUntil(ofSeconds(10_000)).changes()).noneMatch(FindingChange::isCritical);
     }
 
     @Test
     void repeatedOutagesOfTheClusterDoNotCount() {
-        story.away(second -> second > 900 && second < 1800 && second % 300 != 0);
-        story.group("billing", pausing(900, 1815));
+        story.adminUnavailable(second -> second > 900 && second < 1800 && second % 300 != 0);
+        story.group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(1815)));
 
-        assertThat(story.to(2000).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2000)).changes()).isEmpty();
     }
 }

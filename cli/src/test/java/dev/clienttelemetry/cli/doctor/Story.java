@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor;
 
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.clienttelemetry.cli.doctor.lifecycle.Change;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -21,18 +21,20 @@ import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.cli.source.CoverageGap;
-import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.GroupsAndTopics;
+import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.label.Label;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
@@ -40,32 +42,33 @@ import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Simulates a cluster for the real model and doctor, with a sample every 15 s. Every input is a function of the
- * simulated time in seconds. By default, the partition {@code orders-0} receives ten records per second.
+ * Simulates a cluster for the real model and doctor, with a sample every 15 s. A time is the {@link Duration} since
+ * the story began, and an input that varies is a function of that time in seconds.
+ * By default, the partition {@code orders-0} receives ten records per second.
  */
 public final class Story {
-    public static final long NEVER = Long.MAX_VALUE / 1000;
+    public static final Duration NEVER = Duration.ofMillis(Long.MAX_VALUE);
+    private static final GroupMember WORKER = GroupMember.member("worker");
     private static final long START_MS = 1_800_000_000_000L;
     private static final CoverageGap AWAY = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Away.");
 
     private final Map<TopicPartition, Log> logs = new LinkedHashMap<>();
     private final List<Consumers> groups = new ArrayList<>();
     private final List<Client> clients = new ArrayList<>();
-    private final List<String> changes = new ArrayList<>();
+    private final List<FindingChange> changes = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
     private final Map<String, String> configs = new HashMap<>();
     private FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private RuleSettings settings = RuleSettings.defaults();
     private Doctor doctor = new Doctor(settings, logged::add);
     private List<Transaction> transactions = List.of();
-    private LongPredicate away = second -> false;
-    private LongPredicate telemetryAway = second -> false;
+    private LongPredicate adminUnavailable = second -> false;
+    private LongPredicate telemetryUnavailable = second -> false;
     private String clusterId = "";
     private LongUnaryOperator aheadSeconds = second -> 0;
     private long stepSeconds = 15;
@@ -83,28 +86,6 @@ public final class Story {
         return START_MS + 1000 * second;
     }
 
-    /** Returns the offsets of a consumer that keeps up until the given second. */
-    public static LongUnaryOperator until(long lastSecond) {
-        return second -> 10 * Math.min(second, lastSecond);
-    }
-
-    /** Returns the offsets of a consumer that keeps up, except between each given pair of seconds. */
-    public static LongUnaryOperator pausing(long... fromAndTo) {
-        return second -> {
-            for (int i = 0; i < fromAndTo.length; i += 2) {
-                if (second > fromAndTo[i] && second < fromAndTo[i + 1]) {
-                    return 10 * fromAndTo[i];
-                }
-            }
-            return 10 * second;
-        };
-    }
-
-    /** Returns the offsets of a consumer that catches up once in each period, until the given second. */
-    public static LongUnaryOperator every(long period, long lastSecond) {
-        return second -> 10 * (Math.min(second, lastSecond) / period * period);
-    }
-
     public Log log(String topic, int partition) {
         return logs.computeIfAbsent(new TopicPartition(topic, partition), id -> new Log());
     }
@@ -113,7 +94,7 @@ public final class Story {
         return log("orders", 0);
     }
 
-    /** Adds a group with one member, {@code m}, which is assigned all partitions in which the group commits. */
+    /** Adds a group with one member, {@code worker}, which is assigned all partitions in which the group commits. */
     public Consumers group(String id, LongUnaryOperator committed) {
         Consumers group = new Consumers(id).commits("orders", 0, committed);
         groups.add(group);
@@ -126,9 +107,9 @@ public final class Story {
         return clients.get(clients.size() - 1);
     }
 
-    /** Adds the client instance of the member {@code m}. */
-    public Client member(String group) {
-        return client(group).group(group, second -> "m");
+    /** Adds the client instance of the member {@code worker}. */
+    public Client pushingMember(String group) {
+        return client(group).group(group, second -> WORKER.id());
     }
 
     public Story rules(String yaml) {
@@ -148,14 +129,14 @@ public final class Story {
     }
 
     /** Makes the Admin API unavailable, so that samples of the cluster fail. */
-    public Story away(LongPredicate when) {
-        away = when;
+    public Story adminUnavailable(LongPredicate when) {
+        adminUnavailable = when;
         return this;
     }
 
     /** Makes the telemetry topic unreadable. The pushes of that time are lost. */
-    public Story telemetryAway(LongPredicate when) {
-        telemetryAway = when;
+    public Story telemetryUnavailable(LongPredicate when) {
+        telemetryUnavailable = when;
         return this;
     }
 
@@ -175,13 +156,13 @@ public final class Story {
     }
 
     /** Examines the fleet every 15 s, as the console does, but samples the cluster only at multiples of a period. */
-    public Story sampledEvery(long seconds) {
-        samplePeriod = seconds;
+    public Story sampledEvery(Duration period) {
+        samplePeriod = period.toSeconds();
         return this;
     }
 
-    public Story step(long seconds) {
-        stepSeconds = seconds;
+    public Story examinedEvery(Duration period) {
+        stepSeconds = period.toSeconds();
         return this;
     }
 
@@ -191,51 +172,48 @@ public final class Story {
     }
 
     /** Starts a new process without any state. The process replays the pushes and looks up the age of records. */
-    public Story startAt(long second) {
+    public Story startAt(Duration time) {
         fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         doctor = new Doctor(settings, logged::add);
-        next = second;
-        pushedUntil = Math.max(-1, second - 600);
+        next = time.toSeconds();
+        pushedUntil = Math.max(-1, next - 600);
         logs.values().forEach(log -> log.lookedUp = false);
         return this;
     }
 
     /** Starts a new process with the saved state. */
-    public Story restartAt(long second) throws IOException {
-        return restartAt(second, doctor.save());
+    public Story restartAt(Duration time) throws IOException {
+        return restartAt(time, doctor.save());
     }
 
     /** Starts a new process with the content of a state file. */
-    public Story restartAt(long second, byte[] state) throws IOException {
-        startAt(second).doctor.restore(state);
+    public Story restartAt(Duration time, byte[] state) throws IOException {
+        startAt(time).doctor.restore(state);
         return this;
     }
 
-    /** Advances the simulation to the given second, and examines the fleet at each step. */
-    public Story to(long last) {
-        for (; next <= last; next += stepSeconds) {
+    /** Advances the simulation to the given time, and examines the fleet at each step. */
+    public Story runUntil(Duration end) {
+        for (; next <= end.toSeconds(); next += stepSeconds) {
             long second = next;
             for (long time = pushedUntil + 1; !clients.isEmpty() && time <= second; time++) {
-                for (Client client : telemetryAway.test(time) ? List.<Client>of() : clients) {
+                for (Client client : telemetryUnavailable.test(time) ? List.<Client>of() : clients) {
                     client.push(time);
                 }
             }
             pushedUntil = second;
-            fleet.add(new TopicStatus(clockMs(second), 0, 0, telemetryAway.test(second) ? AWAY : null));
+            fleet.add(new TopicStatus(clockMs(second), 0, 0, telemetryUnavailable.test(second) ? AWAY : null));
             if (aheadSeconds.applyAsLong(second) != aheadSeconds.applyAsLong(second - stepSeconds)) {
                 logs.values().forEach(log -> log.lookedUp = false);
             }
             if (second % samplePeriod == 0) {
-                fleet.add(away.test(second) ? ClusterSample.failed(clockMs(second), AWAY) : sample(second));
+                fleet.add(adminUnavailable.test(second) ? ClusterSample.failed(clockMs(second), AWAY) : sample(second));
             }
             fleet.retire(doctor.droppedTopics());
             snapshot = fleet.snapshot(clockMs(second));
             diagnosis = doctor.examine(snapshot);
             assertThat(diagnosis.errors()).isEmpty();
-            diagnosis
-                    .changes()
-                    .forEach(change -> changes.add(second + " "
-                            + (change.kind() == Change.Kind.RESOLVED ? "resolved" : verdict(change.finding()))));
+            diagnosis.changes().forEach(change -> changes.add(FindingChange.of(Duration.ofSeconds(second), change)));
         }
         return this;
     }
@@ -288,9 +266,14 @@ public final class Story {
         return diagnosis;
     }
 
-    /** Returns each start, change and end of a warning or critical finding, with its second. */
-    public List<String> changes() {
+    /** Returns each start, change and end of a warning or critical finding, with its time. */
+    public List<FindingChange> changes() {
         return changes;
+    }
+
+    /** Returns the changes as text for a table of cases, such as {@code critical group-empty at 1050 s; resolved at 1605 s}. */
+    public String timeline() {
+        return changes.stream().map(FindingChange::toString).collect(Collectors.joining("; "));
     }
 
     /** Returns the lines that the doctor has logged. */
@@ -321,11 +304,11 @@ public final class Story {
     /** One partition. */
     public static final class Log {
         private LongUnaryOperator start = second -> 0;
-        private LongUnaryOperator end = until(NEVER);
-        private LongUnaryOperator stable = until(NEVER);
+        private LongUnaryOperator end = steady();
+        private LongUnaryOperator stable = steady();
         private LongPredicate offline = second -> false;
         private long createdAt;
-        private long deletedAt = NEVER;
+        private long deletedAt = Long.MAX_VALUE;
         private boolean lookedUp;
 
         public Log start(LongUnaryOperator offsets) {
@@ -349,13 +332,13 @@ public final class Story {
             return this;
         }
 
-        public Log createdAt(long second) {
-            createdAt = second;
-            return end(now -> 10 * Math.max(0, now - second));
+        public Log createdAt(Duration time) {
+            createdAt = time.toSeconds();
+            return end(second -> 10 * Math.max(0, second - createdAt));
         }
 
-        public Log deletedAt(long second) {
-            deletedAt = second;
+        public Log deletedAt(Duration time) {
+            deletedAt = time.toSeconds();
             return this;
         }
 
@@ -383,7 +366,7 @@ public final class Story {
     public final class Consumers {
         private final String id;
         private final Map<TopicPartition, LongUnaryOperator> committed = new LinkedHashMap<>();
-        private LongFunction<String> members = second -> "m";
+        private LongFunction<List<GroupMember>> members = second -> List.of(WORKER);
         private LongPredicate exists = second -> true;
         private LongPredicate unreadable = second -> false;
         private GroupState state = GroupState.STABLE;
@@ -402,14 +385,21 @@ public final class Story {
             return this;
         }
 
-        /** Sets the members, such as {@code "a=orders-0,orders-1 b= c"}. A member without {@code =} has all partitions. */
-        public Consumers members(LongFunction<String> ids) {
-            members = ids;
+        public Consumers members(LongFunction<List<GroupMember>> bySecond) {
+            members = bySecond;
             return this;
         }
 
-        public Consumers leavesAt(long last) {
-            return members(second -> second <= last ? "m" : "");
+        public Consumers members(GroupMember... all) {
+            return members(second -> List.of(all));
+        }
+
+        public Consumers withoutMembers() {
+            return members();
+        }
+
+        public Consumers leavesAt(Duration time) {
+            return members(second -> second <= time.toSeconds() ? List.of(WORKER) : List.of());
         }
 
         public Consumers exists(LongPredicate when) {
@@ -443,30 +433,20 @@ public final class Story {
 
         private GroupSample sample(long second) {
             List<MemberSample> all =
-                    words(members.apply(second), " ").map(this::member).toList();
+                    members.apply(second).stream().map(this::member).toList();
             Map<TopicPartition, Long> offsets = new HashMap<>();
             committed.forEach((partition, offset) -> offsets.put(partition, offset.applyAsLong(second)));
             offsets.values().removeIf(offset -> offset < 0);
             return new GroupSample(id, type, all.isEmpty() ? GroupState.EMPTY : state, all, offsets);
         }
 
-        private MemberSample member(String text) {
-            String[] parts = text.split("=", -1);
+        private MemberSample member(GroupMember member) {
             return new MemberSample(
-                    parts[0],
+                    member.id(),
                     "",
-                    clientIds.apply(parts[0]),
+                    clientIds.apply(member.id()),
                     "127.0.0.1",
-                    parts.length == 1
-                            ? List.copyOf(committed.keySet())
-                            : words(parts[1], ",")
-                                    .map(name -> new TopicPartition(
-                                            name.split("-")[0], Integer.parseInt(name.split("-")[1])))
-                                    .toList());
-        }
-
-        private static Stream<String> words(String text, String separator) {
-            return Stream.of(text.split(separator)).filter(word -> !word.isEmpty());
+                    Objects.requireNonNullElse(member.assignment(), List.copyOf(committed.keySet())));
         }
     }
 
@@ -476,7 +456,7 @@ public final class Story {
         private final Map<List<Object>, LongToDoubleFunction> values = new LinkedHashMap<>();
         private final Map<String, LongFunction<String>> resource = new HashMap<>();
         private long first = 30;
-        private long last = NEVER;
+        private long last = Long.MAX_VALUE;
         private long interval = 60;
         private boolean closes;
 
@@ -515,20 +495,30 @@ public final class Story {
             return with(Signal.LEAD, offsets::applyAsLong, attributes).with(Signal.LAG, lag::applyAsLong, attributes);
         }
 
-        public Client hangsAt(long time) {
-            return position(until(time)).with(Signal.LAST_POLL, second -> Math.max(0, second - time));
+        public Client hangsAt(Duration time) {
+            return position(steady().until(time))
+                    .with(Signal.LAST_POLL, second -> Math.max(0, second - time.toSeconds()));
         }
 
-        public Client pushes(long from, long to, long every) {
-            first = from;
-            last = to;
-            interval = every;
+        public Client firstPushAt(Duration time) {
+            first = time.toSeconds();
             return this;
         }
 
-        public Client closesAt(long second) {
+        /** Ends the pushes after the given time, without a terminating push. */
+        public Client lastPushAt(Duration time) {
+            last = time.toSeconds();
+            return this;
+        }
+
+        public Client pushesEvery(Duration period) {
+            interval = period.toSeconds();
+            return this;
+        }
+
+        public Client closesAt(Duration time) {
             closes = true;
-            return pushes(first, second, interval);
+            return lastPushAt(time);
         }
 
         private void push(long second) {

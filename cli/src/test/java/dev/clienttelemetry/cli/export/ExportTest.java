@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.export;
 
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
@@ -199,13 +201,14 @@ class ExportTest {
     void aGroupHasTheSignalsAndLimitsOfItsWorstTopic(String rules, String lagLimit, String stallLimit)
             throws IOException {
         Story story = new Story().rules(rules);
-        story.log("refunds", 0).end(Story.until(100));
-        story.group("billing", Story.until(300)).commits("refunds", 0, Story.until(100));
-        snapshot = story.to(360).snapshot();
+        story.log("refunds", 0).end(steady().until(ofSeconds(100)));
+        story.group("billing", steady().until(ofSeconds(300))).commits("refunds", 0, steady().until(ofSeconds(100)));
+        snapshot = story.runUntil(ofSeconds(360)).snapshot();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
         Scrape.write(
-                new MetricPoints(snapshot, List.of(), story.diagnosis().signals(), snapshot.coverage(), true, 0, URL, false),
+                new MetricPoints(
+                        snapshot, List.of(), story.diagnosis().signals(), snapshot.coverage(), true, 0, URL, false),
                 out);
 
         String labels = "_seconds{client_application=\"billing\",group_id=\"billing\"} ";

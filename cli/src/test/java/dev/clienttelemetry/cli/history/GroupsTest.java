@@ -30,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GroupsTest {
     private static final long T = 1_800_000_000_000L;
 
-    private final FleetHistory fleet = new FleetHistory(new FleetSettings(Duration.ofMinutes(10), 1 << 20, record -> false));
+    private final FleetHistory fleet =
+            new FleetHistory(new FleetSettings(Duration.ofMinutes(10), 1 << 20, record -> false));
 
     private void push(String clientId, String memberKey, String memberId) {
         fleet.add(Records.of(1, clientId)

@@ -33,7 +33,14 @@ class HiddenResourcesTest {
         fleet.add(Records.of(1, "consumer").at(T - 1, consumer.bytes()));
         fleet.add(Records.of(2, "producer").at(T - 1, producer.bytes()));
         fleet.add(new ClusterSample(
-                T, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new CoverageGap(note, "A note.")), null));
+                T,
+                Set.of(),
+                List.of(),
+                Set.of(),
+                List.of(),
+                List.of(),
+                List.of(new CoverageGap(note, "A note.")),
+                null));
 
         String gaps = fleet.snapshot(T).coverage().gaps().toString();
 

@@ -40,7 +40,8 @@ class ImmutableSnapshotTest {
                         .group("g", "t", List.of("m"), 5)
                         .at(T));
         Path file = Recordings.write(directory.resolve("recording"), observations);
-        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
+        FleetHistory fleet =
+                new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
         Recordings.read(Files.newInputStream(file)).forEach(fleet::add);
         Snapshot snapshot = fleet.snapshot(T);
         assertThat(snapshot.instances()).isNotEmpty();

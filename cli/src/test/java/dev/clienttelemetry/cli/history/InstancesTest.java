@@ -31,7 +31,8 @@ class InstancesTest {
     private static final long T = 1_800_000_000_000L;
     private static final long BUDGET = 2 << 20;
 
-    private final FleetHistory fleet = new FleetHistory(new FleetSettings(Duration.ofMinutes(10), BUDGET, record -> true));
+    private final FleetHistory fleet =
+            new FleetHistory(new FleetSettings(Duration.ofMinutes(10), BUDGET, record -> true));
     private final Records client = Records.of(1, "billing");
 
     private static byte[] sent(long startMs, double total) {

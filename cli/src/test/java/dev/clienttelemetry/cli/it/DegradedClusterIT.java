@@ -17,10 +17,10 @@ import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
-import dev.clienttelemetry.cli.source.live.ClusterSource;
-import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
@@ -210,7 +210,9 @@ class DegradedClusterIT {
                 clock)) {
             Snapshot snapshot = reader.load((read, remaining) -> {});
 
-            assertThat(snapshot.coverage().gaps()).extracting(CoverageGap::kind).containsExactly(CoverageGap.Kind.CLOCK);
+            assertThat(snapshot.coverage().gaps())
+                    .extracting(CoverageGap::kind)
+                    .containsExactly(CoverageGap.Kind.CLOCK);
             assertThat(snapshot.instances().get(Records.id(100 + minutesAhead)).lastMs())
                     .isCloseTo(pushedMs + shiftMs, within(10_000L));
         }

@@ -43,8 +43,10 @@ final class Cluster {
     private static final int PARTITIONS = 3;
     private static final Map<String, String> CONFIGS =
             Map.of("retention.ms", "604800000", "retention.bytes", "-1", "cleanup.policy", "delete");
-    private static final CoverageGap DOWN = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The cluster does not answer.");
-    private static final CoverageGap LOADING = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The coordinator is loading.");
+    private static final CoverageGap DOWN =
+            new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The cluster does not answer.");
+    private static final CoverageGap LOADING =
+            new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The coordinator is loading.");
 
     final Chance chance;
     final Timeline time;

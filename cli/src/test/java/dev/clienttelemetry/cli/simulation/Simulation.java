@@ -272,7 +272,8 @@ final class Simulation {
             open.put(finding.id(), finding.severity());
             if (finding.severity() != Severity.ADVICE && finding.severity() != before.get(finding.id())) {
                 Duration after = Duration.ofSeconds((cluster.time.nowMs() - startMs) / SECOND);
-                (finding.severity() == Severity.CRITICAL ? alerts : warnings).add(new Alarm(kind, seed, after, finding));
+                (finding.severity() == Severity.CRITICAL ? alerts : warnings)
+                        .add(new Alarm(kind, seed, after, finding));
             }
         }
         if (faults != null

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.web.server.ServerSettings;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
@@ -23,6 +22,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
 import dev.clienttelemetry.core.label.Label;
 import java.io.IOException;
 import java.time.Instant;

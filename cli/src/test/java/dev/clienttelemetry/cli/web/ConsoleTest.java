@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.web.server.Location;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -23,6 +22,7 @@ import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.cli.web.server.Location;
 import dev.clienttelemetry.core.label.Label;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -4,10 +4,6 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.state.ConsoleState;
-import dev.clienttelemetry.cli.web.server.Reply;
-import dev.clienttelemetry.cli.web.server.Location;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Diagnosis;
@@ -33,6 +29,10 @@ import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.view.TrafficView;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.server.Reply;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.io.IOException;

@@ -4,7 +4,6 @@
  */
 package dev.clienttelemetry.cli.web;
 
-import dev.clienttelemetry.cli.web.server.ServerSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +11,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse;

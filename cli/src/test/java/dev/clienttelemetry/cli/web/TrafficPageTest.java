@@ -78,7 +78,9 @@ class TrafficPageTest {
                 .contains("client_metrics_traffic_bytes_total{broker_zone=\"az3\",client_application=\"billing\","
                         + "client_zone=\"az2\",direction=\"consumed\"} 20000");
 
-        fleet.fleet().add(new TopicStatus(fleet.nowMs(), 0, 0, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The topic is offline.")));
+        fleet.fleet()
+                .add(new TopicStatus(
+                        fleet.nowMs(), 0, 0, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "The topic is offline.")));
         console.update(fleet.fleet().snapshot(fleet.nowMs()));
 
         assertThat(viewer.get("metrics").body()).doesNotContain("traffic");

@@ -86,7 +86,8 @@ public final class SeriesIdentity {
     /**
      * Hashes a range of a message, using its parent's identity as the key. An empty range yields the parent's identity.
      */
-    private void chain(KeyedHash hash, long parentHigh, long parentLow, MessageWithAttributes message, int start, int end) {
+    private void chain(
+            KeyedHash hash, long parentHigh, long parentLow, MessageWithAttributes message, int start, int end) {
         if (start == message.attributesEnd && end == message.tailStart) {
             hash.high = parentHigh;
             hash.low = parentLow;

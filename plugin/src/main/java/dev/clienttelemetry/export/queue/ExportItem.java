@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.export.queue;
 
-import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.MemoryPurpose;
+import dev.clienttelemetry.memory.Owner;
 
 /** The unit that is queued, retried and dropped. The concatenated bytes of several items form one OTLP request. */
 public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {

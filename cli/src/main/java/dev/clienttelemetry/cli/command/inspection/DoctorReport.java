@@ -6,9 +6,9 @@ package dev.clienttelemetry.cli.command.inspection;
 
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.fleet.Snapshot;
@@ -79,7 +79,8 @@ record DoctorReport(
         if (!advice.isEmpty()) {
             lines.add("Advice (--advice shows it in full):");
             advice.forEach((rule, subjects) -> lines.add(TerminalText.fit(
-                            "  " + rule + " (" + subjects.size() + "): " + TerminalText.of(HumanFormat.list(subjects)), width)
+                            "  " + rule + " (" + subjects.size() + "): " + TerminalText.of(HumanFormat.list(subjects)),
+                            width)
                     .stripTrailing()));
             lines.add("");
         }
@@ -98,7 +99,8 @@ record DoctorReport(
                         : count(Severity.CRITICAL) + " critical, "
                                 + HumanFormat.count((double) count(Severity.WARNING), "warning") + ", "
                                 + count(Severity.ADVICE) + " advice")
-                + ". Examined " + HumanFormat.count(instances, "client instance") + " and " + HumanFormat.count(groups, "group")
+                + ". Examined " + HumanFormat.count(instances, "client instance") + " and "
+                + HumanFormat.count(groups, "group")
                 + (sampledSeconds > 0 ? "; sampled for " + sampledSeconds + " s." : ".");
     }
 

@@ -73,8 +73,8 @@ final class Replay {
         if (playback.start().state().length > 0) {
             doctor.restore(playback.start().state());
         }
-        FleetHistory fleet =
-                new FleetHistory(FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
+        FleetHistory fleet = new FleetHistory(
+                FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
         fleet.watch(doctor.watchedGroups());
         return playback.play(fleet::add, timeMs -> examine(fleet, timeMs));
     }

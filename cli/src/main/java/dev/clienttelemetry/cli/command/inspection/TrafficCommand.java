@@ -107,8 +107,8 @@ public final class TrafficCommand implements Callable<Integer> {
     static List<String> text(TrafficView view, List<TrafficRow> rows, TerminalTables tables) {
         List<String> lines = new ArrayList<>(tables.traffic(rows));
         if (rows.size() < view.rows().size()) {
-            lines.add(
-                    "Showing " + rows.size() + " of " + HumanFormat.count(view.rows().size(), "application") + ".");
+            lines.add("Showing " + rows.size() + " of "
+                    + HumanFormat.count(view.rows().size(), "application") + ".");
         }
         Function<TrafficRow, String> names = TerminalTables.trafficNames(view.rows());
         for (TrafficRow row : rows) {

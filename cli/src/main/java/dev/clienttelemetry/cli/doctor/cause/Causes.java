@@ -12,11 +12,11 @@ import dev.clienttelemetry.cli.doctor.impact.RetentionRisk;
 import dev.clienttelemetry.cli.doctor.impact.Verdict;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.FindingBuilder;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import java.util.List;
@@ -106,9 +106,10 @@ public final class Causes {
     private static Optional<Explanation> earlierCause(Symptoms symptoms, Finding open) {
         Rule rule = Rule.named(open.rule());
         boolean criticalStall = symptoms.is(Impact.STALLED) && open.severity() == Severity.CRITICAL;
-boolean hadCause = rule != Rule.PARTITION_STUCK && rule != Rule.GROUP_EMPTY;
-boolean consumersAreGone = symptoms.consumer().instances().isEmpty() && !symptoms.consumer().hasMembers();
-if (!criticalStall || !hadCause || !consumersAreGone) {
+        boolean hadCause = rule != Rule.PARTITION_STUCK && rule != Rule.GROUP_EMPTY;
+        boolean consumersAreGone = symptoms.consumer().instances().isEmpty()
+                && !symptoms.consumer().hasMembers();
+        if (!criticalStall || !hadCause || !consumersAreGone) {
             return Optional.empty();
         }
         return symptoms.impacted().stream()

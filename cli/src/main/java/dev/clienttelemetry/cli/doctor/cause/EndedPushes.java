@@ -19,8 +19,7 @@ final class EndedPushes implements Cause {
             return Optional.empty();
         }
         return symptoms.stopped().stream()
-                .filter(partition -> partition.verdict().overdue()
-                        && hasGoneSilent(symptoms, partition))
+                .filter(partition -> partition.verdict().overdue() && hasGoneSilent(symptoms, partition))
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.PARTITION_STUCK,
@@ -34,8 +33,8 @@ final class EndedPushes implements Cause {
 
     private static boolean hasGoneSilent(Symptoms symptoms, ConsumedPartition partition) {
         return symptoms.consumer()
-                                .instance(partition)
-                                .filter(each -> each.isPushing() || each.state() == Instance.State.TERMINATED)
-                                .isEmpty();
+                .instance(partition)
+                .filter(each -> each.isPushing() || each.state() == Instance.State.TERMINATED)
+                .isEmpty();
     }
 }

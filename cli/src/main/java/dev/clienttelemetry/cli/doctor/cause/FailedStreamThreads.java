@@ -5,10 +5,10 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
@@ -41,7 +41,9 @@ final class FailedStreamThreads implements Cause {
         String principal = symptoms.consumer().application().principal();
         boolean trusted = symptoms.consumer().instances().stream().anyMatch(symptoms.consumer()::trusts);
         return symptoms.examination().instances(ClientKind.STREAMS).stream()
-                .filter(admin -> admins.contains(admin.clientId())).filter(admin -> principal.isEmpty() || admin.application().principal().equals(principal))
+                .filter(admin -> admins.contains(admin.clientId()))
+                .filter(admin ->
+                        principal.isEmpty() || admin.application().principal().equals(principal))
                 .filter(FailedStreamThreads::fails)
                 .findFirst()
                 .map(admin -> new Explanation(
@@ -55,9 +57,10 @@ final class FailedStreamThreads implements Cause {
 
     private static boolean fails(Instance admin) {
         boolean allHaveFailed = failed(admin) > 0 && admin.latest(Signal.ALIVE_THREADS) == 0;
-double recentFailures = Trends.tail(admin.series(Signal.FAILED_THREADS), Limits.REJOIN_MS).increase();
-boolean keepFailing = failed(admin) >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS && recentFailures > 0;
-return allHaveFailed || keepFailing;
+        double recentFailures = Trends.tail(admin.series(Signal.FAILED_THREADS), Limits.REJOIN_MS)
+                .increase();
+        boolean keepFailing = failed(admin) >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS && recentFailures > 0;
+        return allHaveFailed || keepFailing;
     }
 
     /**

@@ -4,14 +4,14 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.doctor.evidence.PollLoop;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -37,10 +37,15 @@ final class HungConsumer implements Cause {
     /** Returns the instances that would stall a partition if they stopped polling. */
     private static Stream<Instance> suspects(ObservedConsumer consumer, ConsumedPartition partition) {
         Optional<Instance> assignee = consumer.instance(partition);
-boolean hasSingleOwner = partition.owner().isPresent() && consumer.group().orElseThrow().type() != GroupType.SHARE;
-if (hasSingleOwner) { return assignee.stream(); }
-// A rebalance waits for every member to poll, and all members of a share group read the same partitions.
-return consumer.instances().stream().filter(each -> !each.memberIds().isEmpty() || each.is(ClientKind.SHARE) || assignee.equals(Optional.of(each)));
+        boolean hasSingleOwner =
+                partition.owner().isPresent() && consumer.group().orElseThrow().type() != GroupType.SHARE;
+        if (hasSingleOwner) {
+            return assignee.stream();
+        }
+        // A rebalance waits for every member to poll, and all members of a share group read the same partitions.
+        return consumer.instances().stream()
+                .filter(each ->
+                        !each.memberIds().isEmpty() || each.is(ClientKind.SHARE) || assignee.equals(Optional.of(each)));
     }
 
     /**

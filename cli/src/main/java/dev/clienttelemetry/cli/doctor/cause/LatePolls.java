@@ -5,10 +5,10 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.PushSample;
@@ -50,16 +50,18 @@ final class LatePolls implements Cause {
         // With the consumer protocol, the member id survives an eviction. The rebalances are attributed to this
         // consumer only if no other member has joined or left.
         boolean keepsMemberId = symptoms.consumer()
-                        .group()
-                        .filter(group -> group.type() != GroupType.CLASSIC)
-                        .isPresent();
-boolean sameMembers = symptoms.allMembers().allMatch(member -> member.instanceId() != null)
+                .group()
+                .filter(group -> group.type() != GroupType.CLASSIC)
+                .isPresent();
+        boolean sameMembers = symptoms.allMembers().allMatch(member -> member.instanceId() != null)
                 && symptoms.consumer().instances().stream()
                         .allMatch(each -> each.isPushing() && Trends.startMs(each) <= instance.firstMs());
-        boolean keepsChangingId = memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= Limits.REJOINS;
-boolean keepsRebalancing = rebalances.increase() >= Limits.REJOINS && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS;
-boolean rejoinsWithSameId = keepsMemberId && sameMembers && keepsRebalancing;
-return ongoing && (keepsChangingId || rejoinsWithSameId);
+        boolean keepsChangingId =
+                memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= Limits.REJOINS;
+        boolean keepsRebalancing = rebalances.increase() >= Limits.REJOINS
+                && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS;
+        boolean rejoinsWithSameId = keepsMemberId && sameMembers && keepsRebalancing;
+        return ongoing && (keepsChangingId || rejoinsWithSameId);
     }
 
     private static Stream<String> memberIds(Instance instance, long periodMs) {

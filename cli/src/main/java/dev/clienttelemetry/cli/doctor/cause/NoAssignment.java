@@ -6,10 +6,10 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -37,7 +37,8 @@ final class NoAssignment implements Cause {
             return Optional.of(new Explanation(
                     Rule.NO_ASSIGNMENT,
                     severity(symptoms, stable.get().lastSampleMs() - unassignedSinceMs(consumer)),
-                    "The group is stable with " + HumanFormat.count(consumer.members().size(), "member")
+                    "The group is stable with "
+                            + HumanFormat.count(consumer.members().size(), "member")
                             + ", but no partition is assigned.",
                     "Either the subscription matches no topic, or the principal is not authorized to describe the"
                             + " topic. Run kafka-topics.sh --list with the application's credentials, and compare the"
@@ -87,8 +88,9 @@ final class NoAssignment implements Cause {
     }
 
     private static boolean awaitsFirstCommit(ConsumedPartition partition) {
-        boolean pushesLag = partition.pushed().filter(pushed -> pushed.lag().latest() > 0).isPresent();
-return partition.owner().isPresent() && partition.committed().isEmpty() && !pushesLag;
+        boolean pushesLag =
+                partition.pushed().filter(pushed -> pushed.lag().latest() > 0).isPresent();
+        return partition.owner().isPresent() && partition.committed().isEmpty() && !pushesLag;
     }
 
     private static String skipRisk(ConsumedPartition partition) {

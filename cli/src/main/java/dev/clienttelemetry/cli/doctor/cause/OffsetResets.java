@@ -6,10 +6,10 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -173,10 +173,12 @@ final class OffsetResets {
     /** Offsets also jump over compacted, aborted and deleted records. */
     private static boolean hasGaps(Snapshot snapshot, Jump jump) {
         Topic topic = snapshot.topics().get(jump.partition().id().topic());
-        boolean compacted = topic != null && topic.configs().getOrDefault("cleanup.policy", "").contains("compact");
-boolean deleted = jump.from() < jump.partition().log().start().latest();
-boolean aborted = snapshot.transactions().values().stream().anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT);
-return compacted || deleted || aborted;
+        boolean compacted = topic != null
+                && topic.configs().getOrDefault("cleanup.policy", "").contains("compact");
+        boolean deleted = jump.from() < jump.partition().log().start().latest();
+        boolean aborted = snapshot.transactions().values().stream()
+                .anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT);
+        return compacted || deleted || aborted;
     }
 
     /**

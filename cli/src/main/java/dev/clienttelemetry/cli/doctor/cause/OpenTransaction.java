@@ -6,11 +6,11 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.Impact;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.source.Transaction;
@@ -38,8 +38,8 @@ final class OpenTransaction implements Cause {
         double stable = partition.log().lastStable().latest();
         double offset = partition.committed().isEmpty() && partition.pushed().isEmpty() ? stable : partition.offset();
         boolean hasOpenTransaction = stable < partition.log().end().latest();
-boolean hasReachedIt = offset >= stable - Limits.MARKER_LAG || partition.position() == stable;
-return hasOpenTransaction && hasReachedIt && offset <= stable;
+        boolean hasReachedIt = offset >= stable - Limits.MARKER_LAG || partition.position() == stable;
+        return hasOpenTransaction && hasReachedIt && offset <= stable;
     }
 
     private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {

@@ -39,8 +39,11 @@ final class Rereading implements Cause {
     }
 
     private static Severity severity(Symptoms symptoms, ConsumedPartition partition) {
-        boolean trusted = symptoms.consumer().instance(partition).filter(symptoms.consumer()::trusts).isPresent();
-return trusted && partition.verdict().overdue() ? Severity.CRITICAL : Severity.WARNING;
+        boolean trusted = symptoms.consumer()
+                .instance(partition)
+                .filter(symptoms.consumer()::trusts)
+                .isPresent();
+        return trusted && partition.verdict().overdue() ? Severity.CRITICAL : Severity.WARNING;
     }
 
     private static boolean rereads(Symptoms symptoms, ConsumedPartition partition) {

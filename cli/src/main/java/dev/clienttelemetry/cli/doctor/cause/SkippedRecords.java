@@ -7,9 +7,9 @@ package dev.clienttelemetry.cli.doctor.cause;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -195,9 +195,9 @@ public final class SkippedRecords {
         growth.after = now;
         double uncounted = growth.uncounted(now);
         boolean confirmed = earlier != null && uncounted == growth.uncounted(earlier);
-boolean idle = earlier != null && growth.advanced(now) == growth.advanced(earlier);
-boolean mayBeMarkers = idle && !examination.snapshot().transactions().isEmpty();
-if (!confirmed || mayBeMarkers) {
+        boolean idle = earlier != null && growth.advanced(now) == growth.advanced(earlier);
+        boolean mayBeMarkers = idle && !examination.snapshot().transactions().isEmpty();
+        if (!confirmed || mayBeMarkers) {
             return;
         }
         byGroup.remove(group.id());
@@ -233,7 +233,8 @@ if (!confirmed || mayBeMarkers) {
         Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
                 .event(growth.unassignedMs)
                 .at(first, growth.added.values().iterator().next().start())
-                .evidence("The group has skipped " + HumanFormat.count(records, "record") + " that arrived before it was"
+                .evidence("The group has skipped " + HumanFormat.count(records, "record")
+                        + " that arrived before it was"
                         + " assigned "
                         + (single ? "an added partition: the offsets " : "added partitions: at least the offsets ")
                         + HumanFormat.list(ranges) + ".")

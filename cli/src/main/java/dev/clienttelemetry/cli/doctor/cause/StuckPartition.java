@@ -40,14 +40,15 @@ final class StuckPartition implements Cause {
     /** Returns whether a member that does not push has never committed in one of its partitions, whose lag only further samples can show. */
     private static boolean hasUncommittedPartition(Symptoms symptoms) {
         return symptoms.consumer().hasOffsets()
-                && symptoms.consumer().partitions().stream()
-                        .anyMatch(StuckPartition::hasUnknownLag);
+                && symptoms.consumer().partitions().stream().anyMatch(StuckPartition::hasUnknownLag);
     }
 
     private static boolean hasUnknownLag(ConsumedPartition partition) {
-        boolean hasRecords = partition.log().end().latest() > partition.log().start().latest();
-boolean hasNoOffset = partition.committed().isEmpty() && partition.pushed().isEmpty();
-return partition.owner().isPresent() && hasRecords && hasNoOffset;
+        boolean hasRecords =
+                partition.log().end().latest() > partition.log().start().latest();
+        boolean hasNoOffset =
+                partition.committed().isEmpty() && partition.pushed().isEmpty();
+        return partition.owner().isPresent() && hasRecords && hasNoOffset;
     }
 
     private static Optional<Explanation> explain(Symptoms symptoms, ConsumedPartition partition) {
@@ -86,11 +87,12 @@ return partition.owner().isPresent() && hasRecords && hasNoOffset;
         if (symptoms.is(Impact.STALLED)) {
             return true;
         }
-        boolean offsetsShowRecords = partition.lag() >= Limits.FEW_RECORDS || partition.log().end().increase() > 0;
-boolean hasRecords = position.lag().latest() > 0 || (partition.owner().isPresent() && offsetsShowRecords);
-boolean positionStandsStill = frozenMs(partition, position) >= Limits.STANDSTILL_MS;
-boolean commitsAgree = partition.position() == partition.offset() || partition.gapMs() >= Limits.STANDSTILL_MS;
-return hasRecords && positionStandsStill && commitsAgree && !drainsBacklog(symptoms, partition);
+        boolean offsetsShowRecords =
+                partition.lag() >= Limits.FEW_RECORDS || partition.log().end().increase() > 0;
+        boolean hasRecords = position.lag().latest() > 0 || (partition.owner().isPresent() && offsetsShowRecords);
+        boolean positionStandsStill = frozenMs(partition, position) >= Limits.STANDSTILL_MS;
+        boolean commitsAgree = partition.position() == partition.offset() || partition.gapMs() >= Limits.STANDSTILL_MS;
+        return hasRecords && positionStandsStill && commitsAgree && !drainsBacklog(symptoms, partition);
     }
 
     /** Returns how long the position had not advanced at the last push, although a record was due. */
@@ -110,8 +112,9 @@ return hasRecords && positionStandsStill && commitsAgree && !drainsBacklog(sympt
     private static boolean isUnusual(Symptoms symptoms, ConsumedPartition partition) {
         Position position = partition.pushed().orElseThrow();
         long frozenMs = frozenMs(partition, position);
-        long limitMs = Math.min(Limits.EARLY_WARNING_MS, Limits.LIMIT_FACTOR * longestEarlierStandstillMs(position.lead()));
-return frozenMs >= limitMs
+        long limitMs =
+                Math.min(Limits.EARLY_WARNING_MS, Limits.LIMIT_FACTOR * longestEarlierStandstillMs(position.lead()));
+        return frozenMs >= limitMs
                 && symptoms.justifiesWarning(partition, position.instance().lastMs() - frozenMs);
     }
 
@@ -143,19 +146,27 @@ return frozenMs >= limitMs
 
     private static boolean fetchesOldRecords(ConsumedPartition partition) {
         Position pushed = partition.pushed().orElse(null);
-        if (pushed == null) { return false; }
-        boolean mayBeAdvancing = pushed.lead().size() == 1 || Trends.tail(pushed.lead(), Limits.RECENT_MS).increase() > 0;
+        if (pushed == null) {
+            return false;
+        }
+        boolean mayBeAdvancing = pushed.lead().size() == 1
+                || Trends.tail(pushed.lead(), Limits.RECENT_MS).increase() > 0;
         long sincePushMs = partition.sampleMs() - pushed.instance().lastMs();
         long ageByPositionMs = partition.ageMs(partition.position() - 1) - sincePushMs;
-        long ageByLagMs = partition.ageMs(partition.log().end().latest() - pushed.lag().latest());
+        long ageByLagMs =
+                partition.ageMs(partition.log().end().latest() - pushed.lag().latest());
         return mayBeAdvancing && Math.max(ageByPositionMs, ageByLagMs) >= Limits.STANDSTILL_MS;
     }
 
     private static boolean movesElsewhere(Symptoms symptoms, ConsumedPartition partition) {
         long gapMs = partition.gapMs();
-boolean unusuallyLong = gapMs >= Math.max(Limits.STANDSTILL_MS, Limits.LIMIT_FACTOR * partition.baselineGapMs());
-boolean hasRecords = symptoms.is(Impact.STALLED) || partition.lag() >= Limits.FEW_RECORDS;
-if (partition.owner().isEmpty() || !unusuallyLong || !hasRecords || drainsBacklog(symptoms, partition)) { return false; }
-return symptoms.ofSameConsumer(partition).stream().anyMatch(each -> each.movedWithin(Math.min(gapMs, Limits.STANDSTILL_MS)) && each.ageMs() < gapMs);
+        boolean unusuallyLong =
+                gapMs >= Math.max(Limits.STANDSTILL_MS, Limits.LIMIT_FACTOR * partition.baselineGapMs());
+        boolean hasRecords = symptoms.is(Impact.STALLED) || partition.lag() >= Limits.FEW_RECORDS;
+        if (partition.owner().isEmpty() || !unusuallyLong || !hasRecords || drainsBacklog(symptoms, partition)) {
+            return false;
+        }
+        return symptoms.ofSameConsumer(partition).stream()
+                .anyMatch(each -> each.movedWithin(Math.min(gapMs, Limits.STANDSTILL_MS)) && each.ageMs() < gapMs);
     }
 }

@@ -72,19 +72,25 @@ record Symptoms(
 
     static List<ConsumedPartition> lagging(ObservedConsumer consumer) {
         return consumer.partitions().stream()
-                .filter(ConsumedPartition::isCurrent).filter(each -> each.hasLag()
-                                || each.verdict().impact() == Impact.STALLED
-                                || each.verdict().impact() == Impact.LOSING_DATA)
+                .filter(ConsumedPartition::isCurrent)
+                .filter(each -> each.hasLag()
+                        || each.verdict().impact() == Impact.STALLED
+                        || each.verdict().impact() == Impact.LOSING_DATA)
                 .sorted(Comparator.comparingDouble(ConsumedPartition::lag).reversed())
                 .toList();
     }
 
     /** Early alerts apply only until the group has a baseline or a {@code max-lag}. */
     private static boolean isUndecided(Examination examination, ConsumedPartition partition) {
-        if (partition.verdict().overdue()) { return true; }
-boolean awaitsAssignment = partition.committed().isEmpty() && partition.owner().isEmpty() && partition.hasActiveConsumer();
-boolean baselineApplies = partition.hasBaseline() && !awaitsAssignment;
-return !baselineApplies && !partition.movedWithin(Limits.STANDSTILL_MS) && examination.settings().maxLag(partition.scope()).isEmpty();
+        if (partition.verdict().overdue()) {
+            return true;
+        }
+        boolean awaitsAssignment =
+                partition.committed().isEmpty() && partition.owner().isEmpty() && partition.hasActiveConsumer();
+        boolean baselineApplies = partition.hasBaseline() && !awaitsAssignment;
+        return !baselineApplies
+                && !partition.movedWithin(Limits.STANDSTILL_MS)
+                && examination.settings().maxLag(partition.scope()).isEmpty();
     }
 
     boolean is(Impact impact) {
@@ -130,8 +136,11 @@ return !baselineApplies && !partition.movedWithin(Limits.STANDSTILL_MS) && exami
     boolean justifiesWarning(ConsumedPartition partition) {
         Partition log = partition.log();
         boolean hadRecords = log.end().first() > log.start().first();
-boolean hadOwner = partition.owner().filter(member -> member.firstSeenMs() <= log.end().timeMs(0)).isPresent();
-if (partition.committed().isEmpty() && hadRecords && hadOwner) {
+        boolean hadOwner = partition
+                .owner()
+                .filter(member -> member.firstSeenMs() <= log.end().timeMs(0))
+                .isPresent();
+        if (partition.committed().isEmpty() && hadRecords && hadOwner) {
             // The member has not committed any of the records that were there before the first sample.
             return true;
         }

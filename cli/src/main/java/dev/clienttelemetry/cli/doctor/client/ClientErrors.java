@@ -7,11 +7,11 @@ package dev.clienttelemetry.cli.doctor.client;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.evidence.PollLoop;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -71,8 +71,8 @@ final class ClientErrors implements Check {
                 && !examination.snapshot().groupIds().contains(instance.groupId())) {
             examination
                     .report(Rule.CONSUMER_HUNG, Severity.WARNING, instance)
-                    .evidence(
-                            "At its last push, the consumer had not called poll() for " + HumanFormat.seconds(seconds) + ".")
+                    .evidence("At its last push, the consumer had not called poll() for " + HumanFormat.seconds(seconds)
+                            + ".")
                     .remedy(PollLoop.HUNG_REMEDY);
         }
     }

@@ -6,10 +6,10 @@ package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.finding.FindingBuilder;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.fleet.Signal;

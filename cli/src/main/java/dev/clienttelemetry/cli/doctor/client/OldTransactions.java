@@ -5,11 +5,11 @@
 package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.source.Transaction;
 import org.apache.kafka.common.TopicPartition;
 
@@ -35,8 +35,8 @@ final class OldTransactions implements Check {
                         .report(Rule.OPEN_TRANSACTION, Severity.ADVICE, subject)
                         .topic(topic)
                         .since(transaction.startMs())
-                        .evidence("The transaction has been open for " + HumanFormat.duration(ageMs) + "; its timeout is "
-                                + HumanFormat.duration(transaction.timeoutMs()) + ".")
+                        .evidence("The transaction has been open for " + HumanFormat.duration(ageMs)
+                                + "; its timeout is " + HumanFormat.duration(transaction.timeoutMs()) + ".")
                         .remedy("Make the producer commit or abort. Restarting it with the same transactional.id"
                                 + " aborts the transaction. A lower transaction.timeout.ms limits how long"
                                 + " read_committed consumers wait."));

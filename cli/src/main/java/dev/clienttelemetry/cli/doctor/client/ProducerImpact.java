@@ -87,11 +87,13 @@ record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
     }
 
     boolean waits() {
-        if (producer.state() == Instance.State.TERMINATED) { return false; }
-boolean queued = lasting(Signal.QUEUE_TIME).min() >= Limits.LONG_QUEUE_MS;
-boolean throttled = lasting(Signal.PRODUCE_THROTTLE).min() >= Limits.LONG_THROTTLE_MS || isSilencedByQuota();
-boolean cannotStart = missesMetadata() && producer.pushed(Signal.RECORDS_SENT) == 0;
-return queued || throttled || cannotStart || retriesAll();
+        if (producer.state() == Instance.State.TERMINATED) {
+            return false;
+        }
+        boolean queued = lasting(Signal.QUEUE_TIME).min() >= Limits.LONG_QUEUE_MS;
+        boolean throttled = lasting(Signal.PRODUCE_THROTTLE).min() >= Limits.LONG_THROTTLE_MS || isSilencedByQuota();
+        boolean cannotStart = missesMetadata() && producer.pushed(Signal.RECORDS_SENT) == 0;
+        return queued || throttled || cannotStart || retriesAll();
     }
 
     /** Returns whether the producer is idle while another producer is running with the same transactional id. */

@@ -5,9 +5,9 @@
 package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Broker;
 
 /** Gives advice about the pushes that a broker rejects or drops. */
@@ -21,8 +21,8 @@ final class RejectedPushes implements Check {
             if (rejected > 0) {
                 examination
                         .report(Rule.TELEMETRY_REFUSED, Severity.ADVICE, subject)
-                        .evidence(
-                                "Pushes that Kafka rejected as too large or malformed: " + HumanFormat.number(rejected) + ".")
+                        .evidence("Pushes that Kafka rejected as too large or malformed: "
+                                + HumanFormat.number(rejected) + ".")
                         .remedy("Raise telemetry.max.bytes or subscribe to fewer metrics. Then restart the client,"
                                 + " because it has stopped pushing.");
             } else if (dropped > 0) {

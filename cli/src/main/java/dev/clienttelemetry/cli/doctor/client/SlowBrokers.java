@@ -6,12 +6,12 @@ package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -68,8 +68,8 @@ final class SlowBrokers implements Check {
                     .pushedBy(each.producer().application())
                     .affects(each.producer())
                     .since(each.latency().timeMs(0))
-                    .evidence("The broker is slow for " + slow.size() + " of " + HumanFormat.count(views.size(), "producer")
-                            + " that also use other brokers.")
+                    .evidence("The broker is slow for " + slow.size() + " of "
+                            + HumanFormat.count(views.size(), "producer") + " that also use other brokers.")
                     .evidence(each.producer().clientId() + " waits "
                             + HumanFormat.number(each.latency().latest()) + " ms for this broker,"
                             + " and " + HumanFormat.number(each.othersMs())

@@ -203,7 +203,7 @@ public final class Examination {
 
     private boolean isShown(FindingBuilder report) {
         boolean cannotBeDisabled = report.isImpact() && report.severity() != Severity.ADVICE;
-boolean enabled = cannotBeDisabled || settings.isOn(report.rule(), report.scope());
-return enabled && !settings.silences(report.rule(), report.scope());
+        boolean enabled = cannotBeDisabled || settings.isOn(report.rule(), report.scope());
+        return enabled && !settings.silences(report.rule(), report.scope());
     }
 }

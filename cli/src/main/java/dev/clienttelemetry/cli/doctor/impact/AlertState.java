@@ -4,15 +4,10 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Comparator;
-import dev.clienttelemetry.cli.finding.AlertLimit;
-import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.HourlyPeaks;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+
 /** Holds whether a consumer is critical in one topic, and the worst time lag of that alert, from which its recovery is measured. */
 final class AlertState {
     private boolean critical;

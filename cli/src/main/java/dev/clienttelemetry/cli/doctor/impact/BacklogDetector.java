@@ -5,16 +5,16 @@
 package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
-import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.AlertLimit;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
 import dev.clienttelemetry.cli.finding.TopicSignals;
 import dev.clienttelemetry.cli.finding.TopicSignals.Measurement;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -72,13 +72,20 @@ final class BacklogDetector {
                 && (worst.wasActive() || worst.hasActiveConsumer())) {
             SignalSample sample = sample();
             open.ifPresent(this::adopt);
-            alert.limits().learn(sample, alert.state(), limitMs(Threshold.STALL_SECONDS), limitMs(Threshold.CRITICAL_LAG_SECONDS));
+            alert.limits()
+                    .learn(
+                            sample,
+                            alert.state(),
+                            limitMs(Threshold.STALL_SECONDS),
+                            limitMs(Threshold.CRITICAL_LAG_SECONDS));
             alert.judge(sample, limit().ms());
         }
         TopicSignals signals = new TopicSignals(
                 worst.id().topic(),
-                new Measurement(stillest.stallMs(), stallLimit, alert.limits().stalls().peaks()),
-                new Measurement(worst.timeLagMs(), limit(), alert.limits().timeLags().peaks()));
+                new Measurement(
+                        stillest.stallMs(), stallLimit, alert.limits().stalls().peaks()),
+                new Measurement(
+                        worst.timeLagMs(), limit(), alert.limits().timeLags().peaks()));
         // A slow consumer can take a long time to get to a partition, so progress anywhere in the topic counts.
         if (alert.state().isCritical()
                 || worst.hasActiveConsumer()
@@ -99,7 +106,8 @@ final class BacklogDetector {
     private void adopt(Finding finding) {
         Instant since = finding.criticalSince();
         Integer partition = finding.partition();
-        PartitionProgress progress = partition == null ? null : worst.memory().progressByPartition().get(partition);
+        PartitionProgress progress =
+                partition == null ? null : worst.memory().progressByPartition().get(partition);
         if (since != null && progress != null && since.toEpochMilli() < progress.movedMs()) {
             alert.state().adopt(since.toEpochMilli());
         }
@@ -127,11 +135,8 @@ final class BacklogDetector {
     }
 
     private AlertLimit limit() {
-        return examination
-                .settings()
-                .maxLag(scope)
-                .map(AlertLimit::of)
-                .orElseGet(() -> alert.limits().timeLagLimit(limitMs(Threshold.CRITICAL_LAG_SECONDS)));
+        return examination.settings().maxLag(scope).map(AlertLimit::of).orElseGet(() -> alert.limits()
+                .timeLagLimit(limitMs(Threshold.CRITICAL_LAG_SECONDS)));
     }
 
     private Optional<Verdict> judge(ConsumedPartition partition) {
@@ -144,8 +149,7 @@ final class BacklogDetector {
             return Optional.empty();
         }
         boolean learned = examination.settings().maxLag(scope).isEmpty();
-        if (learned
-                && isCriticallyBehind(partition)) {
+        if (learned && isCriticallyBehind(partition)) {
             return Optional.of(behind(partition, Severity.CRITICAL));
         }
         return risk.filter(each -> isNotCatchingUp(partition))
@@ -167,7 +171,7 @@ final class BacklogDetector {
 
     private boolean isNotCatchingUp(ConsumedPartition partition) {
         boolean hasStopped = partition.gapMs() >= Limits.STANDSTILL_MS;
-return !pace(partition).isFasterThanInput() && (pace(partition).isKnown() || hasStopped);
+        return !pace(partition).isFasterThanInput() && (pace(partition).isKnown() || hasStopped);
     }
 
     /** Warns about a consumer that is too slow, which also works in a single run of the doctor. */
@@ -178,8 +182,9 @@ return !pace(partition).isFasterThanInput() && (pace(partition).isKnown() || has
         double factor = warning.isPresent() ? 1 : Limits.WARNING_FACTOR;
         long delayMs = warning.isPresent() ? partition.timeLagMs() : partition.delayMs();
         boolean shortDelay = delayMs < Math.max(lagMs, partition.baselineGapMs());
-boolean normalTimeLag = partition.timeLagMs() <= factor * alert.limits().timeLags().normalMs();
-if (!nearRetention && (shortDelay || normalTimeLag)) {
+        boolean normalTimeLag =
+                partition.timeLagMs() <= factor * alert.limits().timeLags().normalMs();
+        if (!nearRetention && (shortDelay || normalTimeLag)) {
             return Optional.empty();
         }
         Pace pace = pace(partition);

@@ -11,9 +11,9 @@ import static dev.clienttelemetry.cli.finding.Limits.SECOND_MS;
 
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
+import dev.clienttelemetry.cli.finding.AlertLimit;
 import dev.clienttelemetry.cli.finding.HourlyPeaks;
 import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.AlertLimit;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Scope;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -27,7 +27,8 @@ public final class ConsumedPartition {
     ConsumedPartition(ConsumerOffsets offsets, TopicMemory memory, Scope scope) {
         this.offsets = offsets;
         this.memory = memory;
-        this.progress = memory.progressByPartition().computeIfAbsent(offsets.log().id().partition(), number -> new PartitionProgress());
+        this.progress = memory.progressByPartition()
+                .computeIfAbsent(offsets.log().id().partition(), number -> new PartitionProgress());
         this.scope = scope;
     }
 
@@ -156,12 +157,13 @@ public final class ConsumedPartition {
     }
 
     String describeGap(long durationMs) {
-        return id() + " has stayed at offset " + (long) offset() + " for at least " + HumanFormat.exactDuration(durationMs)
-                + ".";
+        return id() + " has stayed at offset " + (long) offset() + " for at least "
+                + HumanFormat.exactDuration(durationMs) + ".";
     }
 
     String describeTimeLag() {
-        return "The time lag in " + id() + " is about " + HumanFormat.exactDuration(timeLagMs() + Limits.SECOND_MS / 2) + ".";
+        return "The time lag in " + id() + " is about " + HumanFormat.exactDuration(timeLagMs() + Limits.SECOND_MS / 2)
+                + ".";
     }
 
     /** Returns the signal that {@link StallDetector} compares with its limit. It is 0 while a deliberate delay can explain the gap. */

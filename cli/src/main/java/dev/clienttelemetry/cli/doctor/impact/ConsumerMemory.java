@@ -62,12 +62,14 @@ final class ConsumerMemory {
     }
 
     boolean has(TopicPartition id) {
-        return topics.containsKey(id.topic()) && topic(id.topic()).progressByPartition().containsKey(id.partition());
+        return topics.containsKey(id.topic())
+                && topic(id.topic()).progressByPartition().containsKey(id.partition());
     }
 
     boolean isStalled(TopicPartition id) {
         TopicMemory topic = topics.get(id.topic());
-        PartitionProgress progress = topic == null ? null : topic.progressByPartition().get(id.partition());
+        PartitionProgress progress =
+                topic == null ? null : topic.progressByPartition().get(id.partition());
         return progress != null && progress.isStalled();
     }
 
@@ -78,8 +80,8 @@ final class ConsumerMemory {
 
     List<TopicPartition> partitions() {
         List<TopicPartition> all = new ArrayList<>();
-        topics.forEach(
-                (name, topic) -> topic.progressByPartition().keySet().forEach(number -> all.add(new TopicPartition(name, number))));
+        topics.forEach((name, topic) ->
+                topic.progressByPartition().keySet().forEach(number -> all.add(new TopicPartition(name, number))));
         return all;
     }
 

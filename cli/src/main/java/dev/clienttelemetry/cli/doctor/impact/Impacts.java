@@ -78,8 +78,8 @@ public final class Impacts {
                 consumer.partitions().forEach(partition -> partition.judge(stalls.judge(consumer, partition)));
                 consumer.partitions().forEach(stalls::remember);
                 List<TopicSignals> topics = consumer.byTopic().values().stream()
-                        .map(topic ->
-                                new BacklogDetector(examination, consumer, topic, open.apply(consumer.id())).judge(stalls))
+                        .map(topic -> new BacklogDetector(examination, consumer, topic, open.apply(consumer.id()))
+                                .judge(stalls))
                         .toList();
                 consumer.group().ifPresent(group -> signals.put(group.id(), topics));
                 current.put(consumer.id(), consumer);
@@ -134,8 +134,9 @@ public final class Impacts {
         }
         ConsumerMemory memory = consumers.memories().get(finding.id());
         boolean groupIsCurrent = consumer.group().map(Group::current).orElse(true);
-boolean missesEvidence = consumer.unreadable().anyMatch(id -> isAbout(finding, id) || (memory != null && memory.isStalled(id)));
-if (!groupIsCurrent || missesEvidence) {
+        boolean missesEvidence =
+                consumer.unreadable().anyMatch(id -> isAbout(finding, id) || (memory != null && memory.isStalled(id)));
+        if (!groupIsCurrent || missesEvidence) {
             return false;
         }
         // A partition that is neither unreadable nor present has been deleted, or the consumer has stopped using it.

@@ -4,15 +4,11 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Comparator;
-import dev.clienttelemetry.cli.finding.AlertLimit;
-import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.HourlyPeaks;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import dev.clienttelemetry.cli.finding.Limits;
+
 /** Follows whether the backlog of a consumer in one topic is growing, both in time and in records. */
 final class LagGrowth {
     private long sampledMs;
@@ -39,8 +35,8 @@ final class LagGrowth {
     void update(SignalSample sample, long limitMs) {
         long stepMs = Math.min(sample.timeMs() - sampledMs, Limits.MAX_STEP_MS);
         boolean farBelowLimit = sample.timeLagMs() <= limitMs / LIMIT_FACTOR;
-boolean delayHasHalved = sample.delayMs() <= startDelayMs / LIMIT_FACTOR;
-if (sampledMs == 0 || farBelowLimit || delayHasHalved) {
+        boolean delayHasHalved = sample.delayMs() <= startDelayMs / LIMIT_FACTOR;
+        if (sampledMs == 0 || farBelowLimit || delayHasHalved) {
             startDelayMs = sample.delayMs();
             highestLag = sample.lag();
         } else if (sample.timeLagMs() - timeLagMs > stepMs) {
@@ -58,7 +54,7 @@ if (sampledMs == 0 || farBelowLimit || delayHasHalved) {
         timeLagMs = sample.timeLagMs();
     }
 
-/** Returns whether the time lag has clearly grown, and the lag in records is at a new high. */
+    /** Returns whether the time lag has clearly grown, and the lag in records is at a new high. */
     boolean isGrowing() {
         return growing;
     }

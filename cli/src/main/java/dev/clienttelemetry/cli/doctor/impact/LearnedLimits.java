@@ -4,15 +4,14 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Comparator;
+import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
 import dev.clienttelemetry.cli.finding.AlertLimit;
 import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.HourlyPeaks;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
-import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+import java.util.List;
+
 /** Learns the limits for the time without progress and for the time lag of a consumer in one topic. */
 final class LearnedLimits {
     private Baseline stalls = new Baseline();
@@ -105,7 +104,9 @@ final class LearnedLimits {
     /** Returns the limit for the time without progress, given the threshold {@code stall-seconds}. */
     AlertLimit stallLimit(long minimumMs) {
         return stalls.limit(new AlertLimit(minimumMs, "the minimum set by stall-seconds"))
-                .atLeast(LIMIT_FACTOR * shortStalls.normalMs(sampledMs), "twice the longest short interruption of the last 15 days");
+                .atLeast(
+                        LIMIT_FACTOR * shortStalls.normalMs(sampledMs),
+                        "twice the longest short interruption of the last 15 days");
     }
 
     /** Returns the limit for the time lag, given the threshold {@code critical-lag-seconds}. */
@@ -113,7 +114,7 @@ final class LearnedLimits {
         return timeLags.limit(new AlertLimit(minimumMs, "the minimum set by critical-lag-seconds"));
     }
 
-long normalStallMs() {
+    long normalStallMs() {
         return Math.max(stalls.normalMs(), shortStalls.normalMs(sampledMs));
     }
 

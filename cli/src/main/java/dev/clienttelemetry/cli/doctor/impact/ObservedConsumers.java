@@ -148,8 +148,9 @@ final class ObservedConsumers {
             boolean dropped = memory.has(offsets.id())
                     && memory.topic(offsets.id().topic()).isHandedOver();
             // A topic with an open stall is not retired, although a new process has never seen its consumer.
-            boolean expectsProgress = memory.has(offsets.id()) && memory.topic(offsets.id().topic()).expectsProgress();
-if (dropped || expectsProgress || !offsets.retired()) {
+            boolean expectsProgress = memory.has(offsets.id())
+                    && memory.topic(offsets.id().topic()).expectsProgress();
+            if (dropped || expectsProgress || !offsets.retired()) {
                 add(
                         examination,
                         consumer,

@@ -5,8 +5,8 @@
 package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.fleet.Series;
 import java.util.List;
 import java.util.function.Function;

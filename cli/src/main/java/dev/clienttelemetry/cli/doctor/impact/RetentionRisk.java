@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.Topic;
@@ -36,7 +36,8 @@ public record RetentionRisk(boolean lost, String evidence) {
             return Optional.of(new RetentionRisk(
                     false,
                     "The oldest unconsumed record of " + partition.id() + " is about "
-                            + HumanFormat.duration(partition.ageMs()) + " old, and retention.ms is " + retention + "."));
+                            + HumanFormat.duration(partition.ageMs()) + " old, and retention.ms is " + retention
+                            + "."));
         }
         double headroom = committed.latest() - start.latest();
         if (start.increase() > 0

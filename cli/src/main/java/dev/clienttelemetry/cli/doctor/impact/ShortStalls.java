@@ -4,15 +4,12 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Comparator;
-import dev.clienttelemetry.cli.finding.AlertLimit;
-import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.HourlyPeaks;
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
-import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+import dev.clienttelemetry.cli.finding.HourlyPeaks;
+import dev.clienttelemetry.cli.finding.Limits;
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Learns how long a short stall, such as a deployment, can be and still be normal at any time of day. A stall that raised no alert is
  * confirmed as normal at once. A stall that raised an alert is confirmed only by a second stall, up to the length of the shorter one.
@@ -28,7 +25,9 @@ final class ShortStalls {
     }
 
     List<Interval> save() {
-        return Stream.of(longest, longestConfirmed).filter(stall -> stall.lengthMs() > 0).toList();
+        return Stream.of(longest, longestConfirmed)
+                .filter(stall -> stall.lengthMs() > 0)
+                .toList();
     }
 
     /** Learns from a stall that has ended, unless it was longer than {@link Limits#LONG_GAP_MS}. */

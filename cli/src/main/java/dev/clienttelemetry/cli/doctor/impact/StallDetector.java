@@ -5,12 +5,12 @@
 package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.AlertLimit;
+import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Instance;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,8 +43,9 @@ final class StallDetector {
         }
         // Pushes reveal a stop only after a delay, so the pushed position needs to be unchanged for only half the
         // limit.
-        boolean advancedRecently = progress.standstillMs() <= Math.max(minStallMs(partition), limitMs / Limits.LIMIT_FACTOR);
-if (advancedRecently && (!progress.isStalled() || partition.isAdvancingWithoutCommits())) {
+        boolean advancedRecently =
+                progress.standstillMs() <= Math.max(minStallMs(partition), limitMs / Limits.LIMIT_FACTOR);
+        if (advancedRecently && (!progress.isStalled() || partition.isAdvancingWithoutCommits())) {
             return Verdict.withoutImpact(Impact.OK, true);
         }
         if (!progress.isStalled() && !isProgressObservable(consumer, partition, limitMs)) {
@@ -72,7 +73,8 @@ if (advancedRecently && (!progress.isStalled() || partition.isAdvancingWithoutCo
             return false;
         }
         return partition.hasLag()
-                ? partition.stallMs() > limit(partition).ms() || partition.progress().isStalled()
+                ? partition.stallMs() > limit(partition).ms()
+                        || partition.progress().isStalled()
                 : hasOverdueRecord(partition);
     }
 

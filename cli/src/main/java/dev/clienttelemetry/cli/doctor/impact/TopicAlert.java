@@ -4,15 +4,11 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Comparator;
-import dev.clienttelemetry.cli.finding.AlertLimit;
-import dev.clienttelemetry.cli.finding.Limits;
-import dev.clienttelemetry.cli.finding.HourlyPeaks;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
-import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
 import static dev.clienttelemetry.cli.finding.Limits.LIMIT_FACTOR;
+
+import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
+import dev.clienttelemetry.cli.finding.Limits;
+
 /**
  * Decides whether a consumer is critical in one topic. An alert begins when the consumer is stalled, or is above its limit and falling
  * further behind. It lasts until the time lag has recovered. The three components are mutable.
@@ -27,7 +23,21 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
     }
 
     SavedConsumer.Alert save() {
-        return new SavedConsumer.Alert(limits.stalls().save(), limits.timeLags().save(), limits.shortStalls().save(), limits.incident(), limits.firstMs(), growth.sampledMs(), growth.timeLagMs(), limits.stallMs(), growth.startDelayMs(), growth.highestLag(), state.isCritical(), state.isCritical() ? state.worstMs() : 0, state.isCritical() ? state.worstAtMs() : 0, state.adoptedMs());
+        return new SavedConsumer.Alert(
+                limits.stalls().save(),
+                limits.timeLags().save(),
+                limits.shortStalls().save(),
+                limits.incident(),
+                limits.firstMs(),
+                growth.sampledMs(),
+                growth.timeLagMs(),
+                limits.stallMs(),
+                growth.startDelayMs(),
+                growth.highestLag(),
+                state.isCritical(),
+                state.isCritical() ? state.worstMs() : 0,
+                state.isCritical() ? state.worstAtMs() : 0,
+                state.adoptedMs());
     }
 
     /** Raises or resolves the alert, given the limit for the time lag. Call {@link LearnedLimits#learn} first with the same sample. */
@@ -56,7 +66,8 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
 
     /** Returns whether the time lag has stayed below the highest value of this alert for longer than the usual time between commits. */
     boolean hasPeaked() {
-        return growth.sampledMs() - state.worstAtMs() >= Limits.LONG_GAP_MS + limits.stalls().normalMs();
+        return growth.sampledMs() - state.worstAtMs()
+                >= Limits.LONG_GAP_MS + limits.stalls().normalMs();
     }
 
     /** Returns whether a stall has ended so recently that the consume rate may not be known yet. */

@@ -35,7 +35,8 @@ final class TopicMemory {
             activity = new Activity(saved.activity());
             alert = new TopicAlert(savedAlert);
         }
-        saved.partitions().forEach((number, progress) -> progressByPartition.put(number, new PartitionProgress(progress)));
+        saved.partitions()
+                .forEach((number, progress) -> progressByPartition.put(number, new PartitionProgress(progress)));
         lostRecords = new LostRecords(saved.losses());
         hasActiveConsumer = saved.hasActiveConsumer();
         handedOver = saved.handedOver();
@@ -83,7 +84,8 @@ final class TopicMemory {
     }
 
     private PartitionProgress progressOf(ConsumerOffsets partition) {
-        return Objects.requireNonNull(progressByPartition.get(partition.log().id().partition()));
+        return Objects.requireNonNull(
+                progressByPartition.get(partition.log().id().partition()));
     }
 
     /** Continues from what was learned about a group that this consumer has replaced. */

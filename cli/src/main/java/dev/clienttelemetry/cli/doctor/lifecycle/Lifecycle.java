@@ -6,10 +6,10 @@ package dev.clienttelemetry.cli.doctor.lifecycle;
 
 import dev.clienttelemetry.cli.doctor.state.SavedFinding;
 import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Report;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,18 +4,18 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.Transaction;
-import dev.clienttelemetry.cli.source.Selection;
-import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClockSteps;
-import dev.clienttelemetry.cli.source.connection.TicketCache;
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
-import dev.clienttelemetry.cli.source.GroupsAndTopics;
-import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.GroupsAndTopics;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.Transaction;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.connection.TicketCache;
 import dev.clienttelemetry.core.message.Quoted;
 import java.time.Duration;
 import java.util.Collection;
@@ -275,7 +275,8 @@ public final class ClusterSampler implements AutoCloseable {
         // Members can invent assignments, so these names are not kept.
         knownTopics.removeAll(unlisted);
         // Connections that are still open keep working, so a failure of the others looks like a silent broker.
-        if (results.gaps().stream().anyMatch(gap -> gap.kind() == CoverageGap.Kind.UNAVAILABLE) && ticketCache.hasExpired()) {
+        if (results.gaps().stream().anyMatch(gap -> gap.kind() == CoverageGap.Kind.UNAVAILABLE)
+                && ticketCache.hasExpired()) {
             results.add(new CoverageGap(
                     CoverageGap.Kind.UNAVAILABLE,
                     "The Kerberos ticket has expired, so new connections cannot be authenticated. Run kinit."));
@@ -350,7 +351,8 @@ public final class ClusterSampler implements AutoCloseable {
         }
         Collection<Throwable> failures = Connection.get(listing.errors());
         PartialResults.anyUnsupported(failures)
-                .ifPresent(failure -> results.add(CoverageGap.unsupported(CoverageGap.Kind.NO_GROUP_LISTING, "groups", failure)));
+                .ifPresent(failure ->
+                        results.add(CoverageGap.unsupported(CoverageGap.Kind.NO_GROUP_LISTING, "groups", failure)));
         failures.stream()
                 .filter(failure -> !PartialResults.isUnsupported(failure))
                 .filter(failure -> !(isBrokerSilent && failure instanceof TimeoutException))

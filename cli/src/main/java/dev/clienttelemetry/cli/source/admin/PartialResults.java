@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.util.Collection;
@@ -138,7 +138,8 @@ public final class PartialResults {
                     "Cannot read " + subject
                             + ": the principal needs DESCRIBE on groups, topics and transactional ids."));
         } else {
-            gaps.add(new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + ExceptionText.text(failure)));
+            gaps.add(new CoverageGap(
+                    CoverageGap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + ExceptionText.text(failure)));
         }
     }
 

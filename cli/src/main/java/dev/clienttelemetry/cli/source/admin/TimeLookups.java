@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -4,13 +4,13 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
-import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.Producers;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -363,8 +363,8 @@ public final class TopicSampler implements AutoCloseable {
             unsupported.remove(subject);
         }
         PartialResults.anyUnsupported(failures.values())
-                .ifPresent(
-                        failure -> unsupported.put(subject, CoverageGap.unsupported(CoverageGap.Kind.UNSUPPORTED, subject, failure)));
+                .ifPresent(failure -> unsupported.put(
+                        subject, CoverageGap.unsupported(CoverageGap.Kind.UNSUPPORTED, subject, failure)));
         return values;
     }
 

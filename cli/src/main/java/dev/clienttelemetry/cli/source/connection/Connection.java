@@ -140,7 +140,9 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
             if (!usesKraft || levels == null || levels.maxVersion() < FIRST_METADATA_LEVEL) {
                 return CoverageGap.Kind.UNSUPPORTED;
             }
-            return admin.clientInstanceId(PLUGIN_TIMEOUT) != null ? CoverageGap.Kind.NO_TOPIC : CoverageGap.Kind.NO_PLUGIN;
+            return admin.clientInstanceId(PLUGIN_TIMEOUT) != null
+                    ? CoverageGap.Kind.NO_TOPIC
+                    : CoverageGap.Kind.NO_PLUGIN;
         } finally {
             admin.close(Duration.ZERO);
         }

@@ -4,13 +4,13 @@
  */
 package dev.clienttelemetry.cli.source.live;
 
-import dev.clienttelemetry.cli.source.Source;
-import dev.clienttelemetry.cli.source.Selection;
 import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.topic.TopicFollower;
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.Source;
 import dev.clienttelemetry.cli.source.admin.ClusterSampler;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.topic.TopicFollower;
 import dev.clienttelemetry.core.message.ExceptionText;
 import java.time.Clock;
 import java.time.Duration;

@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.cli.source.recording;
 
-import dev.clienttelemetry.cli.source.TopicRecord;
-import dev.clienttelemetry.cli.source.Observation;
 import com.github.luben.zstd.ZstdInputStream;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.TopicRecord;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;

@@ -4,10 +4,6 @@
  */
 package dev.clienttelemetry.cli.source.recording;
 
-import dev.clienttelemetry.cli.source.TopicStatus;
-import dev.clienttelemetry.cli.source.TopicRecord;
-import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.ClusterSample;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.KeyDeserializer;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -18,6 +14,10 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.util.StdConverter;
 import com.github.luben.zstd.ZstdOutputStream;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.BufferedOutputStream;

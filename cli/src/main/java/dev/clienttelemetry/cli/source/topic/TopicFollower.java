@@ -4,16 +4,16 @@
  */
 package dev.clienttelemetry.cli.source.topic;
 
-import dev.clienttelemetry.cli.source.TopicStatus;
-import dev.clienttelemetry.cli.source.TopicRecord;
-import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.ClockSteps;
-import dev.clienttelemetry.cli.source.connection.TicketCache;
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
-import dev.clienttelemetry.cli.source.admin.TopicSampler;
-import dev.clienttelemetry.cli.source.admin.PartialResults;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.source.admin.PartialResults;
+import dev.clienttelemetry.cli.source.admin.TopicSampler;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.connection.TicketCache;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.topic.MalformedRecordException;

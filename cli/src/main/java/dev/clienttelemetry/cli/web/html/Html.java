@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.web.html;
 
-import dev.clienttelemetry.cli.web.server.Location;
 import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.web.server.Location;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;

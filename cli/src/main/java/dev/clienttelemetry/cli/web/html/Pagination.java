@@ -4,10 +4,10 @@
  */
 package dev.clienttelemetry.cli.web.html;
 
-import dev.clienttelemetry.cli.web.server.Location;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
+import dev.clienttelemetry.cli.web.server.Location;
 import java.util.List;
 import java.util.Locale;
 import org.jsoup.nodes.Element;

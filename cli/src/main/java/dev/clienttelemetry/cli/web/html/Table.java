@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.cli.web.html;
 
-import dev.clienttelemetry.cli.web.server.Location;
 import static dev.clienttelemetry.cli.web.html.Html.card;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
+import dev.clienttelemetry.cli.web.server.Location;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -4,10 +4,6 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Table;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 
 import dev.clienttelemetry.cli.finding.Finding;
@@ -16,6 +12,10 @@ import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.GroupRow;
 import dev.clienttelemetry.cli.view.InstanceRow;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.html.Table;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.card;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
@@ -14,6 +12,8 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.Load;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;

@@ -4,18 +4,18 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Pagination;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.card;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.html.Pagination;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import dev.clienttelemetry.cli.web.state.Evaluation.TopicFlow;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.Comparator;
@@ -93,7 +93,8 @@ final class FlowPicture {
     }
 
     private static Element topicNode(TopicRow topic) {
-        String note = topic.partitions() == 0 ? "topic" : "topic, " + HumanFormat.count(topic.partitions(), "partition");
+        String note =
+                topic.partitions() == 0 ? "topic" : "topic, " + HumanFormat.count(topic.partitions(), "partition");
         return node(Location.named("topic", topic.topic()), note).addClass("topic");
     }
 

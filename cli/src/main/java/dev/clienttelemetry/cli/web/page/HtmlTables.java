@@ -4,22 +4,20 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Table;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.view.ApplicationRow;
-import dev.clienttelemetry.cli.view.ClientRow;
 import dev.clienttelemetry.cli.view.InstanceRow;
 import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.html.Table;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +28,6 @@ final class HtmlTables {
             Comparator.nullsLast(Comparator.<Severity>naturalOrder());
 
     private HtmlTables() {}
-
-    
 
     static Table<ApplicationRow> applications(Evaluation evaluation, List<ApplicationRow> rows) {
         return new Table<>("applications", "Applications", rows)

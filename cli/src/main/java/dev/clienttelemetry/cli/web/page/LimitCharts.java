@@ -4,17 +4,17 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.card;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.HourlyPeaks;
+import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.TopicSignals;
 import dev.clienttelemetry.cli.finding.TopicSignals.Measurement;
-import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Application;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,7 +83,9 @@ final class LimitCharts {
                         tag(
                                 "span.muted",
                                 " · history of "
-                                        + (hours <= 1 ? "less than an hour" : HumanFormat.count((double) hours, "hour")))),
+                                        + (hours <= 1
+                                                ? "less than an hour"
+                                                : HumanFormat.count((double) hours, "hour")))),
                 tag(
                         "div.charts",
                         figure("Time without progress", row.signals().stall()),

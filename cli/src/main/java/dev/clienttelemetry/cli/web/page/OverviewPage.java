@@ -4,22 +4,22 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Table;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.card;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.HumanFormat;
+import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.SoftwareRow;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.html.Table;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

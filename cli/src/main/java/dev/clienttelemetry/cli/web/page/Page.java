@@ -4,14 +4,14 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Load;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.server.Location;
 import java.util.ArrayList;
 import java.util.List;
 import org.jsoup.nodes.Element;

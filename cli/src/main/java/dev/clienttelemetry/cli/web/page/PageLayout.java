@@ -4,16 +4,16 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.state.ConsoleState;
-import dev.clienttelemetry.cli.web.server.TrailingSlash;
-import dev.clienttelemetry.cli.web.server.Reply;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.link;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.fleet.Coverage;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.server.Reply;
+import dev.clienttelemetry.cli.web.server.TrailingSlash;
+import dev.clienttelemetry.cli.web.state.ConsoleState;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.time.Instant;
 import java.util.List;
 import org.jsoup.nodes.Document;

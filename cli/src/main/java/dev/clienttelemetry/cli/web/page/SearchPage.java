@@ -4,18 +4,13 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.view.ApplicationRow;
-import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.InstanceRow;
 import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** Finds applications, topics and instances by a part of a name, ignoring case. */
 public final class SearchPage {
@@ -35,5 +30,4 @@ public final class SearchPage {
                 .add(HtmlTables.topics(evaluation, topics).render(location))
                 .add(HtmlTables.instances(instances).render(location));
     }
-
 }

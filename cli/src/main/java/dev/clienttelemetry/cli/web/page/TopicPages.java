@@ -4,11 +4,11 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Table;
-import dev.clienttelemetry.cli.web.html.Html;
 import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.html.Table;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.List;
 
 /** Shows the producers and consumers of topics. */

@@ -4,10 +4,6 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Table;
-import dev.clienttelemetry.cli.web.html.Html;
 import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -16,6 +12,10 @@ import dev.clienttelemetry.cli.fleet.Zones;
 import dev.clienttelemetry.cli.view.TrafficRow;
 import dev.clienttelemetry.cli.view.TrafficRow.Flow;
 import dev.clienttelemetry.cli.view.TrafficView;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.html.Table;
+import dev.clienttelemetry.cli.web.server.Location;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.Comparator;
 import java.util.List;

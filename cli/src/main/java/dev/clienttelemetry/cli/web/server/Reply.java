@@ -19,6 +19,7 @@ public record Reply(int status, String contentType, boolean compressible, Body b
         this(status, contentType, false, body);
     }
 
+    /** Writes the body of a response. */
     public interface Body {
         void writeTo(OutputStream out) throws IOException;
     }

@@ -4,19 +4,18 @@
  */
 package dev.clienttelemetry.cli.web.state;
 
-import dev.clienttelemetry.cli.web.server.Location;
-import dev.clienttelemetry.cli.web.html.Html;
-import java.util.function.Function;
-import dev.clienttelemetry.cli.view.ClientRow;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Application;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.view.ApplicationRow;
+import dev.clienttelemetry.cli.view.ClientRow;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.TopicRow;
 import dev.clienttelemetry.cli.view.TrafficView;
+import dev.clienttelemetry.cli.web.html.Html;
+import dev.clienttelemetry.cli.web.server.Location;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +45,7 @@ public final class Evaluation {
     private final Map<ApplicationId, List<TopicFlow>> reads = new HashMap<>();
     private final Map<String, List<Finding>> findingsByTopic = new HashMap<>();
 
+    /** One application's writes to a topic, or its reads from it. */
     public record TopicFlow(TopicRow topic, TopicRow.Flow flow) {
         public ApplicationId application() {
             return new ApplicationId(flow.application(), flow.principal());
@@ -81,7 +82,8 @@ public final class Evaluation {
 
     /** Sorts by severity and name. Sorting by lag or rate would move the rows under the pointer at each refresh. */
     public static <T extends ClientRow> Comparator<T> stableOrder(Function<T, String> name) {
-        return Comparator.comparing((T row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE)).thenComparing(name);
+        return Comparator.comparing((T row) -> Objects.requireNonNullElse(row.severity(), Severity.ADVICE))
+                .thenComparing(name);
     }
 
     private Severity severity(TopicRow topic) {

@@ -4,33 +4,33 @@
  */
 package dev.clienttelemetry.cli.web.state;
 
-import java.util.stream.IntStream;
-import java.util.function.Function;
-import java.util.Objects;
-import java.util.Locale;
-import java.util.List;
-import dev.clienttelemetry.cli.view.TopicRow;
-import dev.clienttelemetry.cli.view.InstanceRow;
-import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.ApplicationRow;
-import dev.clienttelemetry.cli.finding.HumanFormat;
-    /** Holds the searchable texts of a fleet, which all viewers share. Immutable. */
-    public record SearchIndex(Rows<ApplicationRow> applications, Rows<TopicRow> topics, Rows<InstanceRow> instances) {
-        SearchIndex(FleetView view) {
-            this(
-                    new Rows<>(
-                            view.applications(),
-                            row -> String.join(
-                                    "\n", row.application(), row.principal(), String.join("\n", row.groupIds()))),
-                    new Rows<>(view.topics(), TopicRow::topic),
-                    new Rows<>(
-                            view.instances(),
-                            row -> String.join(
-                                    "\n",
-                                    row.clientId(),
-                                    row.clientSourceAddress(),
-                                    Objects.toString(row.clientInstanceId(), ""))));
-        }
+import dev.clienttelemetry.cli.view.FleetView;
+import dev.clienttelemetry.cli.view.InstanceRow;
+import dev.clienttelemetry.cli.view.TopicRow;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Holds the searchable texts of a fleet, which all viewers share. Immutable. */
+public record SearchIndex(Rows<ApplicationRow> applications, Rows<TopicRow> topics, Rows<InstanceRow> instances) {
+    SearchIndex(FleetView view) {
+        this(
+                new Rows<>(
+                        view.applications(),
+                        row -> String.join(
+                                "\n", row.application(), row.principal(), String.join("\n", row.groupIds()))),
+                new Rows<>(view.topics(), TopicRow::topic),
+                new Rows<>(
+                        view.instances(),
+                        row -> String.join(
+                                "\n",
+                                row.clientId(),
+                                row.clientSourceAddress(),
+                                Objects.toString(row.clientInstanceId(), ""))));
+    }
 
     /** Rows of one kind, each with its searchable text. */
     public static final class Rows<T> {

@@ -134,7 +134,14 @@ class DoctorCommandTest {
         List<Observation> observations = producer("checkout", 0, 0);
         long timeMs = observations.remove(observations.size() - 1).timeMs();
         observations.add(new ClusterSample(
-                timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), List.of(new CoverageGap(kind, "A gap.")), null));
+                timeMs,
+                Set.of(),
+                List.of(),
+                Set.of(),
+                List.of(),
+                List.of(),
+                List.of(new CoverageGap(kind, "A gap.")),
+                null));
 
         assertThat(run(observations).exitCode()).isEqualTo(exitCode);
     }

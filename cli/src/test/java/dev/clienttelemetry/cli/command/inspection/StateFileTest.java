@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.command.inspection;
 
 import static dev.clienttelemetry.cli.drill.Replay.bundled;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -91,11 +92,15 @@ class StateFileTest {
 
     @Test
     void theFileOfAnotherClusterIsReportedAndSetAside() throws IOException {
-        byte[] foreign = new Story().clusterId("staging").to(0).savedState();
+        byte[] foreign = new Story().clusterId("staging").runUntil(ofSeconds(0)).savedState();
 
         try (StateFile state = new StateFile(Files.write(directory.resolve("state"), foreign), doctor, log::add)) {
             state.update(
-                    doctor.examine(new Story().clusterId("production").to(0).snapshot()), Story.ms(0));
+                    doctor.examine(new Story()
+                            .clusterId("production")
+                            .runUntil(ofSeconds(0))
+                            .snapshot()),
+                    Story.ms(0));
         }
 
         assertThat(log).singleElement().asString().contains("staging", "production", "state.other-cluster");

@@ -4,7 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -23,9 +24,11 @@ class ConnectTasksTest {
         "archive, connector-consumer-s3-sink-12, 1100"
     })
     void aFailedTaskIsRestartedThroughItsConnector(String group, String clientId, int second) {
-        story.group(group, until(900)).leavesAt(900).clientId(clientId);
+        story.group(group, steady().until(ofSeconds(900)))
+                .leavesAt(ofSeconds(900))
+                .clientId(clientId);
 
-        assertThat(story.to(second).verdicts()).isEqualTo("critical group-empty");
+        assertThat(story.runUntil(ofSeconds(second)).verdicts()).isEqualTo("critical group-empty");
         assertThat(story.finding().remedy())
                 .contains("/connectors/s3-sink/status", "/connectors/s3-sink/restart?includeTasks=true&onlyFailed=true")
                 .doesNotContain("thread dump");
@@ -33,16 +36,18 @@ class ConnectTasksTest {
 
     @Test
     void aStuckTaskIsLookedUpInItsConnectorToo() {
-        story.group("connect-my sink", until(900)).clientId("connector-consumer-my sink-0");
+        story.group("connect-my sink", steady().until(ofSeconds(900))).clientId("connector-consumer-my sink-0");
 
-        assertThat(story.to(1100).finding().remedy()).contains("/connectors/my%20sink/status");
+        assertThat(story.runUntil(ofSeconds(1100)).finding().remedy()).contains("/connectors/my%20sink/status");
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1100, 2400})
     void anotherApplicationMayHaveASimilarGroupId(int second) {
-        story.group("connect-four", until(900)).leavesAt(900).clientId("game");
+        story.group("connect-four", steady().until(ofSeconds(900)))
+                .leavesAt(ofSeconds(900))
+                .clientId("game");
 
-        assertThat(story.to(second).finding().remedy()).doesNotContain("/connectors/");
+        assertThat(story.runUntil(ofSeconds(second)).finding().remedy()).doesNotContain("/connectors/");
     }
 }

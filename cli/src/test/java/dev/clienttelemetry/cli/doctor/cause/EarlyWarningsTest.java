@@ -4,10 +4,11 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -30,9 +31,12 @@ class EarlyWarningsTest {
     @CsvSource({"0, 10", "0, 60", "695, 10", "695, 60"})
     void backPressureGetsNoWarningWheneverTheConsoleStarts(int start, int pushInterval) {
         story.group("billing", EarlyWarningsTest::backPressure);
-        story.member("billing").position(EarlyWarningsTest::backPressure).pushes(30, NEVER, pushInterval);
+        story.pushingMember("billing").position(EarlyWarningsTest::backPressure).pushesEvery(ofSeconds(pushInterval));
 
-        assertThat(story.startAt(start).to(start + 900).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(start))
+                        .runUntil(ofSeconds(start + 900))
+                        .changes())
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -40,18 +44,23 @@ class EarlyWarningsTest {
     void aSingleRunWarnsOfAConsumerThatIsStuckBeforeItsFirstCommitInAPartition(
             boolean receivesRecords, String expected) {
         // Without new records, the consumer may have started at the end of the partition.
-        story.log("orders", 1).end(until(receivesRecords ? NEVER : 100));
-        story.group("billing", until(NEVER)).commits("orders", 1, second -> -1);
+        story.log("orders", 1).end(steady().until(receivesRecords ? NEVER : ofSeconds(100)));
+        story.group("billing", steady()).commits("orders", 1, noCommits());
 
-        assertThat(story.step(5).startAt(240).to(240).needsSamples()).isTrue();
-        assertThat(story.to(300).verdicts()).isEqualTo(expected);
+        assertThat(story.examinedEvery(ofSeconds(5))
+                        .startAt(ofSeconds(240))
+                        .runUntil(ofSeconds(240))
+                        .needsSamples())
+                .isTrue();
+        assertThat(story.runUntil(ofSeconds(300)).verdicts()).isEqualTo(expected);
     }
 
     @Test
     void backPressureOnOnePartitionGetsNoWarningWithoutPushes() {
-        story.group("billing", pausing(120, 220)).commits("orders", 1, until(NEVER));
+        story.group("billing", steady().stalledBetween(ofSeconds(120), ofSeconds(220)))
+                .commits("orders", 1, steady());
 
-        assertThat(story.to(400).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(400)).changes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -61,12 +70,12 @@ class EarlyWarningsTest {
         LongUnaryOperator done = second -> Math.max(0, second - deployed) / 240;
         story.orders().end(written);
         story.group("jobs", done).exists(second -> second >= deployed);
-        story.member("jobs")
+        story.pushingMember("jobs")
                 .position(0, second -> done.applyAsLong(second) + 1, second -> 1)
                 .with(Signal.LAST_POLL, second -> blocksPolling ? (second - deployed) % 240 : 0)
-                .pushes(deployed + 30, NEVER, 60);
+                .firstPushAt(ofSeconds(deployed + 30));
 
-        assertThat(story.to(deployed + 1500).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(deployed + 1500)).changes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -76,31 +85,35 @@ class EarlyWarningsTest {
         LongUnaryOperator read = second -> written.applyAsLong(second - 240);
         story.orders().end(written);
         story.group("retries", read);
-        story.member("retries")
+        story.pushingMember("retries")
                 .position(0, second -> read.applyAsLong(second) + fetchedAhead, second -> 2)
                 .with(Signal.RECORDS_CONSUMED, second -> second);
 
-        assertThat(story.startAt(300).to(1500).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(1500)).changes())
+                .isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 285 warning consumer-hung", "false, 315 warning partition-stuck"})
+    @CsvSource({"true, warning consumer-hung at 285 s", "false, warning partition-stuck at 315 s"})
     void aStandstillThatBeganUnderObservationIsAWarningShortlyBeforeTheDefaultPollInterval(
             boolean hangs, String expected) {
-        story.group("billing", until(15));
-        story.member("billing").position(until(15)).with(Signal.LAST_POLL, second -> hangs ? second - 15 : 0);
+        story.group("billing", steady().until(ofSeconds(15)));
+        story.pushingMember("billing")
+                .position(steady().until(ofSeconds(15)))
+                .with(Signal.LAST_POLL, second -> hangs ? second - 15 : 0);
 
-        assertThat(story.to(600).changes()).containsExactly(expected);
+        assertThat(story.runUntil(ofSeconds(600)).timeline()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"true, warning consumer-hung", "false, warning partition-stuck"})
     void aSingleRunWarnsOfAShorterStandstill(boolean hangs, String expected) {
-        story.group("billing", every(15, 600));
-        story.member("billing")
-                .position(until(600))
+        story.group("billing", catchingUpEvery(ofSeconds(15)).until(ofSeconds(600)));
+        story.pushingMember("billing")
+                .position(steady().until(ofSeconds(600)))
                 .with(Signal.LAST_POLL, second -> hangs ? Math.max(0, second - 600) : 0);
 
-        assertThat(story.startAt(750).to(750).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(750)).runUntil(ofSeconds(750)).verdicts())
+                .isEqualTo(expected);
     }
 }

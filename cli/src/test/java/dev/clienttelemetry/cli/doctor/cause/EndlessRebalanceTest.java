@@ -4,7 +4,12 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.REBALANCES;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -18,26 +23,34 @@ class EndlessRebalanceTest {
 
     @Test
     void givesAdviceThenAWarningAndAlertsOnceTheGroupIsStalled() {
-        story.group("billing", until(0)).state(GroupState.PREPARING_REBALANCE).members(second -> "m=");
+        story.group("billing", steady().until(ofSeconds(0)))
+                .state(GroupState.PREPARING_REBALANCE)
+                .members(idleMember("worker"));
 
-        assertThat(story.to(0).diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(60).verdicts()).isEqualTo("advice rebalances");
-        assertThat(story.to(700).changes()).containsExactly("195 warning rebalances", "630 critical rebalances");
+        assertThat(story.runUntil(ofSeconds(0)).diagnosis().suspectGroups()).containsExactly("billing");
+        assertThat(story.runUntil(ofSeconds(60)).verdicts()).isEqualTo("advice rebalances");
+        assertThat(story.runUntil(ofSeconds(700)).changes())
+                .containsExactly(warningAt(ofSeconds(195), REBALANCES), criticalAt(ofSeconds(630), REBALANCES));
     }
 
     @Test
     void aRebalanceThatKeepsTheOwnerExplainsNothing() {
-        story.group("billing", until(900)).state(GroupState.RECONCILING);
+        story.group("billing", steady().until(ofSeconds(900))).state(GroupState.RECONCILING);
 
-        assertThat(story.to(1100).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @ParameterizedTest
     @CsvSource({"330, false", "345, true"})
     void aSingleRunMustSeeTheRebalanceLastFor45Seconds(int now, boolean warns) {
-        story.group("billing", until(0)).state(GroupState.PREPARING_REBALANCE).members(second -> "m=");
+        story.group("billing", steady().until(ofSeconds(0)))
+                .state(GroupState.PREPARING_REBALANCE)
+                .members(idleMember("worker"));
 
-        assertThat(story.startAt(300).to(now).verdicts().equals("warning rebalances"))
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(now))
+                        .verdicts()
+                        .equals("warning rebalances"))
                 .isEqualTo(warns);
     }
 }

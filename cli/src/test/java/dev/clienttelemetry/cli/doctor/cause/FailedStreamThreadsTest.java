@@ -4,7 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -20,8 +21,8 @@ class FailedStreamThreadsTest {
     private static final String CONSUMER = "app-StreamThread-1-consumer";
 
     private void play(String user, LongUnaryOperator failed, int alive) {
-        story.group("app", until(15)).clientId(CONSUMER);
-        story.client(CONSUMER).as("a").group("app", second -> "m");
+        story.group("app", steady().until(ofSeconds(15))).clientId(CONSUMER);
+        story.client(CONSUMER).as("a").group("app", second -> "worker");
         story.client("app-admin")
                 .as(user)
                 .with(Signal.LAST_POLL, second -> Double.NaN)
@@ -40,7 +41,7 @@ class FailedStreamThreadsTest {
     void theFailureOfTheLastThreadAlertsEarly(String user, int failed, int alive, String expected) {
         play(user, second -> failed, alive);
 
-        assertThat(story.to(150).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(150)).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -48,20 +49,24 @@ class FailedStreamThreadsTest {
     void threeFailedThreadsCountAsAPersistentFailure(int second, String expected) {
         play("a", each -> each / 60 + 1, 1);
 
-        assertThat(story.to(second).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(second)).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"m, app, critical streams-thread-failed", "forged, app, warning streams-thread-failed", "m, other, ''"})
+    @CsvSource({
+        "worker, app, critical streams-thread-failed",
+        "forged, app, warning streams-thread-failed",
+        "worker, other, ''"
+    })
     void onlyTheProcessOfAVerifiedMemberAlerts(String memberId, String process, String expected) {
-        story.group("app", until(15)).clientId(CONSUMER);
+        story.group("app", steady().until(ofSeconds(15))).clientId(CONSUMER);
         story.client(CONSUMER).group("app", second -> memberId);
         story.client(process + "-admin")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.FAILED_THREADS, second -> 1)
                 .with(Signal.ALIVE_THREADS, second -> 0);
 
-        story.to(90);
+        story.runUntil(ofSeconds(90));
 
         assertThat(story.changes().isEmpty() ? "" : story.verdicts()).isEqualTo(expected);
     }
@@ -70,7 +75,7 @@ class FailedStreamThreadsTest {
     void theFindingCountsTheThreadsAndNamesTheirProcess() {
         play("a", second -> 2, 0);
 
-        assertThat(story.to(90).finding().evidence()).contains("2 stream threads");
+        assertThat(story.runUntil(ofSeconds(90)).finding().evidence()).contains("2 stream threads");
         assertThat(story.finding().clientIds()).startsWith("app-admin");
     }
 }

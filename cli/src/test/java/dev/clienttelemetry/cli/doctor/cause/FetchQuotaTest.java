@@ -4,8 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -28,9 +29,9 @@ class FetchQuotaTest {
     })
     void aPushedDelayExplainsTheLag(int rate, int delayMs, String expected) {
         story.group("billing", second -> rate * second);
-        story.member("billing").with(Signal.FETCH_THROTTLE, second -> delayMs);
+        story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> delayMs);
 
-        assertThat(story.to(150).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(150)).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -55,16 +56,17 @@ class FetchQuotaTest {
                                         hashed ? Redaction.hash(clientId) : clientId)
                                 .bytes()));
 
-        assertThat(story.to(second).verdicts()).isEqualTo("warning " + rule);
+        assertThat(story.runUntil(ofSeconds(second)).verdicts()).isEqualTo("warning " + rule);
     }
 
     @ParameterizedTest
     @CsvSource({"330, advice", "345, warning"})
     void aDelayOfASecondWarnsAfter45SecondsWithoutProgress(int now, String severity) {
-        story.group("billing", until(100));
-        story.member("billing").with(Signal.FETCH_THROTTLE, second -> 1000);
+        story.group("billing", steady().until(ofSeconds(100)));
+        story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> 1000);
 
-        assertThat(story.startAt(300).to(now).verdicts()).isEqualTo(severity + " throttled-by-quota");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(now)).verdicts())
+                .isEqualTo(severity + " throttled-by-quota");
         assertThat(story.needsSamples()).isTrue();
     }
 }

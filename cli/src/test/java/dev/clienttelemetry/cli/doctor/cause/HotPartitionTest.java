@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -20,9 +22,9 @@ class HotPartitionTest {
         story.log("orders", 1).end(second -> otherRate * second);
         story.group("billing", second -> readRate * second)
                 .commits("orders", 1, second -> otherRate * second)
-                .members(second -> "a=orders-0 b=orders-1");
+                .members(member("a").assigned("orders", 0), member("b").assigned("orders", 1));
 
-        assertThat(story.to(300).verdicts()).isEqualTo("warning " + rule);
+        assertThat(story.runUntil(ofSeconds(300)).verdicts()).isEqualTo("warning " + rule);
         assertThat(story.finding().evidence())
                 .endsWith(
                         rule.equals("lag-grows")
@@ -41,7 +43,8 @@ class HotPartitionTest {
                 .commits("orders", 1, second -> 3 * second)
                 .commits(topic, number, second -> rate * second);
 
-        assertThat(story.startAt(300).to(360).verdicts()).isEqualTo("warning " + rule);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).verdicts())
+                .isEqualTo("warning " + rule);
     }
 
     @Test
@@ -49,6 +52,7 @@ class HotPartitionTest {
         story.log("orders", 1).end(second -> 3 * second);
         story.group("billing", second -> 7 * second).commits("orders", 1, second -> 3 * second);
 
-        assertThat(story.startAt(300).to(360).verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).verdicts())
+                .isEqualTo("warning lag-grows");
     }
 }

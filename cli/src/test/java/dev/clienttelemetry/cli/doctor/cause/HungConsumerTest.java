@@ -4,127 +4,157 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.CONSUMER_HUNG;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class HungConsumerTest {
     private final Story story = new Story();
 
     @Test
     void namesAStallAndStaysCriticalAfterItsPushesHaveLeftTheWindow() {
-        story.group("billing", until(900)).leavesAt(1200);
-        story.member("billing").hangsAt(900).pushes(30, 1200, 60);
+        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(1200));
+        story.pushingMember("billing").hangsAt(ofSeconds(900)).lastPushAt(ofSeconds(1200));
 
-        assertThat(story.to(1100).finding().evidence()).endsWith("billing had not called poll() for 2 min.");
+        assertThat(story.runUntil(ofSeconds(1100)).finding().evidence())
+                .endsWith("billing had not called poll() for 2 min.");
         assertThat(story.finding().instanceIds()).hasSize(1);
-        assertThat(story.step(90).to(4000).changes()).containsExactly("1050 critical consumer-hung");
+        assertThat(story.examinedEvery(ofSeconds(90)).runUntil(ofSeconds(4000)).changes())
+                .containsExactly(criticalAt(ofSeconds(1050), CONSUMER_HUNG));
     }
 
     @Test
     void warnsEarlyAndAlertsEarlyAfterTheEviction() {
-        story.group("billing", until(15)).leavesAt(300);
-        story.member("billing").hangsAt(15);
+        story.group("billing", steady().until(ofSeconds(15))).leavesAt(ofSeconds(300));
+        story.pushingMember("billing").hangsAt(ofSeconds(15));
 
-        assertThat(story.to(90).verdicts()).isEqualTo("advice consumer-hung");
+        assertThat(story.runUntil(ofSeconds(90)).verdicts()).isEqualTo("advice consumer-hung");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(400).changes()).containsExactly("285 warning consumer-hung", "315 critical consumer-hung");
+        assertThat(story.runUntil(ofSeconds(400)).changes())
+                .containsExactly(warningAt(ofSeconds(285), CONSUMER_HUNG), criticalAt(ofSeconds(315), CONSUMER_HUNG));
         assertThat(story.finding().evidence()).contains("no longer a member");
     }
 
     @ParameterizedTest
     @CsvSource({"150000, true", "250000, false"})
     void aLongPollIntervalIsNotAHangIfItIsNormal(int normalMs, boolean hung) {
-        story.group("billing", until(0));
-        story.member("billing").hangsAt(0).with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
+        story.group("billing", steady().until(ofSeconds(0)));
+        story.pushingMember("billing").hangsAt(ofSeconds(0)).with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
 
-        assertThat(story.startAt(270).to(270).verdicts().equals("warning consumer-hung"))
+        assertThat(story.startAt(ofSeconds(270))
+                        .runUntil(ofSeconds(270))
+                        .verdicts()
+                        .equals("warning consumer-hung"))
                 .isEqualTo(hung);
     }
 
     @Test
     void aLongPollOnAnIdleTopicIsNotAHang() {
         story.orders().end(second -> second < 300 ? 0 : 500);
-        story.group("billing", until(0));
-        story.member("billing").hangsAt(0);
+        story.group("billing", steady().until(ofSeconds(0)));
+        story.pushingMember("billing").hangsAt(ofSeconds(0));
 
-        assertThat(story.to(315).verdicts()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(315)).verdicts()).isEmpty();
     }
 
     @Test
     void librdkafkaShowsAHangByPushesWithoutAnyPoll() {
-        story.group("billing", until(900));
-        story.member("billing")
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.POLL_IDLE, second -> second < 960 ? 0.5 : 0)
                 .with(Signal.COMMIT_LATENCY, second -> second < 900 ? 3 : 0);
 
-        assertThat(story.to(1110).finding().evidence()).endsWith("poll() for 3 min.");
+        assertThat(story.runUntil(ofSeconds(1110)).finding().evidence()).endsWith("poll() for 3 min.");
     }
 
     @Test
     void aShareConsumerHasItsOwnMetric() {
-        story.group("queue", until(900)).type(GroupType.SHARE);
-        story.member("queue")
+        story.group("queue", steady().until(ofSeconds(900))).type(GroupType.SHARE);
+        story.pushingMember("queue")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.SHARE_LAST_POLL, second -> Math.max(0, second - 900));
 
-        assertThat(story.to(1100).verdicts()).isEqualTo("critical consumer-hung");
+        assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical consumer-hung");
     }
 
     @Test
     void aHangBeforeTheFirstCommitIsOneFinding() {
-        story.group("billing", second -> -1).leavesAt(200);
-        story.member("billing").hangsAt(5).pushes(30, 200, 60);
+        story.group("billing", noCommits()).leavesAt(ofSeconds(200));
+        story.pushingMember("billing").hangsAt(ofSeconds(5)).lastPushAt(ofSeconds(200));
 
-        assertThat(story.to(300).verdicts()).isEqualTo("critical consumer-hung");
+        assertThat(story.runUntil(ofSeconds(300)).verdicts()).isEqualTo("critical consumer-hung");
     }
 
     @Test
     void aConsumerThatHasClosedDoesNotHang() {
-        story.group("billing", until(60));
-        story.member("billing").hangsAt(60).closesAt(200);
+        story.group("billing", steady().until(ofSeconds(60)));
+        story.pushingMember("billing").hangsAt(ofSeconds(60)).closesAt(ofSeconds(200));
 
-        assertThat(story.to(210).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(210)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @ParameterizedTest
-    @CsvSource({"CLASSIC, m peer=, false", "CLASSIC, m= peer=, true", "SHARE, m peer=, true"})
-    void anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup(GroupType type, String members, boolean blamed) {
-        story.group("billing", until(0))
+    @MethodSource
+    void anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup(GroupType type, List<GroupMember> members, boolean blamed) {
+        story.group("billing", steady().until(ofSeconds(0)))
                 .type(type)
                 .state(GroupState.RECONCILING)
                 .members(second -> members);
-        story.member("billing");
+        story.pushingMember("billing");
         story.client("peer").group("billing", second -> "peer").with(Signal.LAST_POLL, second -> second);
 
-        assertThat(story.startAt(300).to(300).verdicts().equals("warning consumer-hung"))
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(300))
+                        .verdicts()
+                        .equals("warning consumer-hung"))
                 .isEqualTo(blamed);
+    }
+
+    static Stream<Arguments> anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup() {
+        return Stream.of(
+                arguments(GroupType.CLASSIC, List.of(member("worker"), idleMember("peer")), false),
+                arguments(GroupType.CLASSIC, List.of(idleMember("worker"), idleMember("peer")), true),
+                arguments(GroupType.SHARE, List.of(member("worker"), idleMember("peer")), true));
     }
 
     @Test
     void aConsumerWithoutAGroupMayBePolledOnlyOnDemand() {
-        story.client("spark").hangsAt(10);
+        story.client("spark").hangsAt(ofSeconds(10));
 
-        assertThat(story.startAt(300).to(300).verdicts()).isEqualTo("advice consumer-hung");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo("advice consumer-hung");
     }
 
     @ParameterizedTest
     @CsvSource({"270, warning", "271, advice"})
     void theRulesFileSetsTheTimeWithoutAPoll(int seconds, String severity) {
         story.rules("overrides: [{topic: orders, rules: {consumer-hung: {no-poll-seconds: " + seconds + "}}}]")
-                .group("billing", until(0));
-        story.member("billing").hangsAt(0);
+                .group("billing", steady().until(ofSeconds(0)));
+        story.pushingMember("billing").hangsAt(ofSeconds(0));
 
-        assertThat(story.startAt(300).to(300).verdicts()).isEqualTo(severity + " consumer-hung");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo(severity + " consumer-hung");
         assertThat(story.needsSamples()).isEqualTo(severity.equals("advice"));
     }
 
@@ -132,10 +162,14 @@ class HungConsumerTest {
     @CsvSource({"245, true", "255, false"})
     void theLagMustPredateThePushBy20Seconds(int firstWrite, boolean hung) {
         story.orders().end(second -> 10 * Math.max(0, second - firstWrite));
-        story.group("billing", until(0));
-        story.member("billing").hangsAt(0).pushes(270, NEVER, 60);
+        story.group("billing", steady().until(ofSeconds(0)));
+        story.pushingMember("billing").hangsAt(ofSeconds(0)).firstPushAt(ofSeconds(270));
 
-        assertThat(story.step(5).startAt(240).to(300).verdicts().contains("consumer-hung"))
+        assertThat(story.examinedEvery(ofSeconds(5))
+                        .startAt(ofSeconds(240))
+                        .runUntil(ofSeconds(300))
+                        .verdicts()
+                        .contains("consumer-hung"))
                 .isEqualTo(hung);
     }
 }

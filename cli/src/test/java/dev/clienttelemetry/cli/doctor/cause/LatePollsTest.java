@@ -4,36 +4,46 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.POLL_INTERVAL_EXCEEDED;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LatePollsTest {
     private final Story story = new Story();
 
     private Story.Client rejoining(LongUnaryOperator committed, int every) {
-        story.group("billing", committed).members(second -> "m" + second / every);
-        return story.client("billing").group("billing", second -> "m" + second / every);
+        story.group("billing", committed).members(second -> List.of(member("worker" + second / every)));
+        return story.client("billing").group("billing", second -> "worker" + second / every);
     }
 
     @ParameterizedTest
     @CsvSource({"16000, 60, warning poll-interval-exceeded", "4000, 120, ''", "16000, 200, ''"})
     void reportsAConsumerWithLongPollIntervalsThatKeepsRejoining(int gapMs, int every, String expected) {
-        rejoining(until(NEVER), every)
+        rejoining(steady(), every)
                 .with(Signal.POLL_INTERVAL_MAX, second -> gapMs)
                 .with(Signal.REBALANCES, second -> second / every);
 
-        assertThat(story.to(450).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(450)).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -43,41 +53,46 @@ class LatePollsTest {
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
                 .with(Signal.REBALANCES, second -> second / 60);
 
-        assertThat(story.to(150).verdicts()).isEqualTo("critical poll-interval-exceeded");
+        assertThat(story.runUntil(ofSeconds(150)).verdicts()).isEqualTo("critical poll-interval-exceeded");
         assertThat(story.finding().evidence()).contains("rejoined its group at least 2 times", "two polls was 16 s");
         assertThat(story.finding().remedy()).contains("max.poll.records");
     }
 
     @Test
     void librdkafkaShowsEvictionsOnlyByItsMemberIds() {
-        rejoining(until(NEVER), 60)
+        rejoining(steady(), 60)
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.ASSIGNED_PARTITIONS, second -> 1);
 
-        assertThat(story.to(150).changes()).containsExactly("150 warning poll-interval-exceeded");
+        assertThat(story.runUntil(ofSeconds(150)).changes())
+                .containsExactly(warningAt(ofSeconds(150), POLL_INTERVAL_EXCEEDED));
         assertThat(story.finding().evidence()).contains("MAXPOLL");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "CONSUMER, m, 900, warning poll-interval-exceeded",
-        "CLASSIC, m, 900, ''",
-        "CONSUMER, m peer=, 900, ''",
-        "CONSUMER, m, 200, ''"
-    })
-    void theConsumerProtocolKeepsTheMemberId(GroupType type, String members, int lastRebalance, String expected) {
-        story.group("billing", until(NEVER)).type(type).members(second -> members);
-        story.member("billing")
+    @MethodSource
+    void theConsumerProtocolKeepsTheMemberId(
+            GroupType type, List<GroupMember> members, int lastRebalance, String expected) {
+        story.group("billing", steady()).type(type).members(second -> members);
+        story.pushingMember("billing")
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
                 .with(Signal.REBALANCES, second -> Math.min(second, lastRebalance) / 20);
 
-        assertThat(story.to(450).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(450)).verdicts()).isEqualTo(expected);
+    }
+
+    static Stream<Arguments> theConsumerProtocolKeepsTheMemberId() {
+        return Stream.of(
+                arguments(GroupType.CONSUMER, List.of(member("worker")), 900, "warning poll-interval-exceeded"),
+                arguments(GroupType.CLASSIC, List.of(member("worker")), 900, ""),
+                arguments(GroupType.CONSUMER, List.of(member("worker"), idleMember("peer")), 900, ""),
+                arguments(GroupType.CONSUMER, List.of(member("worker")), 200, ""));
     }
 
     /** Adds a consumer that gets a new member id with each push, until a second. */
     private Story.Client rejoiningUntil(int last) {
-        story.group("billing", until(NEVER)).members(second -> "m" + Math.min(second, last) / 60);
-        return story.client("billing").group("billing", second -> "m" + Math.min(second, last) / 60);
+        story.group("billing", steady()).members(second -> List.of(member("worker" + Math.min(second, last) / 60)));
+        return story.client("billing").group("billing", second -> "worker" + Math.min(second, last) / 60);
     }
 
     @ParameterizedTest
@@ -85,7 +100,10 @@ class LatePollsTest {
     void aPollIntervalOfFiveSecondsCanExplainAnEviction(int gapMs, int sincePoll, boolean warns) {
         rejoiningUntil(900).with(Signal.POLL_INTERVAL_MAX, second -> gapMs).with(Signal.LAST_POLL, second -> sincePoll);
 
-        assertThat(story.startAt(150).to(150).verdicts().contains("poll-interval-exceeded"))
+        assertThat(story.startAt(ofSeconds(150))
+                        .runUntil(ofSeconds(150))
+                        .verdicts()
+                        .contains("poll-interval-exceeded"))
                 .isEqualTo(warns);
     }
 
@@ -94,18 +112,24 @@ class LatePollsTest {
     void librdkafkaNeedsThreeMemberIdsAndANewOneWithinThreeMinutes(int now, boolean warns) {
         rejoiningUntil(150).with(Signal.LAST_POLL, second -> Double.NaN).with(Signal.ASSIGNED_PARTITIONS, second -> 1);
 
-        assertThat(story.startAt(now).to(now).verdicts().contains("poll-interval-exceeded"))
+        assertThat(story.startAt(ofSeconds(now))
+                        .runUntil(ofSeconds(now))
+                        .verdicts()
+                        .contains("poll-interval-exceeded"))
                 .isEqualTo(warns);
     }
 
     @ParameterizedTest
     @CsvSource({"100000, true", "50000, false"})
     void infrequentRejoinsCountIfThePollIntervalsAreAsLong(int gapMs, boolean warns) {
-        rejoining(until(NEVER), 180)
+        rejoining(steady(), 180)
                 .with(Signal.POLL_INTERVAL_MAX, second -> gapMs)
                 .with(Signal.REBALANCES, second -> second / 180);
 
-        assertThat(story.startAt(450).to(450).verdicts().contains("poll-interval-exceeded"))
+        assertThat(story.startAt(ofSeconds(450))
+                        .runUntil(ofSeconds(450))
+                        .verdicts()
+                        .contains("poll-interval-exceeded"))
                 .isEqualTo(warns);
     }
 
@@ -114,36 +138,41 @@ class LatePollsTest {
     void aConsumerThatHasEndedIsNotBlamed(boolean closes) {
         Story.Client client = rejoiningUntil(900)
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
-                .pushes(30, 150, 60);
+                .lastPushAt(ofSeconds(150));
         if (closes) {
-            client.closesAt(150);
+            client.closesAt(ofSeconds(150));
         }
         int now = closes ? 150 : 450;
 
-        assertThat(story.startAt(now).to(now).findings()).isEmpty();
+        assertThat(story.startAt(ofSeconds(now)).runUntil(ofSeconds(now)).findings())
+                .isEmpty();
     }
 
     @Test
     void anUnverifiedConsumerNeverAlerts() {
-        story.group("billing", second -> -1);
+        story.group("billing", noCommits());
         story.client("billing")
                 .group("billing", second -> "forged" + second)
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000);
 
-        assertThat(story.startAt(150).to(150).verdicts()).isEqualTo("warning poll-interval-exceeded");
+        assertThat(story.startAt(ofSeconds(150)).runUntil(ofSeconds(150)).verdicts())
+                .isEqualTo("warning poll-interval-exceeded");
     }
 
     @ParameterizedTest
     @CsvSource({"30, 3, true", "30, 2, false", "330, 3, false"})
     void threeRebalancesAreAttributedToTheConsumerUnlessAPeerStartedLater(
             int peerStart, int rebalances, boolean warns) {
-        story.group("billing", until(NEVER)).type(GroupType.CONSUMER).members(second -> "m peer=");
-        story.member("billing")
+        story.group("billing", steady()).type(GroupType.CONSUMER).members(member("worker"), idleMember("peer"));
+        story.pushingMember("billing")
                 .with(Signal.POLL_INTERVAL_MAX, second -> 16_000)
                 .with(Signal.REBALANCES, second -> Math.max(0, rebalances - (450 - second) / 60));
-        story.client("billing").group("billing", second -> "peer").pushes(peerStart, NEVER, 60);
+        story.client("billing").group("billing", second -> "peer").firstPushAt(ofSeconds(peerStart));
 
-        assertThat(story.startAt(450).to(450).verdicts().contains("poll-interval-exceeded"))
+        assertThat(story.startAt(ofSeconds(450))
+                        .runUntil(ofSeconds(450))
+                        .verdicts()
+                        .contains("poll-interval-exceeded"))
                 .isEqualTo(warns);
     }
 }

@@ -4,8 +4,12 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.OFFSETS_RESET;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -29,11 +33,12 @@ class LostOffsetsTest {
                         second -> second <= 915
                                 ? 10 * Math.min(second, 900)
                                 : second < 990 ? -1 : afterwards.applyAsLong(second))
-                .members(second -> second <= 900 ? "old" : second < 975 ? "" : "new");
+                .members(second ->
+                        second <= 900 ? List.of(member("old")) : second < 975 ? List.of() : List.of(member("new")));
     }
 
     private List<Finding> resets(long second) {
-        return story.to(second).findings().stream()
+        return story.runUntil(ofSeconds(second)).findings().stream()
                 .filter(each -> each.rule().equals("offsets-reset"))
                 .toList();
     }
@@ -53,19 +58,20 @@ class LostOffsetsTest {
             assertThat(finding.evidence()).contains("lost its committed offsets", "orders-0", evidence);
             assertThat(finding.groupId()).isEqualTo("billing");
         });
-        assertThat(story.changes()).contains("990 warning offsets-reset");
+        assertThat(story.changes()).contains(warningAt(ofSeconds(990), OFFSETS_RESET));
     }
 
     @Test
     void theEventEndsAfterAnHour() {
-        restarting(until(NEVER));
+        restarting(steady());
 
-        assertThat(story.step(30).to(6000).changes()).containsExactly("990 warning offsets-reset", "4590 resolved");
+        assertThat(story.examinedEvery(ofSeconds(30)).runUntil(ofSeconds(6000)).changes())
+                .containsExactly(warningAt(ofSeconds(990), OFFSETS_RESET), resolvedAt(ofSeconds(4590)));
     }
 
     @Test
     void partitionsThatCommitLaterAreAdded() {
-        restarting(until(NEVER))
+        restarting(steady())
                 .commits(
                         "orders",
                         1,
@@ -84,7 +90,7 @@ class LostOffsetsTest {
 
     @Test
     void aMemberThatKeptRunningHasKeptItsPosition() {
-        restarting(until(NEVER)).members(second -> "m");
+        restarting(steady()).members(member("worker"));
 
         assertThat(resets(1200)).isEmpty();
     }
@@ -99,22 +105,23 @@ class LostOffsetsTest {
 
     @Test
     void aGroupThatReturnsAfterMoreThanAnHourIsNew() {
-        story.group("billing", until(NEVER))
-                .members(second -> second <= 900 ? "old" : "new")
+        story.group("billing", steady())
+                .members(second -> second <= 900 ? List.of(member("old")) : List.of(member("new")))
                 .exists(second -> second <= 900 || second >= 4800);
 
-        assertThat(story.step(60).to(5100).changes()).isEmpty();
+        assertThat(story.examinedEvery(ofSeconds(60)).runUntil(ofSeconds(5100)).changes())
+                .isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theResolutionSaysThatTheOffsetsOfAStoppedGroupHaveExpired(boolean groupDeleted) {
         story.group("billing", second -> second < 1500 ? 10 * Math.min(second, 900) : -1)
-                .leavesAt(900)
+                .leavesAt(ofSeconds(900))
                 .exists(second -> !groupDeleted || second < 1500);
-        assertThat(story.to(1485).verdicts()).isEqualTo("critical group-empty");
+        assertThat(story.runUntil(ofSeconds(1485)).verdicts()).isEqualTo("critical group-empty");
 
-        assertThat(story.to(1500).diagnosis().changes())
+        assertThat(story.runUntil(ofSeconds(1500)).diagnosis().changes())
                 .singleElement()
                 .extracting(Change::text, InstanceOfAssertFactories.STRING)
                 .contains("RESOLVED", "has not recovered", "have expired or were deleted");
@@ -126,9 +133,10 @@ class LostOffsetsTest {
 
     @Test
     void theResolutionOfAGroupThatHasRecoveredDoesNotMentionItsOffsets() {
-        story.group("billing", Story.pausing(900, 1500));
+        story.group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(1500)));
 
-        assertThat(story.to(1800).diagnosis().resolved()).singleElement().matches(finding -> !finding.evidence()
-                .contains("expired"));
+        assertThat(story.runUntil(ofSeconds(1800)).diagnosis().resolved())
+                .singleElement()
+                .matches(finding -> !finding.evidence().contains("expired"));
     }
 }

@@ -4,12 +4,18 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.NO_ASSIGNMENT;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,59 +25,63 @@ class NoAssignmentTest {
 
     @Test
     void warnsAfter45Seconds() {
-        story.group("billing", second -> -1).members(second -> "m=");
+        story.group("billing", noCommits()).members(idleMember("worker"));
 
-        assertThat(story.to(30).verdicts()).isEqualTo("advice no-assignment");
+        assertThat(story.runUntil(ofSeconds(30)).verdicts()).isEqualTo("advice no-assignment");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(300).changes()).containsExactly("45 warning no-assignment");
+        assertThat(story.runUntil(ofSeconds(300)).changes()).containsExactly(warningAt(ofSeconds(45), NO_ASSIGNMENT));
     }
 
     @ParameterizedTest
-    @CsvSource({"m, 0, warning", "m, 1, advice", "forged, 0, advice"})
+    @CsvSource({"worker, 0, warning", "worker, 1, advice", "forged, 0, advice"})
     void verifiedPushesShowTheTimeBeforeTheFirstSample(String memberId, int assigned, String severity) {
-        story.group("billing", second -> -1).members(second -> "m=");
+        story.group("billing", noCommits()).members(idleMember("worker"));
         story.client("billing")
                 .group("billing", second -> memberId)
                 .with(Signal.ASSIGNED_PARTITIONS, second -> assigned);
 
-        assertThat(story.startAt(300).to(300).verdicts()).isEqualTo(severity + " no-assignment");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo(severity + " no-assignment");
     }
 
     @Test
     void aGroupThatCommitsGetsNoWarning() {
-        story.group("billing", until(NEVER)).members(second -> "m=");
+        story.group("billing", steady()).members(idleMember("worker"));
 
-        assertThat(story.to(300).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(300)).changes()).isEmpty();
     }
 
     @Test
     void aStandbyMemberIsHealthy() {
-        story.group("billing", until(NEVER)).members(second -> "m standby=");
+        story.group("billing", steady()).members(member("worker"), idleMember("standby"));
 
-        assertThat(story.to(300).verdicts()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(300)).verdicts()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"500, advice", "700, warning"})
     void aPartitionThatWasAddedLongAgoWarnsAtOnce(int second, String severity) {
         story.log("orders", 1);
-        story.group("billing", until(NEVER));
+        story.group("billing", steady());
 
-        assertThat(story.startAt(second).to(second).verdicts()).isEqualTo(severity + " no-assignment");
+        assertThat(story.startAt(ofSeconds(second)).runUntil(ofSeconds(second)).verdicts())
+                .isEqualTo(severity + " no-assignment");
     }
 
     @Test
     void aPartitionWithUnknownOffsetsProvesNothing() {
         story.orders().offline(second -> true);
-        story.group("billing", until(0)).members(second -> "m=");
+        story.group("billing", steady().until(ofSeconds(0))).members(idleMember("worker"));
 
-        assertThat(story.to(60).findings()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(60)).findings()).isEmpty();
     }
 
     @Test
     void givesOnlyAdviceWhileMembersJoinAndLeave() {
-        story.group("billing", second -> -1).members(second -> second < 30 ? "m=" : "m= new=");
+        story.group("billing", noCommits())
+                .members(second ->
+                        second < 30 ? List.of(idleMember("worker")) : List.of(idleMember("worker"), idleMember("new")));
 
-        assertThat(story.to(90).changes()).containsExactly("75 warning no-assignment");
+        assertThat(story.runUntil(ofSeconds(90)).changes()).containsExactly(warningAt(ofSeconds(75), NO_ASSIGNMENT));
     }
 }

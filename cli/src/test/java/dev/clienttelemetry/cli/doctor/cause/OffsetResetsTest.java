@@ -4,11 +4,14 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.finding.Rule.OFFSETS_RESET;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -39,22 +42,24 @@ class OffsetResetsTest {
     @Test
     void aResetToAnEarlierOffsetIsAnEventOfOneHour() {
         story.group("billing", second -> second == 930 ? 8950 : 10 * (second > 900 && second < 930 ? 900 : second))
-                .members(second -> second > 900 && second <= 930 ? "" : "m" + (second > 930));
+                .members(second ->
+                        second > 900 && second <= 930 ? List.of() : List.of(member("worker" + (second > 930))));
 
-        story.to(930);
+        story.runUntil(ofSeconds(930));
 
         assertThat(resets())
                 .extracting(Finding::evidence)
                 .containsExactly("The offsets of orders-0 jumped back by 50 records. The group is consuming these"
                         + " records again.");
-        assertThat(story.to(5000).changes()).containsExactly("930 warning offsets-reset", "4530 resolved");
+        assertThat(story.runUntil(ofSeconds(5000)).changes())
+                .containsExactly(warningAt(ofSeconds(930), OFFSETS_RESET), resolvedAt(ofSeconds(4530)));
     }
 
     @ParameterizedTest
     @CsvSource({"300, 0", "301, 1"})
     void aMembersLateCommitIsNotAReset(int back, int expected) {
         story.group("billing", second -> second == 915 ? 9000 - back : 10 * second);
-        story.to(915);
+        story.runUntil(ofSeconds(915));
 
         assertThat(resets()).hasSize(expected);
     }
@@ -63,8 +68,8 @@ class OffsetResetsTest {
     @CsvSource({"900, 1", "300, 0"})
     void aSteadyGroupThatAdvancesWithoutAMemberWasReset(int last, int expected) {
         story.group("billing", second -> second < last + 60 ? 10 * Math.min(second, last) : 10 * (last + 60))
-                .leavesAt(last);
-        story.to(last + 60);
+                .leavesAt(ofSeconds(last));
+        story.runUntil(ofSeconds(last + 60));
 
         assertThat(resets()).hasSize(expected).allMatch(each -> each.evidence().contains("forward by 600 records"));
     }
@@ -75,9 +80,9 @@ class OffsetResetsTest {
         story.config("cleanup.policy", policy);
         story.group("billing", second -> second < 930 ? second / 900 : 5100);
         story.orders().end(second -> second < 915 ? second / 900 : 5100 + remaining);
-        story.member("billing")
+        story.pushingMember("billing")
                 .with(Signal.RECORDS_CONSUMED, second -> second < 930 ? 1_000_000 : 1_000_000 + consumed);
-        story.to(1000);
+        story.runUntil(ofSeconds(1000));
 
         assertThat(resets()).hasSize(expected);
     }
@@ -87,8 +92,8 @@ class OffsetResetsTest {
         story.group("billing", second -> second < 930 ? second / 900 : 5100).commits("orders", 1, second -> 0);
         story.orders().end(second -> second < 915 ? second / 900 : 5100);
         story.log("orders", 1).end(second -> second < 915 ? 0 : 5100);
-        story.member("billing").with(Signal.RECORDS_CONSUMED, second -> 1_000_000);
-        story.to(1000);
+        story.pushingMember("billing").with(Signal.RECORDS_CONSUMED, second -> 1_000_000);
+        story.runUntil(ofSeconds(1000));
 
         assertThat(resets()).isEmpty();
     }
@@ -96,25 +101,32 @@ class OffsetResetsTest {
     @ParameterizedTest
     @CsvSource({"50, 1", "3000, 0"})
     void aNewMemberCountsFromItsStart(int consumed, int expected) {
-        story.group("billing", pausing(300, 600)).members(second -> second <= 300 ? "old" : second < 600 ? "" : "m");
+        story.group("billing", steady().stalledBetween(ofSeconds(300), ofSeconds(600)))
+                .members(second ->
+                        second <= 300 ? List.of(member("old")) : second < 600 ? List.of() : List.of(member("worker")));
         story.client("billing")
                 .group("billing", second -> "old")
                 .with(Signal.RECORDS_CONSUMED, second -> 10 * Math.min(second, 300))
-                .closesAt(305);
-        story.member("billing")
+                .closesAt(ofSeconds(305));
+        story.pushingMember("billing")
                 .with(Signal.RECORDS_CONSUMED, second -> consumed)
-                .pushes(630, NEVER, 60);
-        story.to(630);
+                .firstPushAt(ofSeconds(630));
+        story.runUntil(ofSeconds(630));
 
         assertThat(resets()).hasSize(expected);
     }
 
     @Test
     void theLastDeltaOfANewMemberIsNotItsWholeCount() {
-        story.group("billing", second -> second < 600 ? 0 : 6000).members(second -> second < 600 ? "" : "m");
-        story.orders().end(until(600));
+        story.group("billing", second -> second < 600 ? 0 : 6000)
+                .members(second -> second < 600 ? List.of() : List.of(member("worker")));
+        story.orders().end(steady().until(ofSeconds(600)));
 
-        story.to(615).add(delta(630, 6000)).to(675).add(delta(690, 0)).to(720);
+        story.runUntil(ofSeconds(615))
+                .add(delta(630, 6000))
+                .runUntil(ofSeconds(675))
+                .add(delta(690, 0))
+                .runUntil(ofSeconds(720));
 
         assertThat(resets()).isEmpty();
     }
@@ -122,23 +134,23 @@ class OffsetResetsTest {
     private static Observation delta(long second, int consumed) {
         PushBytes push = PushBytes.delta(Story.ms(second - 60), Story.ms(second))
                 .resource("group_id", "billing")
-                .resource("group_member_id", "m")
+                .resource("group_member_id", "worker")
                 .with(Signal.RECORDS_CONSUMED, consumed);
         return Records.of(1, "billing").at(Story.ms(second), push.bytes());
     }
 
     @Test
     void catchingUpWithoutPushesIsNotAReset() {
-        story.group("billing", pausing(900, 990));
+        story.group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(990)));
 
-        assertThat(story.to(1200).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1200)).changes()).isEmpty();
     }
 
     @Test
     void aCommitBeyondTheEndIsAWarning() {
         story.group("billing", second -> 5000);
 
-        assertThat(story.to(60).finding().evidence())
+        assertThat(story.runUntil(ofSeconds(60)).finding().evidence())
                 .isEqualTo("The committed offset of orders-0 is 5000, but the partition ends at 600.");
         assertThat(story.finding().severity()).isEqualTo(Severity.WARNING);
     }
@@ -146,8 +158,8 @@ class OffsetResetsTest {
     @ParameterizedTest
     @CsvSource({"1, 0", "2, 1"})
     void oneOffsetBackMayBeAMarker(int back, int expected) {
-        story.group("billing", second -> second < 315 ? 1000 : 1000 - back).members(second -> "");
-        story.startAt(300).to(315);
+        story.group("billing", second -> second < 315 ? 1000 : 1000 - back).withoutMembers();
+        story.startAt(ofSeconds(300)).runUntil(ofSeconds(315));
 
         assertThat(resets()).hasSize(expected);
     }
@@ -155,8 +167,8 @@ class OffsetResetsTest {
     @Test
     void onlyTheLatestResetCountsWithAllItsPartitions() {
         LongUnaryOperator committed = second -> second < 315 ? 1000 : second < 330 ? 900 : 870;
-        story.group("billing", committed).commits("orders", 1, committed).members(second -> "");
-        story.startAt(300).to(330);
+        story.group("billing", committed).commits("orders", 1, committed).withoutMembers();
+        story.startAt(ofSeconds(300)).runUntil(ofSeconds(330));
 
         assertThat(resets()).singleElement().satisfies(reset -> {
             assertThat(reset.evidence()).contains("orders-0", "orders-1", "60 records");
@@ -169,14 +181,15 @@ class OffsetResetsTest {
     private Story.Client jumping(int size, int consumed) {
         story.orders().end(second -> 10 + size);
         story.group("billing", second -> second < 330 ? 10 : 10 + size);
-        return story.member("billing").with(Signal.RECORDS_CONSUMED, second -> second < 330 ? 10 : 10 + consumed);
+        return story.pushingMember("billing")
+                .with(Signal.RECORDS_CONSUMED, second -> second < 330 ? 10 : 10 + consumed);
     }
 
     @ParameterizedTest
     @CsvSource({"100, 0, 1", "99, 0, 0", "300, 99, 1", "300, 100, 0"})
     void aSkipNeeds100RecordsAndThreeTimesTheConsumedCount(int size, int consumed, int expected) {
         jumping(size, consumed);
-        story.startAt(300).to(330);
+        story.startAt(ofSeconds(300)).runUntil(ofSeconds(330));
 
         assertThat(resets()).hasSize(expected);
     }
@@ -187,8 +200,8 @@ class OffsetResetsTest {
         jumping(300, 0);
         story.orders().start(second -> logStart);
         story.transactions(new Transaction("tx", state, 1, 0, 0, List.of()))
-                .startAt(300)
-                .to(330);
+                .startAt(ofSeconds(300))
+                .runUntil(ofSeconds(330));
 
         assertThat(resets()).hasSize(expected);
     }
@@ -196,24 +209,34 @@ class OffsetResetsTest {
     @ParameterizedTest
     @CsvSource({"270, 330, 1", "290, 330, 0", "30, 320, 0"})
     void thePushesMustCoverTheTimeOfTheJump(int firstPush, int lastPush, int expected) {
-        jumping(300, 0).with(Signal.START_TIME, second -> ms(0)).pushes(firstPush, lastPush, 10);
-        story.startAt(300).to(330);
+        jumping(300, 0)
+                .with(Signal.START_TIME, second -> ms(0))
+                .firstPushAt(ofSeconds(firstPush))
+                .lastPushAt(ofSeconds(lastPush))
+                .pushesEvery(ofSeconds(10));
+        story.startAt(ofSeconds(300)).runUntil(ofSeconds(330));
 
         assertThat(resets()).hasSize(expected);
     }
 
     @Test
     void aJobWhoseMembersWereNeverSeenMayAdvance() {
-        story.group("flink", every(30, NEVER)).members(second -> "");
+        story.group("flink", catchingUpEvery(ofSeconds(30))).withoutMembers();
 
-        assertThat(story.step(30).to(720).changes()).isEmpty();
+        assertThat(story.examinedEvery(ofSeconds(30)).runUntil(ofSeconds(720)).changes())
+                .isEmpty();
     }
 
     @Test
     void anInactiveGroupBeyondTheEndGetsNoWarning() {
         story.orders().end(second -> 100);
-        story.group("old", second -> 5000).members(second -> "");
+        story.group("old", second -> 5000).withoutMembers();
 
-        assertThat(story.step(1200).to(4800).step(15).to(6200).findings()).isEmpty();
+        assertThat(story.examinedEvery(ofSeconds(1200))
+                        .runUntil(ofSeconds(4800))
+                        .examinedEvery(ofSeconds(15))
+                        .runUntil(ofSeconds(6200))
+                        .findings())
+                .isEmpty();
     }
 }

@@ -4,21 +4,28 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.source.Transaction;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class OpenTransactionTest {
     private final Story story = new Story();
@@ -38,62 +45,72 @@ class OpenTransactionTest {
     @ParameterizedTest
     @CsvSource({"9000, open-transaction", "8999, open-transaction", "8998, partition-stuck", "9001, partition-stuck"})
     void explainsAStallAtTheLastStableOffset(int committed, String rule) {
-        story.orders().stable(until(900));
+        story.orders().stable(steady().until(ofSeconds(900)));
         story.group("billing", second -> Math.min(10 * second, committed));
 
-        assertThat(story.to(1200).verdicts()).isEqualTo("critical " + rule);
+        assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo("critical " + rule);
     }
 
     @ParameterizedTest
     @CsvSource({"a, writer billing", "stranger, billing"})
     void namesTheProducerUnlessSeveralPrincipalsClaimTheId(String other, String clients) {
-        story.orders().stable(until(900));
-        story.group("billing", until(900));
+        story.orders().stable(steady().until(ofSeconds(900)));
+        story.group("billing", steady().until(ofSeconds(900)));
         producer("a");
         producer(other);
-        story.to(900);
+        story.runUntil(ofSeconds(900));
         open(900);
 
-        assertThat(story.to(1200).finding().clientIds()).containsExactly(clients.split(" "));
+        assertThat(story.runUntil(ofSeconds(1200)).finding().clientIds()).containsExactly(clients.split(" "));
         assertThat(story.finding().evidence())
                 .contains("Transaction tx has been open for 5 min; its timeout is 15 min.");
         assertThat(story.finding().application()).isEqualTo("billing");
     }
 
     @ParameterizedTest
-    @CsvSource({"285, m, advice open-transaction", "300, m, warning open-transaction", "300, '', advice group-empty"})
-    void anOldTransactionIsAnEarlyWarning(int second, String members, String expected) {
-        story.orders().stable(until(0));
-        story.group("billing", until(0)).members(each -> members);
+    @MethodSource
+    void anOldTransactionIsAnEarlyWarning(int second, List<GroupMember> members, String expected) {
+        story.orders().stable(steady().until(ofSeconds(0)));
+        story.group("billing", steady().until(ofSeconds(0))).members(each -> members);
         open(0);
 
-        assertThat(story.startAt(second).to(second).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(second)).runUntil(ofSeconds(second)).verdicts())
+                .isEqualTo(expected);
+    }
+
+    static Stream<Arguments> anOldTransactionIsAnEarlyWarning() {
+        return Stream.of(
+                arguments(285, List.of(member("worker")), "advice open-transaction"),
+                arguments(300, List.of(member("worker")), "warning open-transaction"),
+                arguments(300, List.of(), "advice group-empty"));
     }
 
     @Test
     void anInvisibleTransactionNeedsSamples() {
-        story.orders().stable(until(0));
-        story.group("billing", until(0));
+        story.orders().stable(steady().until(ofSeconds(0)));
+        story.group("billing", steady().until(ofSeconds(0)));
 
-        assertThat(story.startAt(600).to(630).verdicts()).isEqualTo("advice open-transaction");
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(630)).verdicts())
+                .isEqualTo("advice open-transaction");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(645).verdicts()).isEqualTo("warning open-transaction");
+        assertThat(story.runUntil(ofSeconds(645)).verdicts()).isEqualTo("warning open-transaction");
         assertThat(story.finding().remedy()).contains("find-hanging");
     }
 
     @Test
     void aProducersRegularCheckpointsAreNormal() {
-        story.orders().stable(every(180, NEVER));
-        story.group("behind-flink", every(180, NEVER));
+        story.orders().stable(catchingUpEvery(ofSeconds(180)));
+        story.group("behind-flink", catchingUpEvery(ofSeconds(180)));
 
-        assertThat(story.startAt(100).to(3000).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(100)).runUntil(ofSeconds(3000)).changes())
+                .isEmpty();
     }
 
     @Test
     void namesTheOldestOpenTransactionOfThePartitionAndItsLatestProducer() {
         List<TopicPartition> orders = List.of(new TopicPartition("orders", 0));
-        story.orders().stable(until(20));
-        story.group("billing", until(20));
+        story.orders().stable(steady().until(ofSeconds(20)));
+        story.group("billing", steady().until(ofSeconds(20)));
         story.transactions(
                 new Transaction("closed", TransactionState.COMPLETE_COMMIT, 1, 0, 0, orders),
                 new Transaction("elsewhere", TransactionState.ONGOING, 2, ms(10), 900_000, List.of()),
@@ -103,30 +120,38 @@ class OpenTransactionTest {
         story.client("successor")
                 .resource("transactional_id", second -> "tx")
                 .with(Signal.RECORDS_SENT, second -> 1)
-                .pushes(90, NEVER, 60);
-        story.client("bystander").with(Signal.RECORDS_SENT, second -> 1).pushes(150, NEVER, 60);
+                .firstPushAt(ofSeconds(90));
+        story.client("bystander").with(Signal.RECORDS_SENT, second -> 1).firstPushAt(ofSeconds(150));
 
-        assertThat(story.startAt(300).to(300).finding().evidence()).contains("Transaction tx ");
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(300))
+                        .finding()
+                        .evidence())
+                .contains("Transaction tx ");
         assertThat(story.finding().clientIds()).containsExactly("successor", "billing");
     }
 
     @ParameterizedTest
     @CsvSource({"1000, true", "900, false"})
     void aPushedPositionShowsTheBlockBeforeTheCommitDoes(int position, boolean blocked) {
-        story.orders().stable(until(100));
-        story.group("billing", until(50));
-        story.member("billing").position(second -> position);
+        story.orders().stable(steady().until(ofSeconds(100)));
+        story.group("billing", steady().until(ofSeconds(50)));
+        story.pushingMember("billing").position(second -> position);
 
-        assertThat(story.startAt(300).to(300).verdicts().contains("open-transaction"))
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(300))
+                        .verdicts()
+                        .contains("open-transaction"))
                 .isEqualTo(blocked);
     }
 
     @Test
     void aGroupWithoutOffsetsMayBeBlockedToo() {
-        story.orders().stable(until(0));
-        story.group("billing", second -> -1);
+        story.orders().stable(steady().until(ofSeconds(0)));
+        story.group("billing", noCommits());
         open(0);
 
-        assertThat(story.startAt(300).to(330).verdicts()).isEqualTo("warning open-transaction");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(330)).verdicts())
+                .isEqualTo("warning open-transaction");
     }
 }

@@ -4,7 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -19,59 +20,63 @@ class RereadingTest {
     @ParameterizedTest
     @CsvSource({"40, 0, critical partition-stuck", "20, 0, warning no-commits", "40, 500, warning no-commits"})
     void aConsumerThatRepeatedlyReadsToTheEndIsStuck(int rate, int lag, String expected) {
-        story.group("billing", until(900));
-        story.member("billing")
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
                 .with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
-        assertThat(story.to(1200).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"50, 1, seeking back", "50, 0, pause()", "0, 1, pause()"})
     void aConsumerThatCountsRecordsAtAFixedPositionIsStuck(int ahead, int rate, String remedy) {
-        story.group("billing", until(0));
-        story.member("billing").position(second -> ahead).with(Signal.RECORDS_CONSUMED, second -> rate * second);
+        story.group("billing", steady().until(ofSeconds(0)));
+        story.pushingMember("billing").position(second -> ahead).with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
-        assertThat(story.to(345).verdicts()).isEqualTo("warning partition-stuck");
+        assertThat(story.runUntil(ofSeconds(345)).verdicts()).isEqualTo("warning partition-stuck");
         assertThat(story.finding().remedy()).contains(remedy);
     }
 
     @Test
     void theFindingKeepsNamingTheStuckPartitionWhileAnotherOneMakesProgress() {
-        story.group("billing", until(900)).commits("orders", 1, second -> 10 * (second - 20));
-        story.member("billing")
+        story.group("billing", steady().until(ofSeconds(900))).commits("orders", 1, second -> 10 * (second - 20));
+        story.pushingMember("billing")
                 .position(0, second -> 10 * second, second -> 0)
                 .position(1, second -> 10 * second, second -> 0)
                 .with(Signal.RECORDS_CONSUMED, second -> 80 * second);
 
         for (int second = 1080; second <= 1800; second += 15) {
-            assertThat(story.to(second).verdicts()).isEqualTo("critical partition-stuck");
+            assertThat(story.runUntil(ofSeconds(second)).verdicts()).isEqualTo("critical partition-stuck");
             assertThat(story.finding().evidence()).startsWith("orders-0 has stayed at offset 9000");
         }
     }
 
     @Test
     void anUnverifiedPushOnlyWarns() {
-        story.group("billing", until(0)).members(second -> "");
+        story.group("billing", steady().until(ofSeconds(0))).withoutMembers();
         story.client("billing")
                 .group("billing", second -> "forged")
                 .position(second -> 50)
                 .with(Signal.RECORDS_CONSUMED, second -> second);
 
-        assertThat(story.startAt(300).to(345).verdicts()).isEqualTo("warning partition-stuck");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(345)).verdicts())
+                .isEqualTo("warning partition-stuck");
         assertThat(story.finding().remedy()).contains("seeking back");
     }
 
     @ParameterizedTest
     @CsvSource({"31, 99, true", "30, 99, false", "31, 100, false"})
     void rereadingNeedsThreeTimesTheProduceRateAndAPositionAtTheEnd(int rate, int lag, boolean rereads) {
-        story.group("billing", until(0));
-        story.member("billing")
+        story.group("billing", steady().until(ofSeconds(0)));
+        story.pushingMember("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
                 .with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
-        assertThat(story.startAt(300).to(345).verdicts().contains("partition-stuck"))
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(345))
+                        .verdicts()
+                        .contains("partition-stuck"))
                 .isEqualTo(rereads);
     }
 }

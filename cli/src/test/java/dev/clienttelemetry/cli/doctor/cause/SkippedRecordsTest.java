@@ -4,8 +4,10 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -24,12 +26,13 @@ class SkippedRecordsTest {
     private static final long ASSIGNED = 1140;
 
     private final Story story = new Story();
-    private final Story.Consumers group = story.group("billing", until(NEVER))
+    private final Story.Consumers group = story.group("billing", steady())
             .commits("orders", 1, second -> second < ASSIGNED ? -1 : added(second))
-            .members(second -> second < ASSIGNED ? "m=orders-0" : "m");
+            .members(second ->
+                    second < ASSIGNED ? List.of(member("worker").assigned("orders", 0)) : List.of(member("worker")));
 
     SkippedRecordsTest() {
-        story.log("orders", 1).createdAt(ADDED);
+        story.log("orders", 1).createdAt(ofSeconds(ADDED));
     }
 
     private static long added(long second) {
@@ -51,7 +54,7 @@ class SkippedRecordsTest {
     }
 
     private Story.Client pushing() {
-        return pushing("m", second -> true, second -> second >= ASSIGNED);
+        return pushing("worker", second -> true, second -> second >= ASSIGNED);
     }
 
     private static String[] partition(int number) {
@@ -59,7 +62,7 @@ class SkippedRecordsTest {
     }
 
     private List<Finding> resets() {
-        return story.to(1500).findings().stream()
+        return story.runUntil(ofSeconds(1500)).findings().stream()
                 .filter(each -> each.rule().equals("offsets-reset"))
                 .toList();
     }
@@ -81,11 +84,13 @@ class SkippedRecordsTest {
 
     @Test
     void namesThemIfTheRebalanceHasMovedOtherPartitions() {
-        group.members(second -> second < ASSIGNED ? "a=orders-0 b=" : "a=orders-1 b=orders-0");
+        group.members(second -> second < ASSIGNED
+                ? List.of(member("a").assigned("orders", 0), idleMember("b"))
+                : List.of(member("a").assigned("orders", 1), member("b").assigned("orders", 0)));
         pushing("a", second -> second < ASSIGNED, second -> second >= ASSIGNED)
                 .with(Signal.RECORDS_CONSUMED, second -> 10 * second);
         pushing("b", second -> second >= ASSIGNED, second -> false)
-                .pushes(55, NEVER, 60)
+                .firstPushAt(ofSeconds(55))
                 .with(Signal.RECORDS_CONSUMED, second -> 10 * Math.max(0, second - ASSIGNED));
 
         assertSkipped();
@@ -94,16 +99,17 @@ class SkippedRecordsTest {
     @ParameterizedTest
     @CsvSource({"2400, true, 1", "0, true, 0", "0, false, 0"})
     void countsTheRecordsOfARestartedConsumerOnlyIfItHasClosed(long skipped, boolean closes, int findings) {
-        group.members(second -> second < ASSIGNED ? "old=orders-0" : "new");
+        group.members(
+                second -> second < ASSIGNED ? List.of(member("old").assigned("orders", 0)) : List.of(member("new")));
         Story.Client old =
                 pushing("old", second -> true, second -> false).with(Signal.RECORDS_CONSUMED, second -> 10 * second);
         if (closes) {
-            old.closesAt(ASSIGNED);
+            old.closesAt(ofSeconds(ASSIGNED));
         } else {
-            old.pushes(30, ADDED, 60);
+            old.lastPushAt(ofSeconds(ADDED));
         }
         pushing("new", second -> true, second -> true)
-                .pushes(ASSIGNED + 30, NEVER, 60)
+                .firstPushAt(ofSeconds(ASSIGNED + 30))
                 .with(Signal.RECORDS_CONSUMED, second -> consumed(second, skipped) - 10 * ASSIGNED);
 
         assertThat(resets()).hasSize(findings);
@@ -118,7 +124,9 @@ class SkippedRecordsTest {
 
     @Test
     void aPushThatIsAheadOfTheSampleDoesNotMakeConsumedRecordsLookSkipped() {
-        group.members(second -> second < ASSIGNED + 45 ? "m=orders-0" : "m")
+        group.members(second -> second < ASSIGNED + 45
+                        ? List.of(member("worker").assigned("orders", 0))
+                        : List.of(member("worker")))
                 .commits("orders", 1, second -> second < ASSIGNED + 45 ? -1 : added(second));
         pushing().with(Signal.RECORDS_CONSUMED, second -> consumed(second, 0));
 
@@ -135,7 +143,7 @@ class SkippedRecordsTest {
 
     @Test
     void withoutPushesOnlyTheRemedyOfNoAssignmentNamesTheRisk() {
-        assertThat(story.to(ASSIGNED - 15).finding().remedy()).contains("auto.offset.reset=latest");
+        assertThat(story.runUntil(ofSeconds(ASSIGNED - 15)).finding().remedy()).contains("auto.offset.reset=latest");
         assertThat(resets()).isEmpty();
     }
 
@@ -149,11 +157,12 @@ class SkippedRecordsTest {
         if (!maxLag.isEmpty()) {
             story.rules("overrides: [{group: billing, max-lag: " + maxLag + "}]");
         }
-        story.startAt(consoleStart);
+        story.startAt(ofSeconds(consoleStart));
 
         for (long second = Math.max(ADDED, consoleStart); second < 1300; second += 15) {
-            assertThat(story.to(second).findings()).as("second " + second).noneMatch(finding -> finding.remedy()
-                    .contains("thread dump"));
+            assertThat(story.runUntil(ofSeconds(second)).findings())
+                    .as("second " + second)
+                    .noneMatch(finding -> finding.remedy().contains("thread dump"));
         }
     }
 }

@@ -4,7 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -18,9 +19,11 @@ class StateRestorationTest {
     @ParameterizedTest
     @CsvSource({"1000, 300, advice lag-grows", "1000, 700, critical lag-grows", "0, 345, warning partition-stuck"})
     void restoringStateExplainsAStallButDoesNotLowerItsSeverity(int rate, int last, String expected) {
-        story.group("app", until(0));
-        story.member("app").position(until(0)).with(Signal.RESTORED_RECORDS, second -> rate * second);
+        story.group("app", steady().until(ofSeconds(0)));
+        story.pushingMember("app")
+                .position(steady().until(ofSeconds(0)))
+                .with(Signal.RESTORED_RECORDS, second -> rate * second);
 
-        assertThat(story.to(last).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(last)).verdicts()).isEqualTo(expected);
     }
 }

@@ -4,26 +4,38 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.PARTITION_STUCK;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class StuckPartitionTest {
     private final Story story = new Story();
 
     @Test
     void aFrozenPositionIsAnEarlyWarningInASingleRun() {
-        story.group("billing", until(100));
-        story.member("billing").position(until(100));
+        story.group("billing", steady().until(ofSeconds(100)));
+        story.pushingMember("billing").position(steady().until(ofSeconds(100)));
 
-        assertThat(story.startAt(300).to(315).verdicts()).isEqualTo("warning partition-stuck");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(315)).verdicts())
+                .isEqualTo("warning partition-stuck");
         assertThat(story.finding().evidence())
                 .isEqualTo("orders-0 has stayed at offset 1000 for at least 15 s. The consumer is polling, but its"
                         + " position is not advancing.");
@@ -31,13 +43,15 @@ class StuckPartitionTest {
 
     @Test
     void withABaselineAFrozenPositionOnlyExplainsTheStall() {
-        story.group("billing", until(900));
-        story.member("billing")
-                .position(until(900))
-                .pushes(5, NEVER, 10)
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing")
+                .position(steady().until(ofSeconds(900)))
+                .firstPushAt(ofSeconds(5))
+                .pushesEvery(ofSeconds(10))
                 .with(Signal.THREAD_STATE, second -> Signal.THREAD_RUNNING);
 
-        assertThat(story.to(1200).changes()).containsExactly("1050 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1200)).changes())
+                .containsExactly(criticalAt(ofSeconds(1050), PARTITION_STUCK));
         assertThat(story.finding().remedy()).contains("max.task.idle.ms");
     }
 
@@ -45,43 +59,65 @@ class StuckPartitionTest {
     @CsvSource({"0, true", "200, false"})
     void aConsumerWithABacklogDrainsOnePartitionAfterTheOther(int behind, boolean warns) {
         LongUnaryOperator other = second -> 10 * Math.max(0, second - behind);
-        story.group("billing", until(100)).commits("orders", 1, other);
-        story.member("billing").position(until(100)).position(1, other, second -> 10 * behind);
+        story.group("billing", steady().until(ofSeconds(100))).commits("orders", 1, other);
+        story.pushingMember("billing")
+                .position(steady().until(ofSeconds(100)))
+                .position(1, other, second -> 10 * behind);
 
-        assertThat(story.startAt(400).to(400).verdicts().equals("warning partition-stuck"))
+        assertThat(story.startAt(ofSeconds(400))
+                        .runUntil(ofSeconds(400))
+                        .verdicts()
+                        .equals("warning partition-stuck"))
                 .isEqualTo(warns);
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "m, 10, 345 warning lag-grows;360 warning partition-stuck",
-        "a=orders-0 b=orders-1, 10, ''",
-        "m, 0.2, ''"
-    })
-    void withoutPushesTheOtherPartitionsOfTheMemberAreEvidence(String members, double rate, String expected) {
+    @MethodSource
+    void withoutPushesTheOtherPartitionsOfTheMemberAreEvidence(
+            List<GroupMember> members, double rate, String expected) {
         story.orders().end(second -> (long) (rate * second));
-        story.group("billing", until(0)).commits("orders", 1, until(NEVER)).members(second -> members);
+        story.group("billing", steady().until(ofSeconds(0)))
+                .commits("orders", 1, steady())
+                .members(second -> members);
 
-        assertThat(String.join(";", story.startAt(300).to(390).changes())).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(390)).timeline())
+                .isEqualTo(expected);
+    }
+
+    static Stream<Arguments> withoutPushesTheOtherPartitionsOfTheMemberAreEvidence() {
+        return Stream.of(
+                arguments(
+                        List.of(member("worker")), 10, "warning lag-grows at 345 s; warning partition-stuck at 360 s"),
+                arguments(List.of(member("a").assigned("orders", 0), member("b").assigned("orders", 1)), 10, ""),
+                arguments(List.of(member("worker")), 0.2, ""));
     }
 
     @Test
     void aRebalanceDoesNotCountAsEvidence() {
-        story.group("billing", until(100)).members(second -> second < 315 ? "m" : "m peer=");
-        story.member("billing").position(until(100)).pushes(260, NEVER, 60);
+        story.group("billing", steady().until(ofSeconds(100)))
+                .members(second ->
+                        second < 315 ? List.of(member("worker")) : List.of(member("worker"), idleMember("peer")));
+        story.pushingMember("billing").position(steady().until(ofSeconds(100))).firstPushAt(ofSeconds(260));
 
-        assertThat(story.startAt(300).to(400).changes()).containsExactly("360 warning partition-stuck");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(400)).changes())
+                .containsExactly(warningAt(ofSeconds(360), PARTITION_STUCK));
     }
 
     private boolean warnsAt(int second) {
-        return story.startAt(second).to(second).verdicts().equals("warning partition-stuck");
+        return story.startAt(ofSeconds(second))
+                .runUntil(ofSeconds(second))
+                .verdicts()
+                .equals("warning partition-stuck");
     }
 
     @ParameterizedTest
     @CsvSource({"250, true", "256, false"})
     void thePushesMustShowTheStandstillFor45Seconds(int firstPush, boolean warns) {
-        story.group("billing", until(100));
-        story.member("billing").position(0, until(100), second -> 5).pushes(firstPush, NEVER, 300 - firstPush);
+        story.group("billing", steady().until(ofSeconds(100)));
+        story.pushingMember("billing")
+                .position(0, steady().until(ofSeconds(100)), second -> 5)
+                .firstPushAt(ofSeconds(firstPush))
+                .pushesEvery(ofSeconds(300 - firstPush));
 
         assertThat(warnsAt(300)).isEqualTo(warns);
     }
@@ -90,8 +126,8 @@ class StuckPartitionTest {
     @CsvSource({"0, 99, false", "0, 100, true", "1, 99, true"})
     void aFewRecordsThatTheConsumerDoesNotSeeMayBeAborted(int pushedLag, int lag, boolean warns) {
         story.orders().end(second -> Math.min(10 * second, 1000 + lag));
-        story.group("billing", until(100));
-        story.member("billing").position(0, until(100), second -> pushedLag);
+        story.group("billing", steady().until(ofSeconds(100)));
+        story.pushingMember("billing").position(0, steady().until(ofSeconds(100)), second -> pushedLag);
 
         assertThat(warnsAt(330)).isEqualTo(warns);
     }
@@ -103,24 +139,32 @@ class StuckPartitionTest {
         LongUnaryOperator read = second -> Math.min(300, written.applyAsLong(second - delay));
         story.orders().end(written);
         story.group("retries", read);
-        story.member("retries").position(0, read, second -> 5).pushes(0, NEVER, 15);
+        story.pushingMember("retries")
+                .position(0, read, second -> 5)
+                .firstPushAt(ofSeconds(0))
+                .pushesEvery(ofSeconds(15));
 
-        assertThat(story.startAt(600).to(645).verdicts().equals("warning partition-stuck"))
+        assertThat(story.startAt(ofSeconds(600))
+                        .runUntil(ofSeconds(645))
+                        .verdicts()
+                        .equals("warning partition-stuck"))
                 .isEqualTo(warns);
     }
 
     @Test
     void aPositionAheadOfTheCommitNeedsObservedTimeWithoutProgress() {
-        story.group("billing", until(100));
-        story.member("billing").position(0, until(101), second -> 5);
+        story.group("billing", steady().until(ofSeconds(100)));
+        story.pushingMember("billing").position(0, steady().until(ofSeconds(101)), second -> 5);
 
-        assertThat(story.startAt(300).to(360).changes()).containsExactly("345 warning partition-stuck");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).changes())
+                .containsExactly(warningAt(ofSeconds(345), PARTITION_STUCK));
     }
 
     @Test
     void withoutPushesAMemberThatCommitsOldRecordsHasABacklog() {
-        story.group("billing", until(0)).commits("orders", 1, second -> 25 * second - 7500);
+        story.group("billing", steady().until(ofSeconds(0))).commits("orders", 1, second -> 25 * second - 7500);
 
-        assertThat(story.startAt(300).to(390).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(390)).changes())
+                .isEmpty();
     }
 }

@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -24,53 +26,60 @@ class UnexplainedImpactTest {
     })
     void theRemedyForLagFitsTheConsumer(double idle, boolean streams, String remedy) {
         story.group("billing", second -> 5 * second);
-        story.member("billing")
+        story.pushingMember("billing")
                 .with(Signal.POLL_IDLE, second -> idle)
                 .with(Signal.THREAD_STATE, second -> streams ? Signal.THREAD_RUNNING : Double.NaN);
 
-        assertThat(story.to(300).finding().remedy()).startsWith(remedy);
+        assertThat(story.runUntil(ofSeconds(300)).finding().remedy()).startsWith(remedy);
     }
 
     @Test
     void moreMembersHelpIfOneHasSeveralPartitions() {
         story.group("billing", second -> 5 * second).commits("orders", 1, second -> 4 * second);
 
-        assertThat(story.to(300).finding().remedy()).contains("up to one per partition");
+        assertThat(story.runUntil(ofSeconds(300)).finding().remedy()).contains("up to one per partition");
         assertThat(story.finding().partition()).isEqualTo(1);
     }
 
     @Test
     void aGroupThatWasNeverSeenActiveIsAdviceWithoutSampling() {
-        story.group("old", until(0)).members(second -> "");
+        story.group("old", steady().until(ofSeconds(0))).withoutMembers();
 
-        assertThat(story.startAt(300).to(3000).verdicts()).isEqualTo("advice group-empty");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(3000)).verdicts())
+                .isEqualTo("advice group-empty");
         assertThat(story.finding().evidence()).contains("not been seen running");
         assertThat(story.diagnosis().suspectGroups()).isEmpty();
     }
 
     @Test
     void missingProgressThatASingleRunCannotJudgeIsAdvice() {
-        story.group("billing", until(100));
+        story.group("billing", steady().until(ofSeconds(100)));
 
-        assertThat(story.startAt(300).to(330).verdicts()).isEqualTo("advice lag-grows");
-        assertThat(story.to(345).verdicts()).isEqualTo("advice partition-stuck");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(330)).verdicts())
+                .isEqualTo("advice lag-grows");
+        assertThat(story.runUntil(ofSeconds(345)).verdicts()).isEqualTo("advice partition-stuck");
     }
 
     @Test
     void aHealthyGroupNeedsNoSamples() {
         story.group("billing", second -> 10 * second - 50);
 
-        assertThat(story.startAt(300).to(300).findings()).isEmpty();
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).findings())
+                .isEmpty();
         assertThat(story.diagnosis().suspectGroups()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"20, 900, false", "60, 900, true", "700, 900, false", "60, 700, false"})
     void aGroupWithoutMembersNeedsSamplesOnlyIfItMayStillRun(int behind, int lastPush, boolean expected) {
-        story.group("flink", until(900 - behind)).members(second -> "");
-        story.client("flink").group("flink", second -> "").pushes(0, lastPush, 60);
+        story.group("flink", steady().until(ofSeconds(900 - behind))).withoutMembers();
+        story.client("flink")
+                .group("flink", second -> "")
+                .firstPushAt(ofSeconds(0))
+                .lastPushAt(ofSeconds(lastPush));
 
-        assertThat(story.startAt(900).to(900).needsSamples()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(900)).runUntil(ofSeconds(900)).needsSamples())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -78,9 +87,13 @@ class UnexplainedImpactTest {
     void aSlowMemberIsComparedOnlyWithPeersThatKeepUp(int peerRate, boolean expected) {
         story.group("billing", second -> 4 * second)
                 .commits("orders", 1, second -> peerRate * second)
-                .members(second -> "a=orders-0 b=orders-1");
+                .members(member("a").assigned("orders", 0), member("b").assigned("orders", 1));
 
-        assertThat(story.startAt(300).to(360).finding().remedy().startsWith("Compare"))
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(360))
+                        .finding()
+                        .remedy()
+                        .startsWith("Compare"))
                 .isEqualTo(expected);
     }
 
@@ -88,7 +101,8 @@ class UnexplainedImpactTest {
     void aSteadyLagNeedsSamples() {
         story.group("billing", second -> 10 * (second - 60));
 
-        assertThat(story.startAt(300).to(360).verdicts()).isEqualTo("advice lag-grows");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).verdicts())
+                .isEqualTo("advice lag-grows");
         assertThat(story.needsSamples()).isTrue();
     }
 }

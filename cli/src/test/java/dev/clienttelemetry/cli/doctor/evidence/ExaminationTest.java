@@ -4,8 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor.evidence;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -28,7 +29,8 @@ class ExaminationTest {
     private final Story story = new Story();
 
     private Examination examine(long second, String rules) {
-        return new Examination(story.startAt(second).to(second).snapshot(), RuleSettings.parse(rules));
+        return new Examination(
+                story.startAt(ofSeconds(second)).runUntil(ofSeconds(second)).snapshot(), RuleSettings.parse(rules));
     }
 
     private Examination examine(long second) {
@@ -93,7 +95,7 @@ class ExaminationTest {
         "billing, CONSUMER_HUNG, ADVICE, false"
     })
     void anImpactReportIsFoundByGroupSeverityAndRule(String groupId, Rule rule, Severity severity, boolean expected) {
-        story.group("billing", until(NEVER));
+        story.group("billing", steady());
         Examination examination = examine(0);
         Group group = examination.snapshot().groups().get("billing");
         examination
@@ -111,9 +113,9 @@ class ExaminationTest {
     @CsvSource({"ANONYMOUS, billing, true", "stranger, billing, false", "stranger, own, true", "stranger, unread, false"
     })
     void aFindingNamesAPushedGroupOnlyIfTheClaimIsAccepted(String user, String groupId, boolean expected) {
-        story.group("billing", until(NEVER));
-        story.group("unread", until(NEVER)).unreadable(second -> true);
-        story.member("billing");
+        story.group("billing", steady());
+        story.group("unread", steady()).unreadable(second -> true);
+        story.pushingMember("billing");
         story.client("x").as(user).group(groupId, second -> "");
         Examination examination = examine(30);
 
@@ -128,9 +130,11 @@ class ExaminationTest {
 
     @Test
     void activeGroupsExcludeInactiveGroupsAndRetiredTopics() {
-        story.group("live", until(NEVER));
-        story.group("dead", until(10)).members(second -> "");
-        story.group("moved", until(10)).commits("returns", 0, until(NEVER)).members(second -> "m=returns-0");
+        story.group("live", steady());
+        story.group("dead", steady().until(ofSeconds(10))).withoutMembers();
+        story.group("moved", steady().until(ofSeconds(10)))
+                .commits("returns", 0, steady())
+                .members(member("worker").assigned("returns", 0));
         Examination examination = examine(7200);
 
         assertThat(examination.activeGroups("orders")).extracting(Group::id).containsExactly("live");

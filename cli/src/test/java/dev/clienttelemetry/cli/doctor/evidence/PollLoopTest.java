@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.evidence;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -17,8 +18,8 @@ class PollLoopTest {
     private final Story story = new Story();
 
     private Instance instanceAt(long second) {
-        return story.startAt(second)
-                .to(second)
+        return story.startAt(ofSeconds(second))
+                .runUntil(ofSeconds(second))
                 .snapshot()
                 .instances()
                 .values()

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.evidence;
 
 import static dev.clienttelemetry.cli.doctor.Story.ms;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -77,7 +78,7 @@ class TrendsTest {
         Story story = new Story();
         story.client("app").with(Signal.START_TIME, second -> ms(pushed));
 
-        assertThat(story.to(30).snapshot().instances().values())
+        assertThat(story.runUntil(ofSeconds(30)).snapshot().instances().values())
                 .extracting(Trends::startMs)
                 .containsExactly(ms(expected));
     }

@@ -4,14 +4,24 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.LAG_GROWS;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class BacklogDetectorTest {
     private final Story story = new Story();
@@ -21,14 +31,15 @@ class BacklogDetectorTest {
     void aLaggingConsumerIsJudgedByItsConsumeRate(int rate, String expected) {
         story.group("billing", second -> 3000 + rate * (second - 600));
 
-        assertThat(story.startAt(600).to(720).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(720)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test
     void theEvidenceHasBothRates() {
         story.group("billing", second -> 4 * second);
 
-        assertThat(story.to(300).changes()).containsExactly("60 warning lag-grows");
+        assertThat(story.runUntil(ofSeconds(300)).changes()).containsExactly(warningAt(ofSeconds(60), LAG_GROWS));
         assertThat(story.finding().evidence())
                 .isEqualTo(
                         "The time lag in orders-0 is about 3 min. The limit for a page is 10 min, the minimum set by critical-lag-seconds."
@@ -41,14 +52,14 @@ class BacklogDetectorTest {
         story.rules("rules: {lag-grows: {lag-seconds: " + lagSeconds + "}}")
                 .group("billing", second -> 5 * (second / 60 * 60));
 
-        assertThat(story.to(345).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(345)).verdicts()).isEqualTo(expected);
     }
 
     @Test
     void oneLaggingPartitionDoesNotWarnUntilTheWholeBacklogIsLong() {
-        story.group("billing", second -> 8 * second).commits("orders", 1, until(Story.NEVER));
+        story.group("billing", second -> 8 * second).commits("orders", 1, steady());
 
-        assertThat(story.to(300).changes()).containsExactly("270 warning lag-grows");
+        assertThat(story.runUntil(ofSeconds(300)).changes()).containsExactly(warningAt(ofSeconds(270), LAG_GROWS));
     }
 
     @Test
@@ -56,7 +67,8 @@ class BacklogDetectorTest {
         story.orders().end(second -> second / 10);
         story.group("retries", second -> 30 + (second - 600) / 15);
 
-        assertThat(story.startAt(600).to(900).verdicts()).isEqualTo("advice lag-grows");
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(900)).verdicts())
+                .isEqualTo("advice lag-grows");
     }
 
     @Test
@@ -64,41 +76,67 @@ class BacklogDetectorTest {
         story.orders().end(second -> 10 * second + (second >= 630 ? 5000 : 0));
         story.group("billing", second -> 3000 + 15 * (second - 600));
 
-        assertThat(story.startAt(600).to(900).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(900)).changes())
+                .isEmpty();
     }
 
     @Test
     void anUnknownTrendAsksForSamplesAndKeepsAWarningOpen() throws IOException {
         story.group("billing", second -> 5 * (second / 60 * 60));
 
-        assertThat(story.startAt(600).to(600).verdicts()).isEqualTo("advice lag-grows");
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(600)).verdicts())
+                .isEqualTo("advice lag-grows");
         assertThat(story.diagnosis().suspectGroups()).containsExactly("billing");
-        assertThat(story.to(900).restartAt(915).to(1140).changes()).containsExactly("780 warning lag-grows");
+        assertThat(story.runUntil(ofSeconds(900))
+                        .restartAt(ofSeconds(915))
+                        .runUntil(ofSeconds(1140))
+                        .changes())
+                .containsExactly(warningAt(ofSeconds(780), LAG_GROWS));
     }
 
     @ParameterizedTest
-    @CsvSource({"587000, m, warning retention-risk", "450000, m, advice lag-grows"})
-    void aRunningConsumerNearAWeeksRetentionIsAWarning(int behind, String members, String expected) {
+    @MethodSource
+    void aRunningConsumerNearAWeeksRetentionIsAWarning(int behind, List<GroupMember> members, String expected) {
         story.config("retention.ms", "604800000")
                 .group("billing", second -> 10 * (second - behind))
                 .members(second -> members);
 
-        assertThat(story.startAt(600_000).to(600_060).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(600_000))
+                        .runUntil(ofSeconds(600_060))
+                        .verdicts())
+                .isEqualTo(expected);
+    }
+
+    static Stream<Arguments> aRunningConsumerNearAWeeksRetentionIsAWarning() {
+        return Stream.of(
+                arguments(587000, List.of(member("worker")), "warning retention-risk"),
+                arguments(450000, List.of(member("worker")), "advice lag-grows"));
     }
 
     @ParameterizedTest
-    @CsvSource({"m, 300000, warning retention-risk", "'', 300000, advice group-empty", "m, -1, advice partition-stuck"})
-    void aGroupThatIsNotRunningHasNoRetentionRisk(String members, String retentionMs, String expected) {
-        story.config("retention.ms", retentionMs).group("billing", until(0)).members(second -> members);
+    @MethodSource
+    void aGroupThatIsNotRunningHasNoRetentionRisk(List<GroupMember> members, String retentionMs, String expected) {
+        story.config("retention.ms", retentionMs)
+                .group("billing", steady().until(ofSeconds(0)))
+                .members(second -> members);
 
-        assertThat(story.startAt(300).to(360).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).verdicts())
+                .isEqualTo(expected);
+    }
+
+    static Stream<Arguments> aGroupThatIsNotRunningHasNoRetentionRisk() {
+        return Stream.of(
+                arguments(List.of(member("worker")), "300000", "warning retention-risk"),
+                arguments(List.of(), "300000", "advice group-empty"),
+                arguments(List.of(member("worker")), "-1", "advice partition-stuck"));
     }
 
     @Test
     void aConsumerThatCatchesUpFromTheStartHasNoRetentionRisk() {
         story.config("retention.ms", "600000").group("billing", second -> 15 * (second - 600));
 
-        assertThat(story.startAt(600).to(900).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(900)).changes())
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -114,15 +152,16 @@ class BacklogDetectorTest {
         story.config("cleanup.policy", policy).orders().start(second -> 10 * (second - 300) - headroom);
         story.group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(900).to(1020).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(900)).runUntil(ofSeconds(1020)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test
     void lostDataIsCountedAndReportedEvenDuringAStall() {
         story.orders().start(second -> second < 1200 ? 0 : 9500);
-        story.group("billing", until(900));
+        story.group("billing", steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1215).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1215)).verdicts()).isEqualTo("critical partition-stuck");
         assertThat(story.finding().consequences())
                 .anyMatch(each -> each.startsWith("Retention deleted at least 500 records of orders-0"));
     }
@@ -130,16 +169,20 @@ class BacklogDetectorTest {
     @ParameterizedTest
     @CsvSource({"630, false", "645, true"})
     void aStandstillNearTheRetentionIsAWarningAfter45Seconds(int now, boolean warns) {
-        story.config("retention.ms", "600000").group("billing", until(10));
+        story.config("retention.ms", "600000").group("billing", steady().until(ofSeconds(10)));
 
-        assertThat(story.startAt(600).to(now).verdicts().equals("warning retention-risk"))
+        assertThat(story.startAt(ofSeconds(600))
+                        .runUntil(ofSeconds(now))
+                        .verdicts()
+                        .equals("warning retention-risk"))
                 .isEqualTo(warns);
     }
 
     @Test
     void aGroupWithoutMembersIsJudgedWhileItCommits() {
-        story.group("flink", second -> 5 * second).members(second -> "");
+        story.group("flink", second -> 5 * second).withoutMembers();
 
-        assertThat(story.startAt(600).to(660).verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(660)).verdicts())
+                .isEqualTo("warning lag-grows");
     }
 }

@@ -4,10 +4,13 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.GROUP_EMPTY;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -33,32 +36,32 @@ class DeparturesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "150, 1080, 1335 warning group-empty;1485 critical group-empty",
-        "900, 1080, 3315 critical group-empty",
-        "1500, 1080, 3615 critical group-empty",
+        "150, 1080, warning group-empty at 1335 s; critical group-empty at 1485 s",
+        "900, 1080, critical group-empty at 3315 s",
+        "1500, 1080, critical group-empty at 3615 s",
         "150, 480, ''"
     })
     void aMemberWithoutLagIsSteadyHoweverRarelyRecordsArrive(int period, int leaves, String expected) {
         story.orders().end(second -> second / period);
-        story.group("billing", second -> Math.min(second, leaves) / period).leavesAt(leaves);
+        story.group("billing", second -> Math.min(second, leaves) / period).leavesAt(ofSeconds(leaves));
 
-        assertThat(String.join(";", story.to(3700).changes())).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(3700)).timeline()).isEqualTo(expected);
     }
 
     @Test
     void timeAsAMemberWithUnconsumedRecordsIsNotSteady() {
-        story.group("billing", until(0)).leavesAt(570);
+        story.group("billing", steady().until(ofSeconds(0))).leavesAt(ofSeconds(570));
 
-        assertThat(story.to(1500).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
     }
 
     @Test
     void aMemberThatWasOnlyIdleStillAlertsEarlyAfterItsEviction() {
         story.orders().end(second -> 10 * Math.max(0, second - 900));
-        story.group("billing", until(0)).leavesAt(1200);
-        story.member("billing").hangsAt(900).position(until(0));
+        story.group("billing", steady().until(ofSeconds(0))).leavesAt(ofSeconds(1200));
+        story.pushingMember("billing").hangsAt(ofSeconds(900)).position(steady().until(ofSeconds(0)));
 
-        assertThat(story.to(1230).verdicts()).isEqualTo("critical consumer-hung");
+        assertThat(story.runUntil(ofSeconds(1230)).verdicts()).isEqualTo("critical consumer-hung");
     }
 
     /** A burst arrives every 20 minutes. For the first bursts, a consumer starts, commits after a delay, and leaves. */
@@ -74,45 +77,60 @@ class DeparturesTest {
                                 && second >= 1200
                                 && second / 1200 <= starts
                                 && Math.abs(second % 1200 - delay.applyAsLong(second)) <= 15
-                        ? "m" + second / 1200
-                        : "");
+                        ? List.of(member("worker" + second / 1200))
+                        : List.of());
     }
 
     @ParameterizedTest
     @CsvSource({
-        "3, true, 45, 45, 4935 critical group-empty",
-        "3, false, 45, 45, 4935 critical group-empty",
-        "3, false, 0, 0, 4935 critical group-empty",
-        "3, true, 105, 60, 4995 critical group-empty",
+        "3, true, 45, 45, critical group-empty at 4935 s",
+        "3, false, 45, 45, critical group-empty at 4935 s",
+        "3, false, 0, 0, critical group-empty at 4935 s",
+        "3, true, 105, 60, critical group-empty at 4995 s",
         "2, true, 45, 45, ''"
     })
     void aGroupThatWasStartedPromptlyThreeTimesIsExpectedToStartAgain(
             int starts, boolean seenAsMember, int delay, int otherDelay, String expected) throws IOException {
         scaleFromZero(starts, seenAsMember, delay, otherDelay);
 
-        assertThat(String.join(";", story.to(3000).restartAt(3015).to(5400).changes()))
+        assertThat(story.runUntil(ofSeconds(3000))
+                        .restartAt(ofSeconds(3015))
+                        .runUntil(ofSeconds(5400))
+                        .timeline())
                 .isEqualTo(expected);
     }
 
     @Test
     void aJobThatIsStartedByHandAtIrregularTimesIsNotExpectedToStartAgain() {
-        story.group("job", pausing(60, 360, 420, 1320, 1380, 3600, 3660, NEVER)).members(second -> "");
+        story.group(
+                        "job",
+                        steady().stalledBetween(ofSeconds(60), ofSeconds(360))
+                                .stalledBetween(ofSeconds(420), ofSeconds(1320))
+                                .stalledBetween(ofSeconds(1380), ofSeconds(3600))
+                                .until(ofSeconds(3660)))
+                .withoutMembers();
 
-        assertThat(story.to(5400).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(5400)).changes()).isEmpty();
     }
 
     @Test
     void aFewRestartsOnABusyTopicAreNotMistakenForAutoscaling() {
-        story.group("trial", pausing(60, 120, 180, 240, 300, 360, 420, NEVER))
-                .members(second -> second <= 420 && second % 120 <= 60 ? "m" + second / 120 : "");
+        story.group(
+                        "trial",
+                        steady().stalledBetween(ofSeconds(60), ofSeconds(120))
+                                .stalledBetween(ofSeconds(180), ofSeconds(240))
+                                .stalledBetween(ofSeconds(300), ofSeconds(360))
+                                .until(ofSeconds(420)))
+                .members(second ->
+                        second <= 420 && second % 120 <= 60 ? List.of(member("worker" + second / 120)) : List.of());
 
-        assertThat(story.to(1500).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
     }
 
     private void deploy(String group, long from, long to) {
-        story.group(group, until(to))
+        story.group(group, steady().until(ofSeconds(to)))
                 .exists(second -> second >= from)
-                .leavesAt(to)
+                .leavesAt(ofSeconds(to))
                 .clientId("app");
     }
 
@@ -122,8 +140,9 @@ class DeparturesTest {
         deploy("a", 0, 900);
         deploy("b", from, to);
 
-        assertThat(story.to(1500).changes()).containsExactly(alert + " critical group-empty");
-        story.restartAt(1515).to(2000);
+        assertThat(story.runUntil(ofSeconds(1500)).changes())
+                .containsExactly(criticalAt(ofSeconds(alert), GROUP_EMPTY));
+        story.restartAt(ofSeconds(1515)).runUntil(ofSeconds(2000));
         assertThat(alerts()).containsExactly("group b");
     }
 
@@ -132,7 +151,7 @@ class DeparturesTest {
         deploy("a", 0, 900);
         deploy("b", 720, 780);
 
-        assertThat(story.to(2000).changes()).containsExactly("1050 critical group-empty");
+        assertThat(story.runUntil(ofSeconds(2000)).changes()).containsExactly(criticalAt(ofSeconds(1050), GROUP_EMPTY));
         assertThat(alerts()).containsExactly("group a");
     }
 
@@ -144,27 +163,30 @@ class DeparturesTest {
         deploy("c", 1020, 1080);
         deploy("d", 1110, lastStops);
 
-        assertThat(story.to(2000).changes()).hasSize(expected.isEmpty() ? 0 : 1);
+        assertThat(story.runUntil(ofSeconds(2000)).changes()).hasSize(expected.isEmpty() ? 0 : 1);
         assertThat(String.join(";", alerts())).isEqualTo(expected);
     }
 
     @Test
     void aRollbackResolvesTheAlertOfTheSuccessor() {
-        story.group("a", pausing(900, 1500))
-                .members(second -> second <= 900 || second >= 1500 ? "m" : "")
+        story.group("a", steady().stalledBetween(ofSeconds(900), ofSeconds(1500)))
+                .members(second -> second <= 900 || second >= 1500 ? List.of(member("worker")) : List.of())
                 .clientId("app");
         deploy("b", 930, 990);
 
-        assertThat(story.to(2400).changes()).containsExactly("1140 critical group-empty", "1590 resolved");
+        assertThat(story.runUntil(ofSeconds(2400)).changes())
+                .containsExactly(criticalAt(ofSeconds(1140), GROUP_EMPTY), resolvedAt(ofSeconds(1590)));
     }
 
     @Test
     void aSuccessorMayCommitAsRarelyAsItsPredecessor() {
-        story.group("a", every(300, 1800)).members(second -> "").clientId("app");
-        story.group("a-0f8fad5b-d9cb-469f-a165-70867728950e", every(300, NEVER))
-                .members(second -> "")
+        story.group("a", catchingUpEvery(ofSeconds(300)).until(ofSeconds(1800)))
+                .withoutMembers()
+                .clientId("app");
+        story.group("a-0f8fad5b-d9cb-469f-a165-70867728950e", catchingUpEvery(ofSeconds(300)))
+                .withoutMembers()
                 .exists(second -> second >= 1830);
 
-        assertThat(story.to(4200).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(4200)).changes()).isEmpty();
     }
 }

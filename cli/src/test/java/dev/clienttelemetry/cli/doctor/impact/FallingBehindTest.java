@@ -4,20 +4,33 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.finding.Rule.LAG_GROWS;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.clienttelemetry.cli.doctor.FindingChange;
+import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how consumers that still commit are judged by their time lag. */
@@ -57,15 +70,15 @@ class FallingBehindTest {
 
     private List<Long> alerts() {
         return story.changes().stream()
-                .filter(change -> change.contains("critical"))
-                .map(change -> Long.parseLong(change.split(" ")[0]))
+                .filter(FindingChange::isCritical)
+                .map(change -> change.time().toSeconds())
                 .toList();
     }
 
     /** Asserts that there was one page within a period, and that nothing has changed since. */
-    private void assertAlertsOnceBetween(long from, long to) {
+    private void assertAlertsOnceBetween(Duration from, Duration to) {
         assertThat(alerts()).as(story.changes().toString()).hasSize(1);
-        assertThat(alerts().get(0)).isBetween(from, to);
+        assertThat(ofSeconds(alerts().get(0))).isBetween(from, to);
         assertThat(story.changes()).last().asString().contains("critical");
     }
 
@@ -73,9 +86,11 @@ class FallingBehindTest {
     void aConsumerThatReadsHalfOfItsInputAlertsAndStaysCriticalForADay() {
         story.group("billing", second -> 5 * second);
 
-        story.to(2 * HOUR).step(60).to(DAY + 15);
+        story.runUntil(ofHours(2))
+                .examinedEvery(ofSeconds(60))
+                .runUntil(ofDays(1).plusSeconds(15));
 
-        assertAlertsOnceBetween(20 * MINUTE, 21 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(20), ofMinutes(21));
         assertThat(story.finding().evidence()).startsWith("The time lag in orders-0 is about 12 h");
     }
 
@@ -84,9 +99,9 @@ class FallingBehindTest {
     void aConsumerThatCommitsOneRecordAMinuteAlerts() {
         story.group("billing", second -> second / MINUTE);
 
-        story.to(6 * HOUR);
+        story.runUntil(ofHours(6));
 
-        assertAlertsOnceBetween(10 * MINUTE, 12 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(10), ofMinutes(12));
     }
 
     @Test
@@ -94,10 +109,10 @@ class FallingBehindTest {
     void aConsumerThatIsThreePercentTooSlowWarnsAndThenAlerts() {
         story.group("billing", second -> 97 * second / 10);
 
-        story.step(60).to(DAY);
+        story.examinedEvery(ofSeconds(60)).runUntil(ofDays(1));
 
-        assertAlertsOnceBetween(20_000, 20_200);
-        assertThat(story.changes()).hasSize(2).first().asString().endsWith("warning lag-grows");
+        assertAlertsOnceBetween(ofSeconds(20_000), ofSeconds(20_200));
+        assertThat(story.changes()).hasSize(2).first().asString().startsWith("warning lag-grows");
     }
 
     @ParameterizedTest
@@ -106,9 +121,9 @@ class FallingBehindTest {
     void noisyInputCausesNoSecondAlert(int seed, int capacity) {
         consumes(noisy(seed, 10), second -> second < HOUR ? 30 : capacity);
 
-        story.to(8 * HOUR);
+        story.runUntil(ofHours(8));
 
-        assertAlertsOnceBetween(HOUR + 10 * MINUTE, 4 * HOUR);
+        assertAlertsOnceBetween(ofHours(1).plusMinutes(10), ofHours(4));
     }
 
     @ParameterizedTest
@@ -117,9 +132,9 @@ class FallingBehindTest {
     void inputThatArrivesInBatchesCausesNoSecondAlert(int minutes) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : 5);
 
-        story.to(6 * HOUR);
+        story.runUntil(ofHours(6));
 
-        assertAlertsOnceBetween(HOUR + 10 * MINUTE, HOUR + 45 * MINUTE);
+        assertAlertsOnceBetween(ofHours(1).plusMinutes(10), ofHours(1).plusMinutes(45));
     }
 
     @ParameterizedTest
@@ -128,9 +143,9 @@ class FallingBehindTest {
     void anAlertDoesNotFadeBetweenLargeBatches(int minutes, int capacity) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : capacity);
 
-        story.step(30).to(6 * HOUR);
+        story.examinedEvery(ofSeconds(30)).runUntil(ofHours(6));
 
-        assertAlertsOnceBetween(HOUR + 10 * MINUTE, 2 * HOUR + 5 * MINUTE);
+        assertAlertsOnceBetween(ofHours(1).plusMinutes(10), ofHours(2).plusMinutes(5));
     }
 
     @Test
@@ -138,7 +153,7 @@ class FallingBehindTest {
     void aRepairedConsumerOfBatchesIsSaidToRecoverBeforeTheNextBatch() {
         consumes(second -> 10 * (second - second % HOUR), second -> second < HOUR ? 1000 : second < 6 * HOUR ? 5 : 50);
 
-        story.step(30).to(6 * HOUR + 15 * MINUTE);
+        story.examinedEvery(ofSeconds(30)).runUntil(ofHours(6).plusMinutes(15));
 
         assertThat(story.finding().evidence()).contains("is recovering");
     }
@@ -151,9 +166,9 @@ class FallingBehindTest {
                 produced(second -> second < HOUR ? 10 : second < HOUR + MINUTE ? 1000 : 0),
                 second -> second < HOUR ? 30 : 1.0 / secondsPerRecord);
 
-        story.step(30).to(4 * HOUR);
+        story.examinedEvery(ofSeconds(30)).runUntil(ofHours(4));
 
-        assertThat(story.changes()).noneMatch(change -> change.contains("resolved"));
+        assertThat(story.changes()).noneMatch(FindingChange::isResolved);
         assertThat(story.verdicts()).startsWith("critical");
         assertThat(story.finding().evidence()).doesNotContain("recovering");
     }
@@ -164,8 +179,8 @@ class FallingBehindTest {
         // The consumer jumps to the end once an hour, keeps up for ten minutes, and then processes half of its input.
         story.group("billing", second -> 10 * second - 5 * Math.max(0, second % HOUR - 10 * MINUTE));
 
-        assertThat(story.to(HOUR - MINUTE).verdicts()).isEqualTo("critical lag-grows");
-        assertThat(story.to(3 * HOUR - MINUTE).verdicts()).doesNotContain("critical");
+        assertThat(story.runUntil(ofHours(1).minusMinutes(1)).verdicts()).isEqualTo("critical lag-grows");
+        assertThat(story.runUntil(ofHours(3).minusMinutes(1)).verdicts()).doesNotContain("critical");
     }
 
     @ParameterizedTest
@@ -176,9 +191,9 @@ class FallingBehindTest {
         double[] noise = new Random(seed).doubles(3 * DAY + 1, -5, 5).toArray();
         consumes(TEN_A_SECOND, second -> (second / (15 * MINUTE) == 48 ? 10 : 9.7) + noise[(int) second]);
 
-        story.startAt(12 * HOUR).step(30).to(16 * HOUR);
+        story.startAt(ofHours(12)).examinedEvery(ofSeconds(30)).runUntil(ofHours(16));
 
-        assertAlertsOnceBetween(13 * HOUR, 15 * HOUR + 30 * MINUTE);
+        assertAlertsOnceBetween(ofHours(13), ofHours(15).plusMinutes(30));
     }
 
     @ParameterizedTest
@@ -189,7 +204,9 @@ class FallingBehindTest {
         story.orders().end(end);
         story.group("billing", second -> end.applyAsLong(second - 30 * MINUTE));
 
-        story.startAt(HOUR).step(30).to(3 * HOUR + minutes * MINUTE);
+        story.startAt(ofHours(1))
+                .examinedEvery(ofSeconds(30))
+                .runUntil(ofHours(3).plusMinutes(minutes));
 
         assertThat(alerts()).isEmpty();
     }
@@ -205,7 +222,7 @@ class FallingBehindTest {
             group.commits("orders", partition, second -> end.applyAsLong(second - 2 * HOUR));
         }
 
-        story.startAt(3 * HOUR).to(7 * HOUR);
+        story.startAt(ofHours(3)).runUntil(ofHours(7));
 
         assertThat(alerts()).isEmpty();
     }
@@ -214,9 +231,9 @@ class FallingBehindTest {
     void aConsumerWithAFixedDelayOnABusyTopicAlertsPromptlyIfItStops() {
         story.group("billing", second -> 10 * (Math.min(second, 5 * HOUR) - 2 * HOUR));
 
-        story.startAt(4 * HOUR).to(5 * HOUR + 10 * MINUTE);
+        story.startAt(ofHours(4)).runUntil(ofHours(5).plusMinutes(10));
 
-        assertAlertsOnceBetween(5 * HOUR + 2 * MINUTE, 5 * HOUR + 3 * MINUTE);
+        assertAlertsOnceBetween(ofHours(5).plusMinutes(2), ofHours(5).plusMinutes(3));
     }
 
     @Test
@@ -225,15 +242,15 @@ class FallingBehindTest {
         LongUnaryOperator position = consumed(TEN_A_SECOND, second -> second < 2 * HOUR ? 20 : 5);
         story.group("billing", second -> position.applyAsLong(second - second % (8 * MINUTE)));
 
-        story.to(6 * HOUR);
+        story.runUntil(ofHours(6));
 
-        assertAlertsOnceBetween(2 * HOUR + 20 * MINUTE, 2 * HOUR + 35 * MINUTE);
+        assertAlertsOnceBetween(ofHours(2).plusMinutes(20), ofHours(2).plusMinutes(35));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"m", "a=orders-0 b=orders-1,orders-2,orders-3"})
+    @MethodSource
     @Tag("extended")
-    void oneSlowPartitionAlertsBesideBusyOnes(String members) {
+    void oneSlowPartitionAlertsBesideBusyOnes(List<GroupMember> members) {
         Story.Consumers group = story.group("billing", second -> 5 * second).members(second -> members);
         for (int partition = 1; partition <= 3; partition++) {
             LongUnaryOperator end = noisy(partition, 1000);
@@ -241,20 +258,27 @@ class FallingBehindTest {
             group.commits("orders", partition, second -> end.applyAsLong(second - 5));
         }
 
-        story.to(2 * HOUR);
+        story.runUntil(ofHours(2));
 
-        assertAlertsOnceBetween(20 * MINUTE, 25 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(20), ofMinutes(25));
         assertThat(story.finding().partition()).isZero();
+    }
+
+    static Stream<Arguments> oneSlowPartitionAlertsBesideBusyOnes() {
+        return Stream.of(
+                arguments(List.of(member("worker"))),
+                arguments(List.of(member("a").assigned("orders", 0), member("b").assigned("orders", 1, 2, 3))));
     }
 
     @Test
     void aSlowMemberIsAWarningUntilAnotherMemberHasDrainedItsBacklog() {
         story.group("billing", second -> 10 * DAY + 5 * (second - DAY))
                 .commits("orders", 1, second -> Math.min(10 * second, 250 * (second - DAY)))
-                .members(second -> "a=orders-0 b=orders-1");
+                .members(member("a").assigned("orders", 0), member("b").assigned("orders", 1));
 
-        assertThat(story.startAt(DAY).to(DAY + 50 * MINUTE).verdicts()).isEqualTo("warning lag-grows");
-        assertThat(story.to(DAY + 3 * HOUR).verdicts()).isEqualTo("critical lag-grows");
+        assertThat(story.startAt(ofDays(1)).runUntil(ofDays(1).plusMinutes(50)).verdicts())
+                .isEqualTo("warning lag-grows");
+        assertThat(story.runUntil(ofDays(1).plusHours(3)).verdicts()).isEqualTo("critical lag-grows");
     }
 
     @Test
@@ -264,9 +288,9 @@ class FallingBehindTest {
         story.group("billing", consumed(TEN_A_SECOND, second -> second / 90 % 2 == 0 ? 15 : 0))
                 .commits("orders", 1, consumed(TEN_A_SECOND, second -> second / 90 % 2 == 1 ? 15 : 0));
 
-        story.to(4 * HOUR);
+        story.runUntil(ofHours(4));
 
-        assertAlertsOnceBetween(20 * MINUTE, HOUR);
+        assertAlertsOnceBetween(ofMinutes(20), ofHours(1));
     }
 
     /** Scripts a consumer of three partitions that, after an hour, reads only from one partition at a time. */
@@ -287,9 +311,9 @@ class FallingBehindTest {
     void aSlightlySlowConsumerAlertsAlthoughTheLagOfEachPartitionFallsDuringItsTurn() {
         consumesInTurn(TEN_A_SECOND, MINUTE, second -> 29);
 
-        story.step(30).to(7 * HOUR);
+        story.examinedEvery(ofSeconds(30)).runUntil(ofHours(7));
 
-        assertAlertsOnceBetween(5 * HOUR, 6 * HOUR + 10 * MINUTE);
+        assertAlertsOnceBetween(ofHours(5), ofHours(6).plusMinutes(10));
         assertThat(story.finding().evidence()).doesNotContain("recovering");
     }
 
@@ -298,16 +322,16 @@ class FallingBehindTest {
         story.rules("rules: {partition-stuck: {stall-seconds: 3600}}");
         consumesInTurn(noisy(1, 10), 15 * MINUTE, second -> 26);
 
-        story.step(30).to(5 * HOUR);
+        story.examinedEvery(ofSeconds(30)).runUntil(ofHours(5));
 
-        assertAlertsOnceBetween(HOUR + 10 * MINUTE, 3 * HOUR);
+        assertAlertsOnceBetween(ofHours(1).plusMinutes(10), ofHours(3));
     }
 
     @Test
     void aConsumerThatDrainsItsPartitionsInTurnIsRecovering() {
         consumesInTurn(TEN_A_SECOND, 90, second -> second < 3 * HOUR ? 15 : 45);
 
-        story.step(30).to(4 * HOUR);
+        story.examinedEvery(ofSeconds(30)).runUntil(ofHours(4));
 
         assertThat(alerts()).hasSize(1);
         assertThat(story.verdicts()).isEqualTo("critical lag-grows");
@@ -327,9 +351,9 @@ class FallingBehindTest {
             }));
         }
 
-        story.startAt(HOUR).to(4 * HOUR);
+        story.startAt(ofHours(1)).runUntil(ofHours(4));
 
-        assertThat(story.changes()).isNotEmpty().noneMatch(change -> change.contains("resolved"));
+        assertThat(story.changes()).isNotEmpty().noneMatch(FindingChange::isResolved);
     }
 
     @Test
@@ -342,9 +366,12 @@ class FallingBehindTest {
             return since < 0 || since >= 80 * MINUTE ? 20 : since < 50 * MINUTE ? 5 : 15;
         }));
 
-        assertThat(story.startAt(HOUR).step(30).to(5 * HOUR + 20 * MINUTE).verdicts())
+        assertThat(story.startAt(ofHours(1))
+                        .examinedEvery(ofSeconds(30))
+                        .runUntil(ofHours(5).plusMinutes(20))
+                        .verdicts())
                 .isEqualTo("warning lag-grows");
-        assertThat(story.to(6 * HOUR).verdicts()).doesNotContain("warning");
+        assertThat(story.runUntil(ofHours(6)).verdicts()).doesNotContain("warning");
     }
 
     @Test
@@ -353,19 +380,19 @@ class FallingBehindTest {
         story.group("billing", second -> 10 * Math.min(second, 2 * HOUR))
                 .commits("orders", 1, second -> 10 * (second - 30 * Math.min(3, Math.max(0, second - 2 * HOUR) / 100)));
 
-        story.to(2 * HOUR + 10 * MINUTE);
+        story.runUntil(ofHours(2).plusMinutes(10));
 
         assertThat(story.finding().evidence()).contains("The limit is 2 min, the minimum set by stall-seconds");
-        assertAlertsOnceBetween(2 * HOUR + 2 * MINUTE, 2 * HOUR + 4 * MINUTE);
+        assertAlertsOnceBetween(ofHours(2).plusMinutes(2), ofHours(2).plusMinutes(4));
     }
 
     @Test
     void aCrashLoopThatCommitsALittleAlerts() {
-        story.group("billing", second -> second / 30).members(second -> "m" + second / 30);
+        story.group("billing", second -> second / 30).members(second -> List.of(member("worker" + second / 30)));
 
-        story.to(HOUR);
+        story.runUntil(ofHours(1));
 
-        assertAlertsOnceBetween(10 * MINUTE, 12 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(10), ofMinutes(12));
         assertThat(story.verdicts()).isEqualTo("critical crash-loop");
     }
 
@@ -373,9 +400,9 @@ class FallingBehindTest {
     void aStallThatTurnsIntoVerySlowProgressStaysCritical() {
         consumes(TEN_A_SECOND, second -> second < HOUR ? 20 : second < HOUR + 200 ? 0 : 0.1);
 
-        story.to(2 * HOUR);
+        story.runUntil(ofHours(2));
 
-        assertThat(story.changes()).allMatch(change -> change.contains("critical"));
+        assertThat(story.changes()).allMatch(FindingChange::isCritical);
         assertThat(story.verdicts()).isEqualTo("critical lag-grows");
     }
 
@@ -383,18 +410,18 @@ class FallingBehindTest {
     void aConsumerWithoutCommitsIsJudgedByItsPushedPositions() {
         story.client("cache").position(second -> 5 * second);
 
-        story.to(HOUR);
+        story.runUntil(ofHours(1));
 
-        assertAlertsOnceBetween(20 * MINUTE, 23 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(20), ofMinutes(23));
     }
 
     @Test
     void aConsumerThatIsAlreadyFarBehindAlertsOnceItsTimeLagHasClearlyGrown() {
         story.group("billing", second -> 5 * second);
 
-        story.startAt(DAY).to(DAY + HOUR);
+        story.startAt(ofDays(1)).runUntil(ofDays(1).plusHours(1));
 
-        assertAlertsOnceBetween(DAY + 20 * MINUTE, DAY + 21 * MINUTE);
+        assertAlertsOnceBetween(ofDays(1).plusMinutes(20), ofDays(1).plusMinutes(21));
     }
 
     @ParameterizedTest
@@ -404,10 +431,10 @@ class FallingBehindTest {
         story.orders().end(second -> 1_000_000 + 10 * second);
         story.group("billing", second -> rate * second);
 
-        story.to(3 * HOUR);
+        story.runUntil(ofHours(3));
 
         assertThat(alerts()).hasSize(alerts);
-        assertThat(story.changes()).noneMatch(change -> change.contains("resolved"));
+        assertThat(story.changes()).noneMatch(FindingChange::isResolved);
     }
 
     @ParameterizedTest
@@ -416,18 +443,25 @@ class FallingBehindTest {
     void aRestartWithTheStateKeepsTheAlert(int commitSeconds) throws IOException {
         story.group("billing", second -> 5 * (second - second % commitSeconds));
 
-        story.to(HOUR).restartAt(HOUR + 15).to(2 * HOUR).restartAt(3 * HOUR).to(4 * HOUR);
+        story.runUntil(ofHours(1))
+                .restartAt(ofHours(1).plusSeconds(15))
+                .runUntil(ofHours(2))
+                .restartAt(ofHours(3))
+                .runUntil(ofHours(4));
 
-        assertAlertsOnceBetween(19 * MINUTE, 25 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(19), ofMinutes(25));
     }
 
     @Test
     void theLimitIsTwiceAFixedDelayAlsoAfterARestart() throws IOException {
         story.group("billing", second -> 10 * (second - 1800) - 5 * Math.max(0, second - 3 * HOUR));
 
-        story.startAt(HOUR).to(3 * HOUR).restartAt(3 * HOUR + 15).to(5 * HOUR);
+        story.startAt(ofHours(1))
+                .runUntil(ofHours(3))
+                .restartAt(ofHours(3).plusSeconds(15))
+                .runUntil(ofHours(5));
 
-        assertAlertsOnceBetween(4 * HOUR - MINUTE, 4 * HOUR + MINUTE);
+        assertAlertsOnceBetween(ofHours(4).minusMinutes(1), ofHours(4).plusMinutes(1));
         assertThat(story.finding().evidence())
                 .containsPattern("The limit is (59|60) min.*, twice the usual hourly peak");
     }
@@ -443,20 +477,20 @@ class FallingBehindTest {
     void theRulesFileChangesTheLimit(String rules, int second) {
         story.rules(rules).group("billing", now -> 5 * now);
 
-        story.to(3 * HOUR);
+        story.runUntil(ofHours(3));
 
-        assertAlertsOnceBetween(second, second + MINUTE);
+        assertAlertsOnceBetween(ofSeconds(second), ofSeconds(second).plusMinutes(1));
     }
 
     @Test
     void aFindingStaysOpenUntilTheTimeLagIsNormalAndSaysWhenThatWillBe() {
         consumes(TEN_A_SECOND, second -> second <= 2 * HOUR ? 5 : 20);
 
-        assertThat(story.to(2 * HOUR + 20 * MINUTE).verdicts()).isEqualTo("critical lag-grows");
+        assertThat(story.runUntil(ofHours(2).plusMinutes(20)).verdicts()).isEqualTo("critical lag-grows");
         assertThat(story.finding().evidence()).contains("is recovering", "will have caught up in about 40 min");
-        assertThat(story.to(3 * HOUR - 6 * MINUTE).finding().evidence())
+        assertThat(story.runUntil(ofHours(3).minusMinutes(6)).finding().evidence())
                 .contains("stays critical until the time lag has recovered");
-        assertThat(story.to(3 * HOUR).verdicts()).isEmpty();
+        assertThat(story.runUntil(ofHours(3)).verdicts()).isEmpty();
         assertThat(story.changes()).hasSize(3);
     }
 
@@ -465,9 +499,9 @@ class FallingBehindTest {
     void aConsumerThatStopsCatchingUpKeepsItsAlert() {
         consumes(TEN_A_SECOND, second -> second > 2 * HOUR && second < 2 * HOUR + 30 * MINUTE ? 20 : 5);
 
-        story.to(3 * HOUR);
+        story.runUntil(ofHours(3));
 
-        assertAlertsOnceBetween(20 * MINUTE, 21 * MINUTE);
+        assertAlertsOnceBetween(ofMinutes(20), ofMinutes(21));
     }
 
     @Test
@@ -475,9 +509,9 @@ class FallingBehindTest {
     void aConsumerThatOnlyKeepsPaceAfterAnIncidentStaysCritical() {
         consumes(TEN_A_SECOND, second -> second > HOUR && second < 2 * HOUR ? 5 : 10);
 
-        story.to(6 * HOUR);
+        story.runUntil(ofHours(6));
 
-        assertAlertsOnceBetween(HOUR + 20 * MINUTE, HOUR + 21 * MINUTE);
+        assertAlertsOnceBetween(ofHours(1).plusMinutes(20), ofHours(1).plusMinutes(21));
     }
 
     @ParameterizedTest
@@ -485,12 +519,12 @@ class FallingBehindTest {
     void aRepairedConsumerIsSaidToRecoverFromItsFirstCommit(int capacity) {
         LongUnaryOperator offsets = consumed(TEN_A_SECOND, second -> second > 900 && second <= 1500 ? 0 : capacity);
         story.group("billing", offsets);
-        story.member("billing")
+        story.pushingMember("billing")
                 .position(offsets)
                 .with(Signal.LAST_POLL, second -> second > 900 && second <= 1500 ? second - 900 : 0);
-        assertThat(story.to(1500).verdicts()).isEqualTo("critical consumer-hung");
+        assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo("critical consumer-hung");
 
-        for (int second = 1515; !story.to(second).findings().isEmpty(); second += 15) {
+        for (int second = 1515; !story.runUntil(ofSeconds(second)).findings().isEmpty(); second += 15) {
             assertThat(story.finding().evidence()).contains("recovering").doesNotContain("poll()");
             assertThat(story.finding().remedy()).doesNotContain("thread dump");
             assertThat(second).isLessThan(2400);
@@ -505,19 +539,21 @@ class FallingBehindTest {
         story.orders().end(end);
         story.group("billing", consumed(end, second -> second < 2 * HOUR ? 0 : second < DAY ? 15 : 5));
 
-        story.startAt(2 * HOUR).step(60).to(DAY + HOUR);
+        story.startAt(ofHours(2))
+                .examinedEvery(ofSeconds(60))
+                .runUntil(ofDays(1).plusHours(1));
 
-        assertAlertsOnceBetween(DAY + 10 * MINUTE, DAY + 35 * MINUTE);
+        assertAlertsOnceBetween(ofDays(1).plusMinutes(10), ofDays(1).plusMinutes(35));
     }
 
     @Test
     void aFindingSaysWhenItBecameCritical() throws IOException {
         story.group("billing", second -> 5 * second);
 
-        assertThat(story.to(10 * MINUTE).finding().criticalSince()).isNull();
-        assertThat(story.to(25 * MINUTE)
-                        .restartAt(25 * MINUTE + 15)
-                        .to(30 * MINUTE)
+        assertThat(story.runUntil(ofMinutes(10)).finding().criticalSince()).isNull();
+        assertThat(story.runUntil(ofMinutes(25))
+                        .restartAt(ofMinutes(25).plusSeconds(15))
+                        .runUntil(ofMinutes(30))
                         .finding()
                         .criticalSince())
                 .isEqualTo(Instant.ofEpochMilli(Story.ms(alerts().get(0))))
@@ -530,7 +566,7 @@ class FallingBehindTest {
         story.orders().end(second -> 2 * (second / 1200 + 1));
         story.group("billing", second -> 2 * (Math.max(0, second - 15) / 1200) + 1);
 
-        assertThat(story.to(3000)
+        assertThat(story.runUntil(ofSeconds(3000))
                         .diagnosis()
                         .signals()
                         .get("billing")
@@ -549,7 +585,7 @@ class FallingBehindTest {
             return since < 0 ? 10 * second : since < 180 ? 1 + since : Math.min(10 * second, 180 + 50 * (since - 180));
         });
 
-        story.to(3 * HOUR);
+        story.runUntil(ofHours(3));
 
         assertThat(alerts()).isEmpty();
     }
@@ -560,7 +596,7 @@ class FallingBehindTest {
         story.group(
                 "billing", second -> second < 2 * HOUR ? 10 * second : Math.min(10 * second, 15 * (second - 2 * HOUR)));
 
-        story.to(7 * HOUR);
+        story.runUntil(ofHours(7));
 
         assertThat(alerts()).isEmpty();
     }
@@ -575,7 +611,7 @@ class FallingBehindTest {
                         + 100_000 * Math.max(0, Math.min(seconds, second - HOUR)) / seconds,
                 second -> 25);
 
-        story.to(4 * HOUR);
+        story.runUntil(ofHours(4));
 
         assertThat(alerts()).isEmpty();
         assertThat(story.findings()).isEmpty();
@@ -589,11 +625,12 @@ class FallingBehindTest {
         story.orders().end(end);
         story.group("billing", second -> end.applyAsLong(second - delay));
 
-        int whileLearning = story.startAt(5 * HOUR).to(6 * HOUR).changes().size();
-        story.to(9 * HOUR);
+        int whileLearning =
+                story.startAt(ofHours(5)).runUntil(ofHours(6)).changes().size();
+        story.runUntil(ofHours(9));
 
-        assertThat(story.changes()).noneMatch(change -> change.contains("critical lag-grows"));
-        assertThat(story.changes().stream().skip(whileLearning)).noneMatch(change -> change.contains("lag-grows"));
+        assertThat(story.changes()).noneMatch(change -> change.isCritical() && change.rule() == LAG_GROWS);
+        assertThat(story.changes().stream().skip(whileLearning)).noneMatch(change -> change.rule() == LAG_GROWS);
     }
 
     @Test
@@ -601,15 +638,15 @@ class FallingBehindTest {
     void aDailyPeakAlertsUntilItHasBeenSeenTwice() throws IOException {
         consumes(produced(second -> second % DAY / HOUR == 12 ? 30 : 10), second -> 20);
 
-        story.step(60)
-                .to(DAY)
-                .restartAt(DAY + 60)
-                .to(2 * DAY)
-                .restartAt(2 * DAY + 60)
-                .to(3 * DAY);
+        story.examinedEvery(ofSeconds(60))
+                .runUntil(ofDays(1))
+                .restartAt(ofDays(1).plusSeconds(60))
+                .runUntil(ofDays(2))
+                .restartAt(ofDays(2).plusSeconds(60))
+                .runUntil(ofDays(3));
 
         assertThat(alerts()).extracting(second -> second / DAY).containsExactly(0L, 1L);
-        assertThat(story.changes()).allMatch(change -> Long.parseLong(change.split(" ")[0]) < 2 * DAY);
+        assertThat(story.changes()).allMatch(change -> change.time().toSeconds() < 2 * DAY);
     }
 
     @Test
@@ -619,11 +656,11 @@ class FallingBehindTest {
         LongUnaryOperator end = noisy(1, 10);
         story.orders().end(end);
         story.group("billing", consumed(second -> end.applyAsLong(second - second % HOUR), second -> 120))
-                .members(second -> second % HOUR < 400 ? "m" + second / HOUR : "");
+                .members(second -> second % HOUR < 400 ? List.of(member("worker" + second / HOUR)) : List.of());
 
-        story.to(12 * HOUR);
+        story.runUntil(ofHours(12));
 
-        assertThat(story.changes()).allMatch(change -> Long.parseLong(change.split(" ")[0]) < 3 * HOUR + 10 * MINUTE);
+        assertThat(story.changes()).allMatch(change -> change.time().toSeconds() < 3 * HOUR + 10 * MINUTE);
         assertThat(story.verdicts()).doesNotContain("critical");
     }
 
@@ -633,7 +670,7 @@ class FallingBehindTest {
         story.orders().end(end);
         story.group("retries", second -> end.applyAsLong(second - 120));
 
-        assertThat(story.to(HOUR).changes()).isEmpty();
+        assertThat(story.runUntil(ofHours(1)).changes()).isEmpty();
     }
 
     @Test
@@ -642,7 +679,7 @@ class FallingBehindTest {
         story.orders().end(second -> second < 2000 ? second / 240 : 33);
         story.group("billing", second -> Math.max(0, Math.min(33, second / 240 - 2)));
 
-        assertThat(story.to(2 * HOUR).changes()).noneMatch(change -> change.contains("lag-grows"));
+        assertThat(story.runUntil(ofHours(2)).changes()).noneMatch(change -> change.rule() == LAG_GROWS);
     }
 
     @Test
@@ -650,8 +687,9 @@ class FallingBehindTest {
         LongUnaryOperator end = produced(second -> second < 100 ? 1 : second < 400 ? 0 : 10);
         story.orders().end(end);
         story.group("worker", consumed(end, second -> second < 130 || second > 475 ? 15 : 0))
-                .members(second -> second < 130 ? "a" : second > 470 ? "b" : "");
+                .members(second ->
+                        second < 130 ? List.of(member("a")) : second > 470 ? List.of(member("b")) : List.of());
 
-        assertThat(story.to(900).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(900)).changes()).isEmpty();
     }
 }

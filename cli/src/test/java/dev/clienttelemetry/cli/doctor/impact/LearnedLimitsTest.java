@@ -4,10 +4,16 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.doctor.FindingChange;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.finding.AlertLimit;
 import java.io.IOException;
@@ -27,17 +33,17 @@ class LearnedLimitsTest {
     private static final long HOUR = 3600;
     private static final long DAY = 86_400;
 
-    private final Story story = new Story().step(90);
+    private final Story story = new Story().examinedEvery(ofSeconds(90));
 
     /** Returns the second at which each page began. A change of its rule is not a new page. */
     private List<Long> alerts() {
         List<Long> starts = new ArrayList<>();
         boolean critical = false;
-        for (String change : story.changes()) {
-            if (!critical && change.contains("critical")) {
-                starts.add(Long.valueOf(change.split(" ")[0]));
+        for (FindingChange change : story.changes()) {
+            if (!critical && change.isCritical()) {
+                starts.add(change.time().toSeconds());
             }
-            critical = change.contains("critical");
+            critical = change.isCritical();
         }
         return starts;
     }
@@ -56,12 +62,12 @@ class LearnedLimitsTest {
         Story.Consumers group = story.group("billing", second -> 0);
         for (int partition = 0; partition < 3; partition++) {
             double rate = 12.0 / (partition + 2);
-            long stuck = partition == 0 ? 5 * DAY + 12 * HOUR : NEVER;
+            long stuck = partition == 0 ? 5 * DAY + 12 * HOUR : Long.MAX_VALUE;
             story.log("orders", partition).end(second -> daily(second, rate));
             group.commits("orders", partition, second -> daily(Math.min(second, stuck), rate) / 10_000 * 10_000);
         }
 
-        story.to(5 * DAY + 16 * HOUR);
+        story.runUntil(ofDays(5).plusHours(16));
 
         assertThat(alerts())
                 .filteredOn(second -> second > 2 * DAY)
@@ -78,8 +84,11 @@ class LearnedLimitsTest {
             group.commits("orders", partition, second -> 10 * Math.max(0, second - (second + phase) % (2 * HOUR)));
         }
 
-        assertThat(story.startAt(2 * HOUR + 90).to(3 * HOUR).verdicts()).startsWith("critical");
-        assertThat(story.to(8 * HOUR).verdicts()).doesNotContain("critical");
+        assertThat(story.startAt(ofHours(2).plusSeconds(90))
+                        .runUntil(ofHours(3))
+                        .verdicts())
+                .startsWith("critical");
+        assertThat(story.runUntil(ofHours(8)).verdicts()).doesNotContain("critical");
     }
 
     @Test
@@ -89,9 +98,9 @@ class LearnedLimitsTest {
                     double runs = Math.floorDiv(second, HOUR) + Math.min(1, second % HOUR / 600.0);
                     return (long) (36_000 * Math.max(0, runs - 1 - Math.max(0, runs - 10) / 3));
                 })
-                .members(second -> second % HOUR <= 600 ? "m" + second / HOUR : "");
+                .members(second -> second % HOUR <= 600 ? List.of(member("worker" + second / HOUR)) : List.of());
 
-        story.to(20 * HOUR);
+        story.runUntil(ofHours(20));
 
         assertThat(alerts())
                 .as(story.changes().toString())
@@ -113,7 +122,7 @@ class LearnedLimitsTest {
                                         Math.max(0, Math.min(5 * (second - start), 10 * (start + 3 * HOUR - second))))
                                 .sum());
 
-        story.to(9 * DAY);
+        story.runUntil(ofDays(9));
 
         assertThat(alerts()).containsExactly(starts[0] + 21 * MINUTE, starts[1] + 21 * MINUTE, starts[2] + 21 * MINUTE);
     }
@@ -121,11 +130,11 @@ class LearnedLimitsTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 5, 9})
     void oneOutageDoesNotRaiseTheLimitForLaterDaysHoweverLongItIs(int days) {
-        story.group("billing", pausing(DAY, DAY + days * DAY));
-        story.to((days + 2) * DAY);
+        story.group("billing", steady().stalledBetween(ofDays(1), ofDays(1).plusDays(days)));
+        story.runUntil(ofSeconds((days + 2) * DAY));
 
         for (long second = (days + 2) * DAY; second <= 16 * DAY; second += 6 * HOUR) {
-            story.to(second);
+            story.runUntil(ofSeconds(second));
             assertThat(stallLimit().ms()).as("day %d", second / DAY).isEqualTo(120_000);
         }
         assertThat(alerts()).hasSize(1);
@@ -136,9 +145,11 @@ class LearnedLimitsTest {
     void aRelapseAfterALongOutageAlertsAsQuicklyAsTheOutage(long hours, long minutesLater) {
         long repaired = DAY + hours * HOUR;
         long relapse = repaired + minutesLater * MINUTE;
-        story.group("billing", pausing(DAY, repaired, relapse, NEVER));
+        story.group(
+                "billing",
+                steady().stalledBetween(ofDays(1), ofSeconds(repaired)).until(ofSeconds(relapse)));
 
-        story.to(relapse + 10 * MINUTE);
+        story.runUntil(ofSeconds(relapse).plusMinutes(10));
 
         assertThat(alerts()).hasSize(2).last().matches(second -> second - relapse < 5 * MINUTE);
     }
@@ -146,9 +157,10 @@ class LearnedLimitsTest {
     /** This is a documented limit: such stalls look like the cycle of a periodic consumer. */
     @Test
     void aConsumerThatIsStuckForEightOfEveryNineMinutesStopsAlerting() {
-        story.step(30).group("billing", second -> 10 * (second < 3 * HOUR ? second : second - second % (9 * MINUTE)));
+        story.examinedEvery(ofSeconds(30))
+                .group("billing", second -> 10 * (second < 3 * HOUR ? second : second - second % (9 * MINUTE)));
 
-        story.to(6 * HOUR);
+        story.runUntil(ofHours(6));
 
         assertThat(alerts()).hasSize(2).allMatch(second -> second < 3 * HOUR + 20 * MINUTE);
         assertThat(story.verdicts()).isEmpty();
@@ -157,10 +169,10 @@ class LearnedLimitsTest {
     @Test
     void theHistoryDescribesTheOutageAndNotTheRecovery() {
         // After an outage of 20 minutes, the consumer catches up at twice the produce rate.
-        story.step(15)
+        story.examinedEvery(ofSeconds(15))
                 .group("billing", second -> 10 * Math.min(second, Math.max(HOUR, 2 * second - HOUR - 40 * MINUTE)));
 
-        story.to(2 * HOUR);
+        story.runUntil(ofHours(2));
 
         assertThat(story.diagnosis().resolved()).singleElement().satisfies(finding -> assertThat(finding.evidence())
                 .contains("has stayed at offset"));
@@ -170,9 +182,11 @@ class LearnedLimitsTest {
     void aNightlyPauseBecomesNormalAtThatTimeOfDayOnly() throws IOException {
         story.group("billing", second -> second % DAY / HOUR == 2 ? 10 * (second - second % HOUR) : 10 * second);
 
-        story.to(2 * DAY).restartAt(2 * DAY + 90).to(3 * DAY + 2 * HOUR);
+        story.runUntil(ofDays(2))
+                .restartAt(ofDays(2).plusSeconds(90))
+                .runUntil(ofDays(3).plusHours(2));
         assertThat(stallLimit().origin()).isEqualTo("twice the usual peak at this time of day");
-        story.to(3 * DAY + 12 * HOUR);
+        story.runUntil(ofDays(3).plusHours(12));
         assertThat(stallLimit().ms()).isEqualTo(120_000);
         assertThat(alerts()).extracting(second -> second / DAY).containsExactly(0L, 1L);
     }
@@ -182,7 +196,7 @@ class LearnedLimitsTest {
         long week = 7 * DAY;
         story.group("billing", second -> 10 * Math.min(second, second / week * week + 5 * DAY));
 
-        story.to(2 * week + 6 * DAY);
+        story.runUntil(ofSeconds(2 * week).plusDays(6));
 
         assertThat(stallLimit().origin()).isEqualTo("twice the usual peak at this time of the week");
         assertThat(alerts()).extracting(second -> second / DAY).containsExactly(5L, 12L);
@@ -190,10 +204,10 @@ class LearnedLimitsTest {
 
     @Test
     void hoursInWhichTheConsoleWasDownDoNotLowerTheLimit() throws IOException {
-        story.group("billing", Story.every(30 * MINUTE, NEVER));
+        story.group("billing", catchingUpEvery(ofMinutes(30)));
 
-        int whileLearning = story.to(3 * HOUR).changes().size();
-        story.restartAt(20 * HOUR).to(DAY);
+        int whileLearning = story.runUntil(ofHours(3)).changes().size();
+        story.restartAt(ofHours(20)).runUntil(ofDays(1));
 
         assertThat(story.changes()).hasSize(whileLearning);
     }
@@ -203,8 +217,8 @@ class LearnedLimitsTest {
     void aDelayThatAReleaseAddsAlertsOnceUntilItHasBecomeNormal(long minutes, long hours) {
         story.group("billing", second -> 10 * Math.max(Math.min(second, DAY), second - minutes * MINUTE));
 
-        assertThat(story.to(DAY + hours * HOUR).verdicts()).doesNotContain("critical");
-        story.to(3 * DAY);
+        assertThat(story.runUntil(ofDays(1).plusHours(hours)).verdicts()).doesNotContain("critical");
+        story.runUntil(ofDays(3));
 
         assertThat(alerts()).hasSize(1);
     }
@@ -212,12 +226,15 @@ class LearnedLimitsTest {
     @Test
     void aShortStallThatAlertedTwiceIsNormalForFifteenDays() {
         story.group(
-                "billing", pausing(5 * HOUR, 5 * HOUR + 450, 15 * HOUR, 15 * HOUR + 450, 30 * HOUR, 30 * HOUR + 450));
+                "billing",
+                steady().stalledBetween(ofHours(5), ofHours(5).plusSeconds(450))
+                        .stalledBetween(ofHours(15), ofHours(15).plusSeconds(450))
+                        .stalledBetween(ofHours(30), ofHours(30).plusSeconds(450)));
 
-        story.to(2 * DAY);
+        story.runUntil(ofDays(2));
         assertThat(alerts()).hasSize(2);
         assertThat(stallLimit().origin()).contains("short interruption");
-        story.to(17 * DAY);
+        story.runUntil(ofDays(17));
         assertThat(stallLimit().ms()).isEqualTo(120_000);
     }
 }

@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
+import static dev.clienttelemetry.cli.finding.Rule.RETENTION_RISK;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -23,7 +25,11 @@ class LostRecordsTest {
         story.orders().start(second -> Math.max(0, 10 * second - 20));
         story.group("billing", second -> Math.max(0, 10 * second - 20 - uncommitted));
 
-        assertThat(story.step(step).startAt(first).to(1200).changes()).isEmpty();
+        assertThat(story.examinedEvery(ofSeconds(step))
+                        .startAt(ofSeconds(first))
+                        .runUntil(ofSeconds(1200))
+                        .changes())
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -34,7 +40,7 @@ class LostRecordsTest {
         story.orders().start(position);
         story.group("billing", second -> position.applyAsLong(Math.max(0, second - 5)));
 
-        assertThat(story.to(1200).changes()).noneMatch(change -> change.contains("retention-risk"));
+        assertThat(story.runUntil(ofSeconds(1200)).changes()).noneMatch(change -> change.rule() == RETENTION_RISK);
     }
 
     @Test
@@ -42,7 +48,7 @@ class LostRecordsTest {
         story.orders().start(second -> Math.max(0, 10 * Math.min(second, 604) - 20));
         story.group("billing", second -> Math.max(0, 10 * Math.min(second, 600) - 20));
 
-        assertThat(story.to(1500).changes()).noneMatch(change -> change.contains("retention-risk"));
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).noneMatch(change -> change.rule() == RETENTION_RISK);
         assertThat(story.finding().consequences()).noneMatch(each -> each.contains("deleted at least"));
     }
 
@@ -53,7 +59,7 @@ class LostRecordsTest {
                 .start(second -> Math.max(0, 1000 * (second / 300) - (second % 300 == 0 ? 100 : 0)));
         story.group("billing", second -> 1000 * Math.max(0, (second - 5) / 300));
 
-        assertThat(story.to(1500).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
     }
 
     /** Every five minutes, retention overtakes the consumer, which reads two records a second, by 2,400 records. */
@@ -68,8 +74,8 @@ class LostRecordsTest {
         story.orders().start(second -> 3000 * (second / 300)).end(second -> 10 * second + 50_000);
         story.group("billing", LostRecordsTest::overtaken);
 
-        story.to(1000);
-        (restart ? story.restartAt(1005) : story).to(1600);
+        story.runUntil(ofSeconds(1000));
+        (restart ? story.restartAt(ofSeconds(1005)) : story).runUntil(ofSeconds(1600));
 
         assertThat(story.verdicts()).isEqualTo("critical retention-risk");
         assertThat(story.finding().evidence()).contains("12,000 records");
@@ -81,7 +87,7 @@ class LostRecordsTest {
         story.log("orders", 1).start(second -> 3000 * (second / 300)).end(second -> 10 * second + 50_000);
         story.group("billing", LostRecordsTest::overtaken).commits("orders", 1, LostRecordsTest::overtaken);
 
-        assertThat(story.to(700).finding().evidence()).contains("9,600 records in 2 partitions");
+        assertThat(story.runUntil(ofSeconds(700)).finding().evidence()).contains("9,600 records in 2 partitions");
     }
 
     @Test
@@ -89,7 +95,7 @@ class LostRecordsTest {
         story.orders().start(second -> second < 300 ? 0 : 2000).end(second -> 10 * second + 50_000);
         story.group("billing", second -> second <= 300 ? second : 10 * second + 50_000);
 
-        assertThat(story.to(400).verdicts()).isEqualTo("critical retention-risk");
+        assertThat(story.runUntil(ofSeconds(400)).verdicts()).isEqualTo("critical retention-risk");
         assertThat(story.finding().evidence()).contains("1,700 records");
     }
 
@@ -98,7 +104,7 @@ class LostRecordsTest {
         story.orders().start(second -> second < 300 ? 0 : 2000);
         story.group("billing", second -> second < 330 ? second : 10 * second);
 
-        assertThat(story.to(400).verdicts()).isEqualTo("critical retention-risk");
-        assertThat(story.to(1200).verdicts()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(400)).verdicts()).isEqualTo("critical retention-risk");
+        assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEmpty();
     }
 }

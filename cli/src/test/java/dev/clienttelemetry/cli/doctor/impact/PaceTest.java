@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.finding.Rule.OFFSETS_RESET;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -27,15 +29,17 @@ class PaceTest {
         story.orders().end(second -> 1000 * second);
         story.group("billing", second -> 500_000 + rate * (second - 600));
 
-        assertThat(story.startAt(600).to(690).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(690)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"5, 120, advice", "5, 125, warning", "30, 160, advice", "30, 190, warning"})
     void aRateNeedsThreeCommitsOver20Seconds(int step, int now, String severity) {
-        story.step(step).group("billing", second -> second);
+        story.examinedEvery(ofSeconds(step)).group("billing", second -> second);
 
-        assertThat(story.startAt(100).to(now).verdicts()).isEqualTo(severity + " lag-grows");
+        assertThat(story.startAt(ofSeconds(100)).runUntil(ofSeconds(now)).verdicts())
+                .isEqualTo(severity + " lag-grows");
     }
 
     @Test
@@ -43,21 +47,30 @@ class PaceTest {
         story.group("billing", second -> 5000 + 5 * (second - 600))
                 .commits("orders", 1, second -> 3000 + 20 * (second - 600));
 
-        assertThat(story.startAt(600).to(690).verdicts()).isEmpty();
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(690)).verdicts())
+                .isEmpty();
     }
 
     @Test
     void anOffsetResetIsNotSlowConsumption() {
         story.group("billing", second -> second <= 615 ? 10 * second : 10 * second - 3000);
 
-        assertThat(story.startAt(570).to(690).changes()).containsExactly("630 warning offsets-reset");
+        assertThat(story.startAt(ofSeconds(570)).runUntil(ofSeconds(690)).changes())
+                .containsExactly(warningAt(ofSeconds(630), OFFSETS_RESET));
     }
 
     @Test
     void aPushedPositionCountsFromTheLogStart() {
         story.orders().start(second -> 2 * second);
-        story.client("cache").position(second -> 3 * second).pushes(0, NEVER, 15);
+        story.client("cache")
+                .position(second -> 3 * second)
+                .firstPushAt(ofSeconds(0))
+                .pushesEvery(ofSeconds(15));
 
-        assertThat(story.startAt(300).to(360).finding().evidence()).contains("is consuming 5 records/s");
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(360))
+                        .finding()
+                        .evidence())
+                .contains("is consuming 5 records/s");
     }
 }

@@ -4,9 +4,13 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static dev.clienttelemetry.cli.finding.Rule.GROUP_EMPTY;
+import static dev.clienttelemetry.cli.finding.Rule.PARTITION_STUCK;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -26,82 +30,89 @@ class PushingConsumersTest {
 
     @Test
     void aConsumerWithoutOffsetsIsJudgedByItsPosition() {
-        story.client("cache").position(pausing(900, 1800));
+        story.client("cache").position(steady().stalledBetween(ofSeconds(900), ofSeconds(1800)));
 
-        assertThat(story.to(1500).finding())
+        assertThat(story.runUntil(ofSeconds(1500)).finding())
                 .extracting(
                         Finding::severity, Finding::subject, Finding::principal, Finding::offset, Finding::clientIds)
                 .containsExactly(Severity.CRITICAL, "consumers of cache", "User:ANONYMOUS", 9000L, List.of("cache"));
-        assertThat(story.to(2100).changes()).containsExactly("1065 critical partition-stuck", "1920 resolved");
+        assertThat(story.runUntil(ofSeconds(2100)).changes())
+                .containsExactly(criticalAt(ofSeconds(1065), PARTITION_STUCK), resolvedAt(ofSeconds(1920)));
     }
 
     @Test
     void aConsumerThatClosesWithoutASuccessorAlertsForADay() {
-        story.client("flink").position(until(900)).closesAt(900);
+        story.client("flink").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
 
-        assertThat(story.to(1500).changes()).containsExactly("1140 critical group-empty");
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).containsExactly(criticalAt(ofSeconds(1140), GROUP_EMPTY));
         assertThat(story.finding().remedy()).contains("expires after a day");
-        assertThat(story.step(3570).to(83_700).step(15).to(87_200).verdicts()).isEqualTo("critical group-empty");
-        assertThat(story.to(87_500).verdicts()).isEmpty();
+        assertThat(story.examinedEvery(ofSeconds(3570))
+                        .runUntil(ofSeconds(83_700))
+                        .examinedEvery(ofSeconds(15))
+                        .runUntil(ofSeconds(87_200))
+                        .verdicts())
+                .isEqualTo("critical group-empty");
+        assertThat(story.runUntil(ofSeconds(87_500)).verdicts()).isEmpty();
     }
 
     @Test
     void aReplacementInstanceCountsAsADeployment() {
-        story.client("flink").position(until(900)).closesAt(900);
-        story.client("flink").position(until(NEVER)).pushes(1080, NEVER, 60);
+        story.client("flink").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
+        story.client("flink").position(steady()).firstPushAt(ofSeconds(1080));
 
-        assertThat(story.to(2400).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2400)).changes()).isEmpty();
     }
 
     @Test
     void pushesThatEndWithoutATerminatingPushRaiseAWarningWithBothExplanations() {
-        story.client("spark").position(until(NEVER)).pushes(30, 900, 60);
+        story.client("spark").position(steady()).lastPushAt(ofSeconds(900));
 
-        assertThat(story.to(4000).changes()).containsExactly("1020 warning partition-stuck");
+        assertThat(story.runUntil(ofSeconds(4000)).changes())
+                .containsExactly(warningAt(ofSeconds(1020), PARTITION_STUCK));
         assertThat(story.finding().evidence()).contains("Either the application or only its telemetry has stopped");
     }
 
     @Test
     void aShortRunIsNotReported() {
-        story.client("tool").position(until(300)).closesAt(300);
+        story.client("tool").position(steady().until(ofSeconds(300))).closesAt(ofSeconds(300));
 
-        assertThat(story.to(2000).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2000)).changes()).isEmpty();
         assertThat(story.findings()).isEmpty();
     }
 
     @Test
     void anApplicationThatStillPushesMayStopConsumingAPartition() {
-        story.client("app").position(until(900)).closesAt(900);
+        story.client("app").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
         story.client("app");
 
-        assertThat(story.to(2400).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2400)).changes()).isEmpty();
     }
 
     @Test
     void theFurthestConsumerOfAPartitionCounts() {
-        story.client("cache").position(until(900));
-        story.client("cache").position(until(NEVER)).pushes(10, NEVER, 60);
+        story.client("cache").position(steady().until(ofSeconds(900)));
+        story.client("cache").position(steady()).firstPushAt(ofSeconds(10));
 
-        assertThat(story.to(2400).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2400)).changes()).isEmpty();
     }
 
     @Test
     void aConsumerThatFallsBehindIsAWarning() {
         story.client("spark")
                 .position(second -> second < 900 ? 10 * second : 8100 + second)
-                .pushes(30, NEVER, 120);
+                .pushesEvery(ofSeconds(120));
 
-        assertThat(story.to(1500).verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo("warning lag-grows");
     }
 
     @Test
     void anotherPrincipalCanNeitherResolveAFindingNorCauseAAlert() {
-        story.group("stuck", until(900)).leavesAt(900);
-        story.group("new", until(60)).leavesAt(60);
-        story.client("x").as("stranger").group("stuck", second -> "forged").position(until(NEVER));
-        story.client("y").as("stranger").group("new", second -> "forged").hangsAt(60);
+        story.group("stuck", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("new", steady().until(ofSeconds(60))).leavesAt(ofSeconds(60));
+        story.client("x").as("stranger").group("stuck", second -> "forged").position(steady());
+        story.client("y").as("stranger").group("new", second -> "forged").hangsAt(ofSeconds(60));
 
-        story.to(1500);
+        story.runUntil(ofSeconds(1500));
 
         assertThat(story.findings())
                 .extracting(Finding::id, Finding::severity)
@@ -110,22 +121,24 @@ class PushingConsumersTest {
 
     @Test
     void aVerifiedConsumerThatIsIdleAtTheEndMayHaveSkippedAbortedRecords() {
-        story.orders().end(until(930));
-        story.group("billing", until(900));
-        story.member("billing").position(until(930));
+        story.orders().end(steady().until(ofSeconds(930)));
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing").position(steady().until(ofSeconds(930)));
 
-        assertThat(story.to(2000).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2000)).changes()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"60, 1425", "300, 1665"})
     void aVerifiedConsumerThatAdvancesWithoutCommitsAlertsOnlyWhenItsPositionStops(int interval, int alert) {
-        story.group("billing", until(900));
-        story.member("billing")
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing")
                 .position(second -> 10 * Math.min(second, 1230) - 5)
-                .pushes(30, NEVER, interval);
+                .pushesEvery(ofSeconds(interval));
 
-        assertThat(story.to(2000).changes()).last().isEqualTo(alert + " critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(2000)).changes())
+                .last()
+                .isEqualTo(criticalAt(ofSeconds(alert), PARTITION_STUCK));
     }
 
     @ParameterizedTest
@@ -137,37 +150,37 @@ class PushingConsumersTest {
     })
     void aStoppedApplicationAlertsOnlyThroughItsGroup(String clientId, boolean closes) {
         story.log("changelog", 0);
-        story.group("shop", until(900)).leavesAt(900);
+        story.group("shop", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
         for (Story.Client client : List.of(
-                story.member("shop").position(until(900)),
-                story.client(clientId).with(Signal.LEAD, until(900)::applyAsLong, CHANGELOG))) {
+                story.pushingMember("shop").position(steady().until(ofSeconds(900))),
+                story.client(clientId).with(Signal.LEAD, steady().until(ofSeconds(900))::applyAsLong, CHANGELOG))) {
             if (closes) {
-                client.closesAt(900);
+                client.closesAt(ofSeconds(900));
             } else {
-                client.pushes(30, 900, 60);
+                client.lastPushAt(ofSeconds(900));
             }
         }
 
-        assertThat(story.to(2400).changes()).containsExactly("1050 critical group-empty");
+        assertThat(story.runUntil(ofSeconds(2400)).changes()).containsExactly(criticalAt(ofSeconds(1050), GROUP_EMPTY));
     }
 
     @ParameterizedTest
     @CsvSource({"shop-StreamThread-1-restore-consumer, ''", "shop-global-consumer, critical partition-stuck"})
     void aRunningApplicationMayLeaveItsChangelogUnreadButNotItsOtherTopics(String clientId, String expected) {
         story.log("changelog", 0);
-        story.group("shop", until(NEVER));
-        story.member("shop").position(until(NEVER));
-        story.client(clientId).with(Signal.LEAD, until(900)::applyAsLong, CHANGELOG);
+        story.group("shop", steady());
+        story.pushingMember("shop").position(steady());
+        story.client(clientId).with(Signal.LEAD, steady().until(ofSeconds(900))::applyAsLong, CHANGELOG);
 
-        assertThat(story.to(1500).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo(expected);
     }
 
     @Test
     void theGroupOfAnotherPrincipalDoesNotReportForAnApplication() {
-        story.group("cache", until(NEVER));
-        story.member("cache").as("stranger");
-        story.client("cache").position(until(900)).closesAt(900);
+        story.group("cache", steady());
+        story.pushingMember("cache").as("stranger");
+        story.client("cache").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
 
-        assertThat(story.to(1500).verdicts()).isEqualTo("critical group-empty");
+        assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo("critical group-empty");
     }
 }

@@ -4,8 +4,8 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
@@ -21,9 +21,10 @@ class RetentionRiskTest {
     @CsvSource({"1, advice lag-grows", "2, critical retention-risk"})
     void oneDeletedOffsetMayBeAMarker(int deleted, String expected) {
         story.orders().start(second -> 1000 + deleted);
-        story.group("billing", until(100));
+        story.group("billing", steady().until(ofSeconds(100)));
 
-        assertThat(story.startAt(300).to(315).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(315)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -32,7 +33,10 @@ class RetentionRiskTest {
         story.orders().start(second -> 10 * (second - 300) + (second < 330 ? 0 : passed));
         story.group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(300).to(345).verdicts().equals("critical retention-risk"))
+        assertThat(story.startAt(ofSeconds(300))
+                        .runUntil(ofSeconds(345))
+                        .verdicts()
+                        .equals("critical retention-risk"))
                 .isEqualTo(lost);
     }
 
@@ -42,7 +46,8 @@ class RetentionRiskTest {
         story.orders().start(second -> 10 * (second - 300) - headroom);
         story.group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(600).to(645).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(645)).verdicts())
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -55,7 +60,8 @@ class RetentionRiskTest {
     void aLagOf80PercentOfTheRetentionTimeIsARisk(String retentionMs, String expected) {
         story.config("retention.ms", retentionMs).group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(600).to(645).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(645)).verdicts())
+                .isEqualTo(expected);
     }
 
     @Test
@@ -63,24 +69,27 @@ class RetentionRiskTest {
         story.orders().start(second -> 3000);
         story.group("billing", second -> 10 * (second - 300));
 
-        assertThat(story.startAt(600).to(645).verdicts()).isEqualTo("advice lag-grows");
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(645)).verdicts())
+                .isEqualTo("advice lag-grows");
     }
 
     @Test
     void kafkaStreamsDeletesTheRecordsOfItsRepartitionTopicsItself() {
         story.log("app-repartition", 0).start(second -> 2000);
-        story.group("app", until(NEVER)).commits("app-repartition", 0, until(100));
+        story.group("app", steady()).commits("app-repartition", 0, steady().until(ofSeconds(100)));
 
-        assertThat(story.startAt(300).to(300).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).changes())
+                .isEmpty();
     }
 
     @Test
     void lostDataNeedsNoCauseAndIsStatedOnce() {
         story.orders().start(second -> 2000);
-        story.group("billing", until(100));
-        story.member("billing").with(Signal.FETCH_THROTTLE, second -> 500);
+        story.group("billing", steady().until(ofSeconds(100)));
+        story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> 500);
 
-        assertThat(story.startAt(300).to(300).verdicts()).isEqualTo("critical retention-risk");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo("critical retention-risk");
         assertThat(story.finding().evidence()).contains("1,000 records");
         assertThat(story.finding().consequences()).hasSize(1);
         assertThat(story.finding().remedy()).contains("retention.ms");

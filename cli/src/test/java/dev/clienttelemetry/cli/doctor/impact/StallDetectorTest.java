@@ -4,13 +4,21 @@
  */
 package dev.clienttelemetry.cli.doctor.impact;
 
-import static dev.clienttelemetry.cli.doctor.Story.NEVER;
-import static dev.clienttelemetry.cli.doctor.Story.every;
+import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
+import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
-import static dev.clienttelemetry.cli.doctor.Story.pausing;
-import static dev.clienttelemetry.cli.doctor.Story.until;
+import static dev.clienttelemetry.cli.finding.Rule.GROUP_EMPTY;
+import static dev.clienttelemetry.cli.finding.Rule.NO_ASSIGNMENT;
+import static dev.clienttelemetry.cli.finding.Rule.PARTITION_STUCK;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.doctor.FindingChange;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.doctor.state.SavedConsumer;
@@ -20,6 +28,7 @@ import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.apache.kafka.common.GroupType;
 import org.junit.jupiter.api.Assertions;
@@ -32,9 +41,12 @@ class StallDetectorTest {
 
     @Test
     void aSteadyConsumerAlertsOnceAfterTwoMinutesAndUntilItMoves() {
-        story.group("billing", pausing(900, 24_000));
+        story.group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(24_000)));
 
-        assertThat(story.to(1200).step(90).to(23_000).finding())
+        assertThat(story.runUntil(ofSeconds(1200))
+                        .examinedEvery(ofSeconds(90))
+                        .runUntil(ofSeconds(23_000))
+                        .finding())
                 .extracting(
                         Finding::id,
                         Finding::application,
@@ -52,23 +64,29 @@ class StallDetectorTest {
                         "The limit is 2 min, the minimum set by stall-seconds.",
                         "No client metrics show");
         assertThat(story.diagnosis().watchedGroups()).containsExactly("billing");
-        assertThat(story.to(23_800).step(15).to(24_300).changes())
-                .containsExactly("1050 critical partition-stuck", "24090 resolved");
+        assertThat(story.runUntil(ofSeconds(23_800))
+                        .examinedEvery(ofSeconds(15))
+                        .runUntil(ofSeconds(24_300))
+                        .changes())
+                .containsExactly(criticalAt(ofSeconds(1050), PARTITION_STUCK), resolvedAt(ofSeconds(24090)));
     }
 
     @ParameterizedTest
     @CsvSource({"60, 135", "180, 315", "300, 555"})
     void aPeriodicConsumerAlertsAfterTwiceItsBaseline(int period, int delay) {
-        story.group("flink", every(period, 1800)).members(second -> "");
+        story.group("flink", catchingUpEvery(ofSeconds(period)).until(ofSeconds(1800)))
+                .withoutMembers();
 
-        assertThat(story.to(3000).changes()).containsExactly(1815 + delay + " critical group-empty");
+        assertThat(story.runUntil(ofSeconds(3000)).changes())
+                .containsExactly(criticalAt(ofSeconds(1815 + delay), GROUP_EMPTY));
     }
 
     @Test
     void theEvidenceStatesTheBaseline() {
-        story.group("flink", every(180, 1800)).members(second -> "");
+        story.group("flink", catchingUpEvery(ofSeconds(180)).until(ofSeconds(1800)))
+                .withoutMembers();
 
-        assertThat(story.to(2400).finding().evidence())
+        assertThat(story.runUntil(ofSeconds(2400)).finding().evidence())
                 .contains("for at least 9 min 45 s. The limit is 5 min, twice the usual hourly peak", "no members")
                 .doesNotContain("not been seen running");
         assertThat(story.finding().remedy()).contains("--delete", "silence");
@@ -79,9 +97,10 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"30, 660", "45, 195"})
     void theLimitIsTenMinutesUntilTheConsumerHasMovedThreeTimes(int lastMove, int alert) {
-        story.group("billing", until(lastMove));
+        story.group("billing", steady().until(ofSeconds(lastMove)));
 
-        assertThat(story.to(700).changes()).containsExactly(alert + " critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(700)).changes())
+                .containsExactly(criticalAt(ofSeconds(alert), PARTITION_STUCK));
         assertThat(story.finding().evidence().contains("made progress three times"))
                 .isEqualTo(lastMove == 30);
     }
@@ -90,40 +109,44 @@ class StallDetectorTest {
     @CsvSource({"1, warning partition-stuck", "2, critical partition-stuck"})
     void aLagOfOneMayBeAMarkerAndDoesNotAlert(int lag, String expected) {
         story.orders().end(second -> Math.min(10 * second, 9000 + lag));
-        story.group("billing", until(900));
+        story.group("billing", steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1200).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"570, advice group-empty", "630, critical group-empty"})
     void aConsumerThatHasLeftIsStalledOnlyIfItWasSteadyForTenMinutes(int last, String expected) {
-        story.group("billing", until(last)).leavesAt(last);
+        story.group("billing", steady().until(ofSeconds(last))).leavesAt(ofSeconds(last));
 
-        assertThat(story.to(1500).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo(expected);
     }
 
     @Test
     void aStallOutlastsTheMemberAlsoIfTheConsumerIsNew() {
-        story.group("billing", until(90)).leavesAt(400);
+        story.group("billing", steady().until(ofSeconds(90))).leavesAt(ofSeconds(400));
 
-        assertThat(story.to(2000).changes())
-                .containsExactly("240 critical partition-stuck", "405 critical group-empty");
+        assertThat(story.runUntil(ofSeconds(2000)).changes())
+                .containsExactly(criticalAt(ofSeconds(240), PARTITION_STUCK), criticalAt(ofSeconds(405), GROUP_EMPTY));
     }
 
     @Test
     void aConsumerThatReturnsGetsTheFullLimit() {
-        story.group("job", until(60)).members(second -> second <= 60 || second >= 900 ? "m" : "");
+        story.group("job", steady().until(ofSeconds(60)))
+                .members(second -> second <= 60 || second >= 900 ? List.of(member("worker")) : List.of());
 
-        assertThat(story.to(1200).changes()).containsExactly("1035 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1200)).changes())
+                .containsExactly(criticalAt(ofSeconds(1035), PARTITION_STUCK));
     }
 
     @ParameterizedTest
     @CsvSource({"console-consumer-4711, other", "mine, console-consumer"})
     void aConsoleConsumerGetsNoFinding(String group, String clientId) {
-        story.group(group, until(900)).leavesAt(1200).clientId(clientId);
+        story.group(group, steady().until(ofSeconds(900)))
+                .leavesAt(ofSeconds(1200))
+                .clientId(clientId);
 
-        assertThat(story.to(2000).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(2000)).changes()).isEmpty();
         assertThat(story.findings()).isEmpty();
         assertThat(story.diagnosis().watchedGroups()).isEmpty();
     }
@@ -131,68 +154,81 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({
         "app, 930, ''",
-        "app, 1500, 1050 critical group-empty;1605 resolved",
-        "other, 930, 1050 critical group-empty",
-        "app, 0, 1050 critical group-empty"
+        "app, 1500, critical group-empty at 1050 s; resolved at 1605 s",
+        "other, 930, critical group-empty at 1050 s",
+        "app, 0, critical group-empty at 1050 s"
     })
     void aNewGroupOfTheApplicationTakesOver(String clientId, int from, String expected) {
-        story.group("a", until(900)).leavesAt(900).clientId("app");
-        story.group("b", until(NEVER)).exists(second -> second >= from).clientId(clientId);
+        story.group("a", steady().until(ofSeconds(900)))
+                .leavesAt(ofSeconds(900))
+                .clientId("app");
+        story.group("b", steady()).exists(second -> second >= from).clientId(clientId);
 
-        assertThat(String.join(";", story.to(2000).changes())).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(2000)).timeline()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"b, critical group-empty", "new, advice group-empty"})
     void aTopicWithoutAMemberIsADeploymentOnlyIfAllMembersAreNew(String survivor, String expected) {
-        story.group("shop", until(900))
-                .commits("returns", 0, until(NEVER))
-                .members(second -> second <= 900 ? "a=orders-0 b=returns-0" : survivor + "=returns-0");
+        story.group("shop", steady().until(ofSeconds(900)))
+                .commits("returns", 0, steady())
+                .members(second -> second <= 900
+                        ? List.of(member("a").assigned("orders", 0), member("b").assigned("returns", 0))
+                        : List.of(member(survivor).assigned("returns", 0)));
 
-        assertThat(story.to(1500).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo(expected);
         assertThat(story.finding().remedy()).contains("--delete-offsets");
     }
 
     @Test
     void timeWithoutASampleDoesNotCount() {
-        story.away(second -> second > 960 && second < 2000).group("billing", until(900));
+        story.adminUnavailable(second -> second > 960 && second < 2000)
+                .group("billing", steady().until(ofSeconds(900)));
 
-        assertThat(story.to(2400).changes()).containsExactly("2100 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(2400)).changes())
+                .containsExactly(criticalAt(ofSeconds(2100), PARTITION_STUCK));
     }
 
     @Test
     void oneLongStepBetweenTwoSamplesDoesNotCount() {
-        story.group("billing", pausing(900, 1590));
+        story.group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(1590)));
 
-        assertThat(story.to(930).step(600).to(945).step(15).to(2000).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(930))
+                        .examinedEvery(ofSeconds(600))
+                        .runUntil(ofSeconds(945))
+                        .examinedEvery(ofSeconds(15))
+                        .runUntil(ofSeconds(2000))
+                        .changes())
+                .isEmpty();
     }
 
     @Test
     void timeWithoutALeaderDoesNotCountAndResolvesNothing() {
         story.orders().offline(second -> second > 1100 && second < 2000);
-        story.group("billing", pausing(900, 1200));
+        story.group("billing", steady().stalledBetween(ofSeconds(900), ofSeconds(1200)));
 
-        assertThat(story.to(1995).verdicts()).isEqualTo("critical partition-stuck");
-        assertThat(story.to(2100).verdicts()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1995)).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(2100)).verdicts()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"60, 1110", "300, 1350"})
     void aPartitionCountsAsQueuedOnlyForAsLongAsItsConsumerIsBehind(int behind, int alert) {
-        story.group("billing", until(900))
+        story.group("billing", steady().until(ofSeconds(900)))
                 .commits("orders", 1, second -> 10 * Math.max(0, second - (second > 890 ? behind : 0)));
 
-        assertThat(story.to(1500).changes()).contains(alert + " critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1500)).changes()).contains(criticalAt(ofSeconds(alert), PARTITION_STUCK));
         assertThat(story.findings().get(0).partition()).isZero();
     }
 
     @Test
     void theBacklogOfAnotherMemberDoesNotDelayTheAlert() {
-        story.group("billing", until(900))
+        story.group("billing", steady().until(ofSeconds(900)))
                 .commits("orders", 1, second -> 10 * Math.max(0, second - 300))
-                .members(second -> "a=orders-0 b=orders-1");
+                .members(member("a").assigned("orders", 0), member("b").assigned("orders", 1));
 
-        assertThat(story.startAt(300).to(1500).changes()).containsExactly("1050 critical partition-stuck");
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(1500)).changes())
+                .containsExactly(criticalAt(ofSeconds(1050), PARTITION_STUCK));
     }
 
     @Test
@@ -201,24 +237,26 @@ class StallDetectorTest {
         story.orders().end(written);
         story.group("retries", second -> written.applyAsLong(second - 240));
 
-        assertThat(story.startAt(300).to(2000).changes()).noneMatch(change -> change.contains("critical"));
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(2000)).changes())
+                .noneMatch(FindingChange::isCritical);
     }
 
     @Test
     void theRulesFileSetsTheShortestStallForATopic() {
         story.rules("overrides: [{topic: ord*, rules: {partition-stuck: {stall-seconds: 300}}}]")
-                .group("billing", until(900));
+                .group("billing", steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1500).changes()).containsExactly("1230 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1500)).changes())
+                .containsExactly(criticalAt(ofSeconds(1230), PARTITION_STUCK));
     }
 
     @Test
     void maxLagReplacesTheBaseline() {
         story.rules("overrides: [{group: nightly, max-lag: 20m}]")
-                .group("nightly", until(900))
-                .leavesAt(900);
+                .group("nightly", steady().until(ofSeconds(900)))
+                .leavesAt(ofSeconds(900));
 
-        assertThat(story.to(2400).changes()).containsExactly("2115 critical group-empty");
+        assertThat(story.runUntil(ofSeconds(2400)).changes()).containsExactly(criticalAt(ofSeconds(2115), GROUP_EMPTY));
         assertThat(story.finding().evidence())
                 .contains("has stayed at offset 9000", "The limit is 20 min, the max-lag");
     }
@@ -229,16 +267,16 @@ class StallDetectorTest {
         story.rules("overrides: [{application: billing, max-lag: " + maxLag + "}]")
                 .group("billing", second -> 5 * second);
 
-        assertThat(story.to(900).verdicts()).isEqualTo(expected);
+        assertThat(story.runUntil(ofSeconds(900)).verdicts()).isEqualTo(expected);
     }
 
     @Test
     void anAddedPartitionWarnsAndAlertsAfterTenMinutes() {
-        story.log("orders", 1).createdAt(900);
-        story.group("billing", until(NEVER));
+        story.log("orders", 1).createdAt(ofSeconds(900));
+        story.group("billing", steady());
 
-        assertThat(story.to(1800).changes())
-                .containsExactly("960 warning no-assignment", "1530 critical no-assignment");
+        assertThat(story.runUntil(ofSeconds(1800)).changes())
+                .containsExactly(warningAt(ofSeconds(960), NO_ASSIGNMENT), criticalAt(ofSeconds(1530), NO_ASSIGNMENT));
         assertThat(story.finding().evidence()).contains("no member is assigned partition 1");
     }
 
@@ -246,14 +284,15 @@ class StallDetectorTest {
     void oldTimestampsProveNoStall() {
         story.group("billing", second -> 10 * (second / 150 * 150 - 1800));
 
-        assertThat(story.startAt(3600).to(6000).changes()).isEmpty();
+        assertThat(story.startAt(ofSeconds(3600)).runUntil(ofSeconds(6000)).changes())
+                .isEmpty();
     }
 
     @Test
     void aShareGroupIsJudgedByItsStartOffset() {
-        story.group("queue", until(900)).type(GroupType.SHARE);
+        story.group("queue", steady().until(ofSeconds(900))).type(GroupType.SHARE);
 
-        assertThat(story.to(1100).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @ParameterizedTest
@@ -261,8 +300,9 @@ class StallDetectorTest {
     void aConsumerBeyondMaxLagIsStuckOnlyIfItMakesNoProgress(boolean moves, String expected) {
         story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", second -> moves ? second : 600);
 
-        assertThat(story.startAt(600).to(630).verdicts()).isEqualTo("critical lag-grows");
-        assertThat(story.to(645).verdicts()).isEqualTo(expected);
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(630)).verdicts())
+                .isEqualTo("critical lag-grows");
+        assertThat(story.runUntil(ofSeconds(645)).verdicts()).isEqualTo(expected);
     }
 
     @Test
@@ -270,86 +310,99 @@ class StallDetectorTest {
         story.rules("overrides: [{group: billing, max-lag: 5m}]")
                 .group("billing", second -> Math.min(second, 780) / 60 * 60);
 
-        assertThat(story.startAt(600).to(855).verdicts()).isEqualTo("critical lag-grows");
-        assertThat(story.to(870).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(855)).verdicts())
+                .isEqualTo("critical lag-grows");
+        assertThat(story.runUntil(ofSeconds(870)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @Test
     void aVerifiedConsumerThatAdvancesWithoutCommitsMeetsMaxLag() {
-        story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", until(60));
-        story.member("billing").position(second -> 10 * second - 5);
+        story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", steady().until(ofSeconds(60)));
+        story.pushingMember("billing").position(second -> 10 * second - 5);
 
-        assertThat(story.to(400).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(400)).changes()).isEmpty();
     }
 
     @Test
     void aStallEndsIfVerifiedPushesShowProgress() {
-        story.group("billing", until(60));
-        story.member("billing").position(pausing(60, 300));
+        story.group("billing", steady().until(ofSeconds(60)));
+        story.pushingMember("billing").position(steady().stalledBetween(ofSeconds(60), ofSeconds(300)));
 
-        assertThat(story.to(240).verdicts()).isEqualTo("critical partition-stuck");
-        assertThat(story.to(480).verdicts()).isEqualTo("warning no-commits");
+        assertThat(story.runUntil(ofSeconds(240)).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(480)).verdicts()).isEqualTo("warning no-commits");
     }
 
     @Test
     void aStallEndsWhenThereIsNoLag() {
-        story.orders().end(until(100)).start(second -> second > 240 ? 1000 : 0);
-        story.group("billing", until(60));
+        story.orders().end(steady().until(ofSeconds(100))).start(second -> second > 240 ? 1000 : 0);
+        story.group("billing", steady().until(ofSeconds(60)));
 
-        assertThat(story.to(400).changes()).containsExactly("210 critical partition-stuck", "345 resolved");
+        assertThat(story.runUntil(ofSeconds(400)).changes())
+                .containsExactly(criticalAt(ofSeconds(210), PARTITION_STUCK), resolvedAt(ofSeconds(345)));
     }
 
     @Test
     void aRecoveredConsumerGetsTheFullLimitAgain() {
-        story.group("billing", pausing(60, 240, 360, 450));
+        story.group(
+                "billing",
+                steady().stalledBetween(ofSeconds(60), ofSeconds(240)).stalledBetween(ofSeconds(360), ofSeconds(450)));
 
-        assertThat(story.to(480).changes()).containsExactly("210 critical partition-stuck", "330 resolved");
+        assertThat(story.runUntil(ofSeconds(480)).changes())
+                .containsExactly(criticalAt(ofSeconds(210), PARTITION_STUCK), resolvedAt(ofSeconds(330)));
     }
 
     @Test
     void aStepOf100SecondsStillCounts() {
-        story.group("billing", until(60));
+        story.group("billing", steady().until(ofSeconds(60)));
 
-        assertThat(story.to(60).step(100).to(275).changes()).containsExactly("275 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(60))
+                        .examinedEvery(ofSeconds(100))
+                        .runUntil(ofSeconds(275))
+                        .changes())
+                .containsExactly(criticalAt(ofSeconds(275), PARTITION_STUCK));
     }
 
     @Test
     void aRebalanceDoesNotMeanThatTheConsumerHasLeft() {
-        story.group("billing", until(60)).members(second -> second <= 60 ? "m" : "m=");
+        story.group("billing", steady().until(ofSeconds(60)))
+                .members(second -> second <= 60 ? List.of(member("worker")) : List.of(idleMember("worker")));
 
-        assertThat(story.to(210).finding().severity()).isEqualTo(Severity.CRITICAL);
+        assertThat(story.runUntil(ofSeconds(210)).finding().severity()).isEqualTo(Severity.CRITICAL);
     }
 
     @Test
     void aConsumerThatIsIdleBehindMarkersIsNotStalledWhenRetentionMovesTheLogStart() {
-        story.orders().end(until(900)).start(second -> second < 1200 ? 0 : 1000);
+        story.orders().end(steady().until(ofSeconds(900))).start(second -> second < 1200 ? 0 : 1000);
         story.group("billing", second -> Math.min(10 * second, 8998));
-        story.member("billing").position(until(900));
+        story.pushingMember("billing").position(steady().until(ofSeconds(900)));
 
-        assertThat(story.to(1800).changes()).isEmpty();
+        assertThat(story.runUntil(ofSeconds(1800)).changes()).isEmpty();
     }
 
     @Test
     void idleTimeBehindMarkersCountsAsAGapOnlyUntilTheNextPush() {
-        story.orders().end(pausing(885, 1200));
+        story.orders().end(steady().stalledBetween(ofSeconds(885), ofSeconds(1200)));
         story.group("billing", second -> second >= 885 && second < 1200 ? 8848 : 10 * Math.min(second, 1500));
-        story.member("billing").position(second -> pausing(885, 1200).applyAsLong(Math.min(second, 1500)));
+        story.pushingMember("billing").position(second -> steady().stalledBetween(ofSeconds(885), ofSeconds(1200))
+                .applyAsLong(Math.min(second, 1500)));
 
-        assertThat(story.to(1800).changes()).containsExactly("1650 critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1800)).changes())
+                .containsExactly(criticalAt(ofSeconds(1650), PARTITION_STUCK));
     }
 
     @Test
     void judgingChangesNothingThatWasLearned() throws IOException {
-        story.group("billing", until(900));
+        story.group("billing", steady().until(ofSeconds(900)));
         ObservedConsumers consumers = new ObservedConsumers(
-                StateFormat.read(story.to(990).savedState(), Assertions::fail).consumers());
+                StateFormat.read(story.runUntil(ofSeconds(990)).savedState(), Assertions::fail)
+                        .consumers());
         Examination examination =
                 new Examination(story.snapshot(), RuleSettings.parse("rules: {partition-stuck: {stall-seconds: 20}}"));
         ObservedConsumer consumer = consumers.of(examination).get(0);
         SavedConsumer before = consumers.memories().get(consumer.id()).save();
 
-        Verdict verdict =
-                new StallDetector(examination).judge(consumer, consumer.partitions().get(0));
+        Verdict verdict = new StallDetector(examination)
+                .judge(consumer, consumer.partitions().get(0));
 
         assertThat(verdict.impact()).isEqualTo(Impact.STALLED);
         assertThat(consumers.memories().get(consumer.id()).save()).isEqualTo(before);

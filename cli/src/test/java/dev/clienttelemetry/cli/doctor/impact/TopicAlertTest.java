@@ -17,7 +17,12 @@ class TopicAlertTest {
     private final TopicAlert alert = new TopicAlert();
 
     private void learn(long timeMs, long cycleMs) {
-        alert.limits().learn(new SignalSample(timeMs, 0, 0, 0, cycleMs, cycleMs, 0, false, true), alert.state(), MIN_STALL_MS, 10 * MINUTE_MS);
+        alert.limits()
+                .learn(
+                        new SignalSample(timeMs, 0, 0, 0, cycleMs, cycleMs, 0, false, true),
+                        alert.state(),
+                        MIN_STALL_MS,
+                        10 * MINUTE_MS);
     }
 
     @Test

@@ -4,10 +4,6 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.Selection;
-import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
@@ -16,6 +12,10 @@ import dev.clienttelemetry.cli.command.inspection.RunningConsole;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.client.NewPartitions;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;

@@ -4,19 +4,19 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.TopicRecord;
-import dev.clienttelemetry.cli.source.Selection;
-import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.topic.TopicFollower;
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
-import dev.clienttelemetry.cli.source.CoverageGap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
+import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.topic.TopicFollower;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;

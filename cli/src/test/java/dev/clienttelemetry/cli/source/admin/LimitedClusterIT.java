@@ -4,12 +4,6 @@
  */
 package dev.clienttelemetry.cli.source.admin;
 
-import dev.clienttelemetry.cli.source.Transaction;
-import dev.clienttelemetry.cli.source.Selection;
-import dev.clienttelemetry.cli.source.topic.TopicFollower;
-import dev.clienttelemetry.cli.source.connection.Connection;
-import dev.clienttelemetry.cli.source.connection.ClusterClock;
-import dev.clienttelemetry.cli.source.CoverageGap;
 import static dev.clienttelemetry.testing.proxy.ApiVersionsProxy.MISSING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -25,6 +19,12 @@ import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.Transaction;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.cli.source.topic.TopicFollower;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.testing.broker.KafkaCluster;

@@ -4,17 +4,17 @@
  */
 package dev.clienttelemetry.cli.source.connection;
 
-import dev.clienttelemetry.cli.source.TopicStatus;
-import dev.clienttelemetry.cli.source.Selection;
-import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.topic.TopicFollower;
-import dev.clienttelemetry.cli.source.admin.ClusterSampler;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.cli.command.CommandRun;
 import dev.clienttelemetry.cli.command.inspection.RunningConsole;
 import dev.clienttelemetry.cli.command.option.ClusterOptions;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.TopicStatus;
+import dev.clienttelemetry.cli.source.admin.ClusterSampler;
+import dev.clienttelemetry.cli.source.topic.TopicFollower;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;

@@ -4,16 +4,16 @@
  */
 package dev.clienttelemetry.cli.source.recording;
 
-import dev.clienttelemetry.cli.source.TopicStatus;
-import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.CoverageGap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.history.Samples;
+import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.BrokerSample;
+import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.Observation;
+import dev.clienttelemetry.cli.source.TopicStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

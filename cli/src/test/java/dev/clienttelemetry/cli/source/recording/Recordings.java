@@ -4,9 +4,9 @@
  */
 package dev.clienttelemetry.cli.source.recording;
 
-import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.Observation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

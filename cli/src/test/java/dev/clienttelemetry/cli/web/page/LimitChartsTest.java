@@ -4,17 +4,20 @@
  */
 package dev.clienttelemetry.cli.web.page;
 
-import dev.clienttelemetry.cli.web.state.Evaluation;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Application;
+import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.io.IOException;
 import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.Test;
 
 class LimitChartsTest {
-    private final Story story = new Story().step(60);
+    private final Story story = new Story().examinedEvery(ofSeconds(60));
 
     private Element card() {
         Application application =
@@ -24,8 +27,8 @@ class LimitChartsTest {
 
     @Test
     void showsThePeaksTheLimitsAndTheLengthOfTheHistory() throws IOException {
-        story.group("billing", Story.every(1800, Story.NEVER));
-        story.to(7140).restartAt(3 * 3600).to(3 * 3600 + 600);
+        story.group("billing", catchingUpEvery(ofSeconds(1800)));
+        story.runUntil(ofSeconds(7140)).restartAt(ofSeconds(3 * 3600)).runUntil(ofSeconds(3 * 3600 + 600));
 
         assertThat(card().select("h3").text()).isEqualTo("Group billing, topic orders · history of 3 hours");
         assertThat(card().select("figure").attr("data-chart")).contains("\"values\":[28", ",null,", "\"limit\":56");
@@ -37,11 +40,11 @@ class LimitChartsTest {
 
     @Test
     void anApplicationWithManyTopicsShowsThoseClosestToALimit() {
-        Story.Consumers group = story.group("billing", Story.until(300));
+        Story.Consumers group = story.group("billing", steady().until(ofSeconds(300)));
         for (int i = 0; i < 12; i++) {
-            group.commits("healthy" + i, 0, Story.until(Story.NEVER));
+            group.commits("healthy" + i, 0, steady());
         }
-        story.to(600);
+        story.runUntil(ofSeconds(600));
 
         assertThat(card().select("h3").eachText()).hasSize(10).anyMatch(title -> title.contains("orders"));
         assertThat(card().text()).contains("The 10 of 13 topics");
