@@ -6,7 +6,7 @@ package dev.clienttelemetry.distribution;
 
 import static dev.clienttelemetry.distribution.Operator.TARGET;
 import static dev.clienttelemetry.distribution.Operator.VERSION;
-import static dev.clienttelemetry.distribution.Operator.block;
+import static dev.clienttelemetry.distribution.Operator.recipe;
 import static dev.clienttelemetry.distribution.Operator.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -66,7 +66,7 @@ class CommandLineArchiveIT {
                 .property("client.telemetry.topic.replication.factor", "1")
                 .start();
         unpack("client-metrics", archive);
-        String login = block(PAGE, "security.protocol")
+        String login = recipe(PAGE, "sasl-plain")
                         .replace(
                                 "/etc/kafka/ca.pem", certificates.authorityPem().toString())
                 + "default.api.timeout.ms=120000\n";
@@ -110,7 +110,7 @@ class CommandLineArchiveIT {
 
     @Test
     void theReadmeExamplesWork() throws Exception {
-        assertThat(run(readme("top --once"))).contains("checkout", "orders.v1", "apache-kafka-java");
+        assertThat(run(readme("inspect"))).contains("checkout", "orders.v1", "apache-kafka-java");
     }
 
     @Test
@@ -138,7 +138,7 @@ class CommandLineArchiveIT {
 
     @Test
     void theShellLoadsTheCompletion() throws Exception {
-        assertThat(run("PATH=$PWD/bin:$PATH\n" + block(PAGE, "completion") + "complete -p client-metrics"))
+        assertThat(run("PATH=$PWD/bin:$PATH\n" + recipe(PAGE, "completion") + "complete -p client-metrics"))
                 .contains("_complete_client-metrics");
     }
 
@@ -160,7 +160,7 @@ class CommandLineArchiveIT {
         return output;
     }
 
-    private static String readme(String text) throws Exception {
-        return block(archive.resolve("README.md"), text).replace("localhost:9092", connection);
+    private static String readme(String name) throws Exception {
+        return recipe(archive.resolve("README.md"), name).replace("localhost:9092", connection);
     }
 }

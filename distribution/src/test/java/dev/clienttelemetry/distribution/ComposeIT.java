@@ -5,7 +5,7 @@
 package dev.clienttelemetry.distribution;
 
 import static dev.clienttelemetry.distribution.Operator.README;
-import static dev.clienttelemetry.distribution.Operator.block;
+import static dev.clienttelemetry.distribution.Operator.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -49,9 +49,9 @@ class ComposeIT {
 
     @Test
     void theInstallationDocsHaveTheReadmesSettingsAsVariables() throws IOException {
-        String variables = block(PAGES.resolve("installation.md"), "KAFKA_METRIC_REPORTERS");
+        String variables = recipe(PAGES.resolve("installation.md"), "compose");
 
-        assertThat(block(README, "metric.reporters=").strip().lines()).allSatisfy(line -> {
+        assertThat(recipe(README, "broker-settings").strip().lines()).allSatisfy(line -> {
             String[] setting = line.strip().split("=", 2);
             String name = "KAFKA_" + setting[0].toUpperCase(Locale.ROOT).replace('.', '_');
             assertThat(variables).contains(name + ": " + setting[1] + "\n");
@@ -62,7 +62,7 @@ class ComposeIT {
     @Test
     void theStackFollowsTheRecipeForPrometheus() throws IOException {
         Path backends = PAGES.resolve("backends.md");
-        String endpoint = block(backends, "http://prometheus:9090")
+        String endpoint = recipe(backends, "prometheus-exporter")
                 .lines()
                 .findFirst()
                 .orElseThrow()
@@ -70,7 +70,7 @@ class ComposeIT {
 
         assertThat(ComposeFile.DIRECTORY.resolve("prometheus.yml"))
                 .content()
-                .contains(block(backends, "promote_resource_attributes"));
+                .contains(recipe(backends, "prometheus-receiver"));
         assertThat(ComposeFile.DIRECTORY.resolve("compose.yaml"))
                 .content()
                 .contains(endpoint + "\n", "- --web.enable-otlp-receiver\n");

@@ -7,7 +7,7 @@ package dev.clienttelemetry.distribution;
 import static dev.clienttelemetry.distribution.Operator.README;
 import static dev.clienttelemetry.distribution.Operator.TARGET;
 import static dev.clienttelemetry.distribution.Operator.VERSION;
-import static dev.clienttelemetry.distribution.Operator.block;
+import static dev.clienttelemetry.distribution.Operator.recipe;
 import static dev.clienttelemetry.distribution.Operator.run;
 import static dev.clienttelemetry.distribution.Operator.unpack;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,7 +70,7 @@ class DistributionIT {
             producer.send(RECORD).get();
             for (KafkaNode broker : cluster.brokers()) {
                 Operator.install(broker, "1s");
-                Operator.configure(broker, block(README, "client.telemetry.exporters="));
+                Operator.configure(broker, recipe(README, "topic-exporter"));
                 adapt(broker, kafka.version(), receiver);
                 broker.stop();
                 producer.send(RECORD).get();
@@ -81,7 +81,7 @@ class DistributionIT {
 
             awaitClient("installed", cluster.node(1));
             awaitThreeReplicasInSync(admin, "client-telemetry");
-            String top = block(README, "client-metrics console")
+            String top = recipe(README, "console")
                     .replace(" console ", " top --once --format json ")
                     .replace("localhost:9092", cluster.bootstrapServers());
             try (KafkaProducer<String, String> live = producer("live-producer", cluster.bootstrapServers())) {
@@ -114,10 +114,10 @@ class DistributionIT {
             Files.createDirectory(broker.directory().resolve("config"));
             run(
                     archive,
-                    block(readme, "cp libs")
+                    recipe(readme, "copy-files")
                             .replace(Operator.KAFKA, broker.directory().toString()));
             Operator.setInterval(broker.directory(), "1s");
-            Operator.configure(broker, block(readme, "metric.reporters="));
+            Operator.configure(broker, recipe(readme, "broker-settings"));
             adapt(broker, kafka.version(), receiver);
             broker.start();
 

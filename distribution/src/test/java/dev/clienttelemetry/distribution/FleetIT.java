@@ -119,10 +119,7 @@ class FleetIT {
         DistributionIT.awaitSubscription(cluster.node(1));
         Operator.run(
                 directory,
-                Operator.block(Operator.README, "client-metrics console")
-                        .lines()
-                        .findFirst()
-                        .orElseThrow());
+                Operator.recipe(Operator.README, "console").lines().findFirst().orElseThrow());
 
         Admin admin = own(Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers())));
         fleet = own(new RealFleet(directory, Path.of(System.getenv("CONFLUENT_KAFKA_PYTHON")), admin));

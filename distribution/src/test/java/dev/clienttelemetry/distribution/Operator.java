@@ -7,6 +7,7 @@ package dev.clienttelemetry.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -25,23 +26,17 @@ final class Operator {
 
     private Operator() {}
 
-    /** Returns the first code block of a page that contains a text. Its archives are those of this build. */
-    static String block(Path page, String text) throws IOException {
-        String[] parts = Files.readString(page).split("(?m)^ *```.*\\R");
-        for (int i = 1; i < parts.length; i += 2) {
-            if (parts[i].contains(text)) {
-                return parts[i].replace("<version>", VERSION).replace("tar -xzf ", "tar -xzf '" + TARGET + "'/");
-            }
-        }
-        throw new AssertionError(page + " has no block with " + text);
+    /** Returns a {@link Recipe} of a page. Its archives are those of this build. */
+    static String recipe(Path page, String name) throws IOException {
+        return Recipe.read(page, name).replace("<version>", VERSION).replace("tar -xzf ", "tar -xzf '" + TARGET + "'/");
     }
 
     /** Follows the first two steps of the README on a broker, but with a different push interval. */
     static void install(KafkaNode broker, String interval) throws Exception {
         Files.createDirectories(broker.directory().resolve("config"));
-        run(broker.directory(), block(README, "cp kafka-client-telemetry"));
+        run(broker.directory(), recipe(README, "copy-files"));
         setInterval(broker.directory(), interval);
-        configure(broker, block(README, "metric.reporters="));
+        configure(broker, recipe(README, "broker-settings"));
     }
 
     /** Changes the push interval in a directory's {@code config/client-metrics.yaml}. */

@@ -5,7 +5,7 @@
 package dev.clienttelemetry.distribution;
 
 import static dev.clienttelemetry.distribution.Operator.README;
-import static dev.clienttelemetry.distribution.Operator.block;
+import static dev.clienttelemetry.distribution.Operator.recipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,12 +14,10 @@ import dev.clienttelemetry.testing.backend.VictoriaMetrics;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -90,7 +88,7 @@ class ReadmeIT {
             KafkaNode broker = cluster.node(1);
             String open = cluster.bootstrapServers(KafkaCluster.DEFAULT_LISTENER);
             install(broker);
-            Operator.configure(broker, block(README, "client.telemetry.exporters="));
+            Operator.configure(broker, recipe(README, "topic-exporter"));
             cluster.start();
             prepare(open);
             for (String key : List.of("admin.sasl.jaas.config", "producer.sasl.jaas.config")) {
@@ -98,11 +96,11 @@ class ReadmeIT {
             }
 
             broker.properties().remove("client.telemetry.exporters");
-            Operator.configure(broker, block(SECURED, "client.telemetry.admin.sasl"));
+            Operator.configure(broker, recipe(SECURED, "sasl-scram"));
             broker.restart();
             await().untilAsserted(() -> assertThat(broker.log()).contains("The principal needs DESCRIBE_CONFIGS"));
 
-            addAcls(open, find(SECURED, "kafka-acls.sh --bootstrap-server \\S+ ((?:.*\\\\\\R)*.*)"));
+            addAcls(open, recipe(SECURED, "acls").replaceFirst("kafka-acls.sh --bootstrap-server \\S+ ", ""));
             DistributionIT.awaitSubscription(broker);
 
             awaitQueryShowsProducer(Map.of(
@@ -121,14 +119,14 @@ class ReadmeIT {
     /** Also follows the installation page's advice for VictoriaMetrics, and shortens the intervals. */
     private void install(KafkaNode broker) throws Exception {
         Operator.install(broker, "1s");
-        String endpoint = find(INSTALLATION, "`(http://victoria:8428[^`]*)`");
+        String endpoint = recipe(INSTALLATION, "victoria-endpoint");
         Operator.configure(
                 broker,
                 String.join(
                         "\n",
                         "otel.exporter.otlp.endpoint="
                                 + endpoint.replace("http://victoria:8428/opentelemetry", victoria.otlpEndpoint()),
-                        find(INSTALLATION, "`(otel.exporter.otlp.protocol=[^`]*)`"),
+                        recipe(INSTALLATION, "victoria-protocol"),
                         "otel.metric.export.interval=1000",
                         "client.telemetry.subscriptions.refresh.ms=1000"));
     }
@@ -179,7 +177,7 @@ class ReadmeIT {
     private void awaitQueryShowsProducer(Map<String, String> connection) throws Exception {
         Map<String, Object> settings = new HashMap<>(connection);
         settings.put("client.id", "storefront-1");
-        String query = block(BACKENDS, "sum by (client_application, topic)");
+        String query = recipe(BACKENDS, "produce-rate");
         try (KafkaProducer<String, String> producer =
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             await().untilAsserted(() -> {
@@ -196,15 +194,5 @@ class ReadmeIT {
 
     private Map<Map<String, String>, Double> values(String query) throws Exception {
         return PromqlAnswer.of(victoria.query(query)).values();
-    }
-
-    /** Returns the first group of a pattern's first match in a page. */
-    private static String find(Path page, String pattern) throws Exception {
-        return Pattern.compile(pattern)
-                .matcher(Files.readString(page))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
     }
 }

@@ -9,14 +9,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -90,11 +88,8 @@ class PrivacyIT {
     }
 
     private static BrokerWithPlugin.Builder withRecipe(int port) throws IOException {
-        Matcher block = Pattern.compile("(?s)## Privacy.*?```properties(.*?)```")
-                .matcher(Files.readString(Path.of("../src/site/markdown/data.md")));
-        assertThat(block.find()).isTrue();
         Properties recipe = new Properties();
-        recipe.load(new StringReader(block.group(1)));
+        recipe.load(new StringReader(Recipe.read("data.md", "privacy")));
         BrokerWithPlugin.Builder builder = BrokerWithPlugin.builder()
                 .interval(null)
                 .cluster(cluster -> cluster.listener(OPEN, "PLAINTEXT").listener("CLIENTS", "SASL_PLAINTEXT"))

@@ -14,6 +14,7 @@ import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import dev.clienttelemetry.testing.client.HostilePushes;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -128,10 +129,8 @@ class PrometheusIT {
 
     /** Returns the page's query for Prometheus, for the histogram of this test. */
     private static String documentedPercentileQuery() throws IOException {
-        return Files.readAllLines(Path.of("../src/site/markdown/applications.md")).stream()
-                .filter(line -> line.startsWith("histogram_quantile") && line.contains("kafka_application_"))
-                .findFirst()
-                .orElseThrow()
+        return Recipe.read("applications.md", "prometheus-percentile")
+                .strip()
                 .replace("org_apache_kafka_consumer_fetch_manager_fetch_latency_avg", LATENCY.replace('.', '_'));
     }
 

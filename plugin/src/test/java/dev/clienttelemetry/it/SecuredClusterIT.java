@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,6 @@ class SecuredClusterIT {
     private static final String CERTIFICATES = "CERTIFICATES";
     private static final String RECORDS = "secured";
     private static final String TELEMETRY = "client-telemetry";
-    private static final Path PAGES = Path.of("../src/site/markdown");
 
     @TempDir
     Path directory;
@@ -156,7 +156,7 @@ class SecuredClusterIT {
 
     /** Runs each {@code kafka-acls.sh} command of a page, with the address replaced by that of this broker. */
     private static void addDocumentedAcls(String page, String bootstrapServers) throws IOException {
-        String text = Files.readString(PAGES.resolve(page)).replaceAll("\\\\\\R\\s*", "");
+        String text = Recipe.read(page, "acls").replaceAll("\\\\\\R\\s*", "");
         List<String> commands = Pattern.compile("kafka-acls\\.sh (.*)")
                 .matcher(text)
                 .results()

@@ -13,8 +13,8 @@ import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -138,9 +138,7 @@ class VictoriaMetricsIT {
     }
 
     private static void assertDocumentedQueriesFindSomething(VictoriaMetrics backend) throws Exception {
-        String page = Files.readString(Path.of("../src/site/markdown/applications.md"));
-        String queries = page.substring(page.indexOf("```\n# ") + 4);
-        for (String query : queries.substring(0, queries.indexOf("```")).split("\n\n")) {
+        for (String query : Recipe.read("applications.md", "queries").split("\n\n")) {
             assertThat(PromqlAnswer.of(backend.query(query)).values()).as(query).isNotEmpty();
         }
     }

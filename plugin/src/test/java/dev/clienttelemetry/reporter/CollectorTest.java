@@ -15,11 +15,11 @@ import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.testing.backend.OtelCollector;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.client.HostilePushes;
+import dev.clienttelemetry.testing.product.Recipe;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,9 +70,7 @@ class CollectorTest {
     }
 
     private static String recipe(String address, OtlpReceiver backend) throws IOException {
-        String page = Files.readString(Path.of("../src/site/markdown/backends.md"));
-        int start = page.indexOf("receivers:", page.indexOf("## OpenTelemetry Collector"));
-        return page.substring(start, page.indexOf("```", start))
+        return Recipe.read("backends.md", "collector")
                 .replace("0.0.0.0:4317", address)
                 .replace("http://backend:4318", backend.httpEndpoint().toString());
     }

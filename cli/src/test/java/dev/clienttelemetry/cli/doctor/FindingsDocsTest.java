@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Threshold;
 import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,12 +53,11 @@ class FindingsDocsTest {
     }
 
     @Test
-    void theRecipeForAPassiveClusterSilencesOnlyGroupsWithoutMembers() {
+    void theRecipeForAPassiveClusterSilencesOnlyGroupsWithoutMembers() throws IOException {
         assertThat(mirrored(new Story(), Story.NEVER).runUntil(ofSeconds(6000)).changes())
                 .anyMatch(FindingChange::isCritical);
 
-        String recipe =
-                page.split("### A passive cluster")[1].split("```yaml")[1].split("```")[0];
+        String recipe = Recipe.read("findings.md", "passive-cluster");
         Story story = mirrored(new Story().rules(recipe), ofSeconds(6000));
 
         assertThat(story.runUntil(ofSeconds(5985)).changes()).isEmpty();
@@ -80,8 +80,8 @@ class FindingsDocsTest {
     }
 
     @Test
-    void theRulesFileWorksAsDescribed() {
-        RuleSettings settings = RuleSettings.parse(page.split("```yaml")[1].split("```")[0]);
+    void theRulesFileWorksAsDescribed() throws IOException {
+        RuleSettings settings = RuleSettings.parse(Recipe.read("findings.md", "rules-file"));
 
         assertThat(settings.isOn(Rule.DEFAULT_CLIENT_ID, Scope.CLUSTER)).isFalse();
         assertThat(settings.isDeadLetterTopic("orders.failed", Scope.CLUSTER)).isTrue();

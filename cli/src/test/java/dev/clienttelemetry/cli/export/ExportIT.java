@@ -18,6 +18,7 @@ import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -323,9 +324,7 @@ class ExportIT {
     }
 
     private static List<String> documentedJoins() throws IOException {
-        return Stream.of(Files.readString(PAGE).split("```"))
-                .filter(block -> block.startsWith("\nsum by"))
-                .toList();
+        return List.of(Recipe.read(PAGE, "join"), Recipe.read(PAGE, "join-utf8"));
     }
 
     private Map<String, String> analytics() throws IOException {

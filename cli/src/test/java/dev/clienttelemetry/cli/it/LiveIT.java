@@ -30,6 +30,7 @@ import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -173,7 +174,7 @@ class LiveIT {
 
     private static List<AclBinding> documentedAcls(String user) throws IOException {
         List<AclBinding> acls = new ArrayList<>();
-        for (String line : Files.readAllLines(Path.of("../src/site/markdown/live.md"))) {
+        for (String line : Recipe.read("live.md", "acls").lines().toList()) {
             String[] words = line.replace("'", "").split(" ");
             for (int i = 3; line.startsWith("$acl --operation ") && i < words.length; i += 2) {
                 acls.add(new AclBinding(

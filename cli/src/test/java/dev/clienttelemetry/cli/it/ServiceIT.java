@@ -19,6 +19,7 @@ import dev.clienttelemetry.testing.client.NewPartitions;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -31,9 +32,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -295,10 +295,8 @@ class ServiceIT {
 
     /** Returns the environment of a console that uses the page's settings for a mechanism. */
     private Map<String, String> environment(String mechanism, String secret) throws IOException {
-        String page = Files.readString(Path.of("../src/site/markdown/command-line.md"));
-        String settings = Stream.of(page.split("```(properties)?"))
-                .filter(block -> block.contains("sasl.mechanism=" + mechanism) || block.contains("config.providers="))
-                .collect(Collectors.joining())
+        String login = Recipe.read("command-line.md", "sasl-" + mechanism.toLowerCase(Locale.ROOT));
+        String settings = (login + Recipe.read("command-line.md", "env-provider"))
                 .replace("ops-secret", "${env:KAFKA_PASSWORD}")
                 .replace("https://login.example.com/token", tokens.url());
         Path file = Files.writeString(

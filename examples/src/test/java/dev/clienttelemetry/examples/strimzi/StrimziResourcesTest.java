@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.clienttelemetry.testing.product.Recipe;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
@@ -80,6 +81,7 @@ class StrimziResourcesTest {
     private static JsonNode kafka;
     private static String cluster;
     private static String page;
+    private static String passwordRecipe;
 
     @BeforeAll
     static void readResources() throws IOException {
@@ -91,6 +93,7 @@ class StrimziResourcesTest {
         kafka = resource("Kafka").at("/spec/kafka");
         cluster = name("Kafka");
         page = Files.readString(PAGES.resolve("kubernetes.md"));
+        passwordRecipe = Recipe.read("kubernetes.md", "console-password");
     }
 
     @Test
@@ -129,7 +132,7 @@ class StrimziResourcesTest {
 
     @Test
     void theDocsGiveAnExistingClusterTheSameSettingsAsANewOne() throws IOException {
-        JsonNode block = yamlBlocks(page).get(0).at("/spec/kafka");
+        JsonNode block = recipe("kafka").at("/spec/kafka");
 
         assertThat(block.get("jvmOptions")).isEqualTo(kafka.get("jvmOptions"));
         assertThat(block.get("template")).isEqualTo(kafka.get("template"));
@@ -141,10 +144,9 @@ class StrimziResourcesTest {
 
     @Test
     void theDocsPromoteTheSameAttributesAsTheRecipeForPrometheus() throws IOException {
-        JsonNode recipe = YAML.valueToTree(yamlBlocks(Files.readString(PAGES.resolve("backends.md"))));
-        JsonNode blocks = YAML.valueToTree(yamlBlocks(page));
+        JsonNode recipe = YAML.readTree(Recipe.read("backends.md", "prometheus-receiver"));
 
-        assertThat(blocks.findValue("promoteResourceAttributes"))
+        assertThat(recipe("otlp-receiver").findValue("promoteResourceAttributes"))
                 .isNotEmpty()
                 .isEqualTo(recipe.findValue("promote_resource_attributes"));
     }
@@ -226,7 +228,7 @@ class StrimziResourcesTest {
         assertThat(text(service, "/spec/ports/0/targetPort")).isEqualTo(text(pod, "/spec/containers/0/ports/0/name"));
         assertThat(monitor.at("/endpoints/0/basicAuth")).hasSize(2).allSatisfy(reference -> {
             assertThat(text(reference, "/name")).isEqualTo(passwordSecret());
-            assertThat(page).contains("--from-literal=" + text(reference, "/key") + "=");
+            assertThat(passwordRecipe).contains("--from-literal=" + text(reference, "/key") + "=");
         });
     }
 
@@ -303,14 +305,18 @@ class StrimziResourcesTest {
         return node.requiredAt(pointer).asText();
     }
 
-    /** Returns the name of the first Secret that the page creates. */
+    /** Returns the name of the Secret with the console's password. */
     private static String passwordSecret() {
         return Pattern.compile("create secret generic (\\S+)")
-                .matcher(page)
+                .matcher(passwordRecipe)
                 .results()
                 .findFirst()
                 .orElseThrow()
                 .group(1);
+    }
+
+    private static JsonNode recipe(String name) throws IOException {
+        return YAML.readTree(Recipe.read("kubernetes.md", name));
     }
 
     private static List<JsonNode> yamlBlocks(String markdown) throws IOException {

@@ -20,11 +20,10 @@ import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,7 +120,7 @@ class ApplicationOutageTest extends DeliveryFixture {
     @Test
     void thePrometheusRecipeAcceptsTheOldestPointThatIsRetried() throws IOException {
         Matcher window = Pattern.compile("out_of_order_time_window: (\\w+)")
-                .matcher(Files.readString(Path.of("../src/site/markdown/backends.md")));
+                .matcher(Recipe.read("backends.md", "prometheus-receiver"));
         Duration maxAge = Duration.ofMillis(DEFAULTS.batchMaxAgeMs());
         Duration zeroBeforeReception = Duration.ofMinutes(5);
 

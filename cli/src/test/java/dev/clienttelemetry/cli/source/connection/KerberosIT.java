@@ -21,6 +21,7 @@ import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.reflect.InvocationHandler;
@@ -132,11 +133,7 @@ class KerberosIT {
 
     /** Returns the Kerberos settings on a page of the documentation. */
     private static String recipe(String page) throws IOException {
-        return Stream.of(Files.readString(Path.of("../src/site/markdown", page)).split("```.*"))
-                .filter(block -> block.contains("sasl.mechanism=GSSAPI"))
-                .findFirst()
-                .orElseThrow()
-                .replaceAll("/etc/kafka/\\w+\\.keytab", keytab.toString());
+        return Recipe.read(page, "sasl-gssapi").replaceAll("/etc/kafka/\\w+\\.keytab", keytab.toString());
     }
 
     /** Returns the options of a command that uses the documented keytab, and some other settings. */
