@@ -13,12 +13,15 @@ import dev.clienttelemetry.core.name.IncludedMetrics;
 import dev.clienttelemetry.core.subscription.ClientMetricNames.ClientType;
 import dev.clienttelemetry.core.subscription.SubscriptionWarning.Kind;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,6 +65,10 @@ public final class SubscriptionReview {
     private static final List<String> ZSTD_VERSIONS = affectedReleases(Software.JAVA)
             .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
             .toList();
+
+    /** A UUID with or without dashes. */
+    private static final Pattern HEXADECIMAL_ID =
+            Pattern.compile("\\p{XDigit}{8}(-?\\p{XDigit}{4}){3}-?\\p{XDigit}{12}");
 
     private static final String RECOMMENDED = "Add the selectors of the recommended client-metrics.yaml";
 
@@ -108,6 +115,7 @@ public final class SubscriptionReview {
 
     private void review(Subscription subscription) {
         patterns(subscription);
+        instanceIds(subscription);
         interval(subscription);
         metrics(subscription);
         inclusion(subscription);
@@ -139,6 +147,23 @@ public final class SubscriptionReview {
                         "Use fewer of them, or possessive ones (*+, ++).");
             }
         }
+    }
+
+    private void instanceIds(Subscription subscription) {
+        subscription.match().stream()
+                .filter(selector -> selector.attribute() == ClientAttribute.CLIENT_INSTANCE_ID)
+                .flatMap(selector -> HEXADECIMAL_ID.matcher(selector.regex()).results())
+                .forEach(id -> warn(
+                        subscription,
+                        Kind.HEXADECIMAL_ID,
+                        "the client_instance_id '" + id.group()
+                                + "' never matches, because Kafka compares the id in Base64",
+                        "Write it as '" + base64(id.group()) + "'."));
+    }
+
+    private static String base64(String hexadecimalId) {
+        byte[] id = HexFormat.of().parseHex(hexadecimalId.replace("-", ""));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(id);
     }
 
     private void interval(Subscription subscription) {

@@ -39,7 +39,9 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         /** No metrics are requested. */
         NO_METRICS,
         /** A client can make the broker's match of a pattern very slow. */
-        OPEN_PATTERN
+        OPEN_PATTERN,
+        /** A client instance id is written in hexadecimal, so it never matches. */
+        HEXADECIMAL_ID
     }
 
     /**

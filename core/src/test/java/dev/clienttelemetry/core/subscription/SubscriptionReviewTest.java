@@ -21,6 +21,28 @@ class SubscriptionReviewTest {
     private static final String JAVA = "client_software_name=apache-kafka-java,client_software_version=4[.][1-9].*";
     private static final String NOT_JAVA = "client_software_name=(?!apache).*";
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "b69cc35a-7a54-4790-aa69-cc2bd4ee4538",
+                "^(other|B69CC35A-7A54-4790-AA69-CC2BD4EE4538)$",
+                "b69cc35a7a544790aa69cc2bd4ee4538"
+            })
+    void aHexadecimalInstanceIdIsReportedWithItsBase64Form(String id) {
+        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "match", JAVA + ",client_instance_id=" + id)))
+                .singleElement()
+                .asString()
+                .contains("never matches", "'tpzDWnpUR5Cqacwr1O5FOA'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"client_instance_id=tpzDWnpUR5Cqacwr1O5FOA", "client_id=b69cc35a-7a54-4790-aa69-cc2bd4ee4538"})
+    void anIdThatCanMatchHasNoWarning(String selector) {
+        assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "match", JAVA + "," + selector)))
+                .isEmpty();
+    }
+
     @Test
     void aCorrectSetHasNoWarnings() {
         assertThat(review(Map.of("metrics", "org.apache.kafka.producer.", "interval.ms", "30000", "match", JAVA)))
