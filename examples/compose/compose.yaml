@@ -39,7 +39,6 @@ services:
       KAFKA_OTEL_EXPORTER_OTLP_PROTOCOL: http/protobuf
       KAFKA_CLIENT_TELEMETRY_SUBSCRIPTIONS_PATH: /opt/kafka/config/client-metrics.yaml
       KAFKA_CLIENT_TELEMETRY_EXPORTERS: otlp,topic
-      KAFKA_CLIENT_TELEMETRY_TOPIC_REPLICATION_FACTOR: 1
       # These intervals fill the dashboards quickly. In production, keep the default of one minute.
       KAFKA_CLIENT_TELEMETRY_APPLICATIONS_INTERVAL_MS: 5000
       KAFKA_OTEL_METRIC_EXPORT_INTERVAL: 5000

@@ -24,6 +24,7 @@ import dev.clienttelemetry.export.prometheus.PrometheusSettings;
 import dev.clienttelemetry.export.topic.TopicSettings;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.subscription.SynchronizerSettings;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -97,6 +98,11 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         return texts(host, key -> key.startsWith("otel."));
     }
 
+    /** Returns the file with headers for the OTLP endpoint, or null if none is configured. */
+    public @Nullable Path otlpHeadersPath() {
+        return isSet(Keys.OTLP_HEADERS_PATH) ? Path.of(getString(Keys.OTLP_HEADERS_PATH)) : null;
+    }
+
     /**
      * Returns the settings of the {@code topic} exporter.
      *
@@ -109,10 +115,19 @@ public final class ClientTelemetryConfig extends AbstractConfig {
                 getString(Keys.TOPIC_NAME),
                 getBoolean(Keys.TOPIC_CREATE),
                 getInt(Keys.TOPIC_PARTITIONS),
-                getInt(Keys.TOPIC_REPLICATION_FACTOR),
+                topicReplicationFactor(),
                 getLong(Keys.TOPIC_RETENTION_MS),
                 getLong(Keys.TOPIC_RETENTION_BYTES),
                 TopicSettings.producer(producer, bufferMaxBytes()));
+    }
+
+    /** A broker knows its own setting, and so needs no permission to describe it. The gateway must ask the cluster. */
+    private @Nullable Integer topicReplicationFactor() {
+        if (isSet(Keys.TOPIC_REPLICATION_FACTOR) || !isSet("process.roles")) {
+            return getInt(Keys.TOPIC_REPLICATION_FACTOR);
+        }
+        String offsets = ConfigText.of(host.get(TopicSettings.OFFSETS_REPLICATION_FACTOR));
+        return offsets.isEmpty() ? TopicSettings.DEFAULT_REPLICATION_FACTOR : Integer.parseInt(offsets);
     }
 
     public @Nullable PrometheusSettings prometheus() {
@@ -236,6 +251,14 @@ public final class ClientTelemetryConfig extends AbstractConfig {
         return !reporters.isEmpty() && !reporters.contains(JMX_REPORTER);
     }
 
+    /**
+     * Returns whether a dynamic {@code metric.reporters} has added the reporter. Only then does Kafka pass that setting
+     * as a parsed list.
+     */
+    public boolean isAddedDynamically() {
+        return host.get(METRIC_REPORTERS) instanceof List;
+    }
+
     private BiPredicate<ClientInstance, Client> selectInstances() {
         String export = getString(Keys.INSTANCES_EXPORT);
         if (!export.equals("selected")) {
@@ -282,6 +305,9 @@ public final class ClientTelemetryConfig extends AbstractConfig {
 
     private void checkExporters() {
         List<String> exporters = exporters();
+        if (!exporters.contains(OTLP)) {
+            warnIfUnused("add otlp to " + Keys.EXPORTERS, Keys.OTLP_HEADERS_PATH);
+        }
         if (!exporters.contains(TOPIC)) {
             warnIfUnused("add topic to " + Keys.EXPORTERS, Keys.PREFIX + "topic.", PluginClient.PRODUCER.prefix());
         }

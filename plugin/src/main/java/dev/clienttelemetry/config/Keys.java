@@ -13,6 +13,7 @@ import static dev.clienttelemetry.config.Validators.names;
 import static dev.clienttelemetry.config.Validators.serviceName;
 import static dev.clienttelemetry.config.Validators.topicName;
 import static dev.clienttelemetry.config.Validators.unlimitedOrAtLeast;
+import static dev.clienttelemetry.config.Validators.unsetOr;
 import static org.apache.kafka.common.config.ConfigDef.Importance.HIGH;
 import static org.apache.kafka.common.config.ConfigDef.Importance.LOW;
 import static org.apache.kafka.common.config.ConfigDef.Importance.MEDIUM;
@@ -70,6 +71,7 @@ final class Keys {
     static final String BATCH_LINGER_MS = PREFIX + "batch.linger.ms";
     static final String BATCH_MAX_AGE_MS = PREFIX + "batch.max.age.ms";
     static final String REQUESTS_IN_FLIGHT_MAX = PREFIX + "requests.in.flight.max";
+    static final String OTLP_HEADERS_PATH = PREFIX + "otlp.headers.path";
     static final String PROMETHEUS_HOST = PrometheusSettings.HOST_KEY;
     static final String PROMETHEUS_PORT = PrometheusSettings.PORT_KEY;
     static final String TOPIC_NAME = PREFIX + "topic.name";
@@ -281,6 +283,15 @@ final class Keys {
                     LOW,
                     "The maximum number of concurrent requests to the OTLP endpoint.")
             .define(
+                    OTLP_HEADERS_PATH,
+                    STRING,
+                    null,
+                    new NonEmptyString(),
+                    MEDIUM,
+                    "A file with headers for the OTLP endpoint, in the format of"
+                            + " otel.exporter.otlp.headers. They override headers of the same name from any other"
+                            + " source. A change of the file needs no restart.")
+            .define(
                     PROMETHEUS_HOST,
                     STRING,
                     "localhost",
@@ -300,11 +311,12 @@ final class Keys {
             .define(
                     TOPIC_REPLICATION_FACTOR,
                     INT,
-                    3,
-                    between(1, 100),
+                    null,
+                    unsetOr(between(1, 100)),
                     LOW,
-                    "The replication factor of the topic. If the cluster has fewer brokers, the plugin waits 10 s and"
-                            + " then creates one replica per broker.")
+                    "The replication factor of the topic. If it is not set, the plugin uses the cluster's"
+                            + " offsets.topic.replication.factor, or 3 if it cannot read that setting. The topic is"
+                            + " not created until the cluster has that many brokers.")
             .define(
                     TOPIC_RETENTION_MS,
                     LONG,

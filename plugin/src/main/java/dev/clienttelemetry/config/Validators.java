@@ -113,6 +113,16 @@ final class Validators {
         return that("a valid topic name", value -> value.toString().matches("(?!\\.{1,2}$)[a-zA-Z0-9._-]{1,249}"));
     }
 
+    static Validator unsetOr(Validator validator) {
+        return LambdaValidator.with(
+                (key, value) -> {
+                    if (value != null) {
+                        validator.ensureValid(key, value);
+                    }
+                },
+                validator::toString);
+    }
+
     static Validator unlimitedOrAtLeast(long min) {
         return that("-1 for no limit, or at least " + min, value -> value instanceof Long n && (n == -1 || n >= min));
     }

@@ -6,6 +6,7 @@ package dev.clienttelemetry.export;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.message.StateLog;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -24,6 +25,9 @@ public final class Reachability {
         /** The backend cannot be connected to, does not respond in time, or returns an error for every request. */
         UNREACHABLE
     }
+
+    /** The failures that have a remedy of their own, and are therefore logged separately from an outage. */
+    private static final Set<String> SETUP_ERRORS = Set.of(ExportResult.HEADERS_FILE, "INVALID_REPLICATION_FACTOR");
 
     private static final String NEVER_ACCEPTED =
             "; the endpoint has never accepted anything, not even the plugin's own metrics: check its host, port and path";
@@ -166,6 +170,9 @@ public final class Reachability {
         String errorType = result.errorType();
         if (result.outcome() == ExportResult.Outcome.ENDPOINT_REJECTS) {
             return "refuses with " + errorType;
+        }
+        if (SETUP_ERRORS.contains(errorType)) {
+            return errorType;
         }
         if (errorType.startsWith("javax.net.ssl.")) {
             return "TLS";

@@ -96,7 +96,7 @@ final class Exporters {
         try {
             for (String name : config.exporters()) {
                 if (name.equals(ClientTelemetryConfig.OTLP)) {
-                    created.add(OtlpExporter.open(otel));
+                    created.add(OtlpExporter.open(otel, config.otlpHeadersPath()));
                 } else if (name.equals(ClientTelemetryConfig.TOPIC)) {
                     created.add(topic(config.topic()));
                 }

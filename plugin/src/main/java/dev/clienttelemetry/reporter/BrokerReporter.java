@@ -90,6 +90,11 @@ abstract class BrokerReporter implements MetricsReporter {
         BrokerReceiver.loadClasses();
         receiver.connect(pipeline);
         warnOfJars(BrokerReporter.class.getClassLoader());
+        if (config.isAddedDynamically()) {
+            LOG.warn("The plugin was added by a dynamic metric.reporters, which is stored in the cluster. Remove the"
+                    + " plugin from that value before you remove its jar. Otherwise Kafka ignores other dynamic"
+                    + " settings too, such as log.retention.ms, and may delete records; see upgrading.md");
+        }
         if (zstdFailure != null) {
             LOG.warn(
                     "The pushes of most clients will fail, because {}. Then restart the broker, and the clients whose"
@@ -153,8 +158,7 @@ abstract class BrokerReporter implements MetricsReporter {
 
     /**
      * Returns no keys, because cumulative totals and the buffer would have to survive a change. To change a setting,
-     * remove the reporter from {@code metric.reporters} and add it again, which also works dynamically, or restart the
-     * broker.
+     * restart the broker.
      */
     @Override
     public final Set<String> reconfigurableConfigs() {

@@ -31,6 +31,19 @@ class ClientTelemetryConfigTest {
                 .hasMessageContaining("literal prefixes that are not reserved");
     }
 
+    @ParameterizedTest
+    @CsvSource({"broker, , , 3", "broker, 2, , 2", "broker, 2, 4, 4", ", , 4, 4", ", , , "})
+    void theTopicIsReplicatedLikeTheOffsetsTopicByDefault(String roles, String offsets, String own, Integer expected) {
+        Map<String, String> host = new HashMap<>();
+        host.put("client.telemetry.producer.bootstrap.servers", "localhost:9092");
+        host.put("client.telemetry.producer.security.protocol", "PLAINTEXT");
+        host.put("process.roles", roles);
+        host.put("offsets.topic.replication.factor", offsets);
+        host.put(Keys.TOPIC_REPLICATION_FACTOR, own);
+
+        assertThat(new ClientTelemetryConfig(host).topic().replicationFactor()).isEqualTo(expected);
+    }
+
     @Test
     void bufferAndStateTogetherAreAtMostHalfOfTheHeap() {
         Map<String, String> both = Map.of(Keys.BUFFER_MAX_BYTES, "5000000", Keys.STATE_MAX_BYTES, "3000000");

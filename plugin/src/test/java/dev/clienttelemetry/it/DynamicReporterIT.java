@@ -46,6 +46,7 @@ class DynamicReporterIT {
     private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
     private static final String STARTED = "Kafka Client Telemetry ";
     private static final String STOPPED = "Client telemetry has stopped";
+    private static final String DYNAMIC = "added by a dynamic metric.reporters";
     private static final int TIMES = 20;
 
     private static BrokerWithPlugin broker;
@@ -104,6 +105,7 @@ class DynamicReporterIT {
             int librariesThreadsBefore = total(threads("Ok"));
             int started = count(STARTED);
             int stopped = count(STOPPED);
+            int warnings = count(DYNAMIC);
 
             for (int i = 1; i <= TIMES; i++) {
                 setReporters(admin, JMX_REPORTER);
@@ -114,6 +116,7 @@ class DynamicReporterIT {
                 ids.forEach(broker::awaitNextPush);
             }
 
+            assertThat(count(DYNAMIC)).isEqualTo(warnings + TIMES);
             assertThat(duplicates()).isEmpty();
             // Threads take a moment to exit after they have been stopped.
             await().untilAsserted(() -> {
@@ -128,7 +131,7 @@ class DynamicReporterIT {
     }
 
     @Test
-    void aSettingChangesWhenTheReporterIsRemovedAndAddedAgain() throws Exception {
+    void aReporterThatIsAddedDynamicallyValidatesAndUsesTheDynamicSettings() throws Exception {
         try (Admin admin = broker.admin();
                 KafkaProducer<String, String> producer = broker.producer("renamed")) {
             Uuid id = producer.clientInstanceId(BrokerWithPlugin.ARRIVAL);

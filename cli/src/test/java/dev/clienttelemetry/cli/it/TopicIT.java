@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -81,20 +83,44 @@ class TopicIT {
         }
     }
 
-    /** The first broker of a rolling restart creates the topic while the second one is down. */
+    /** Also covers a rolling restart, in which the first broker creates a topic while the second one is down. */
     @Test
-    void aBrokerThatIsDownGetsAReplicaToo() throws Exception {
-        try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
-                .cluster(cluster -> cluster.separate(2, 1))
-                .start()) {
-            brokers.cluster().node(2).stop();
-            brokers.node().properties().put("client.telemetry.exporters", "topic");
-            brokers.node().properties().put("otel.metric.export.interval", "1000");
-            brokers.node().restart();
+    void aBrokerThatStartsLateOrIsDownGetsAReplicaToo() throws Exception {
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                .separate(2, 1)
+                .jars(BrokerWithPlugin.pluginJar())
+                .property("metric.reporters", BrokerWithPlugin.REPORTER)
+                .property("client.telemetry.exporters", "topic")
+                .build()) {
+            KafkaNode first = cluster.node(1);
+            KafkaNode late = cluster.node(2);
+            late.properties().remove("metric.reporters");
+            cluster.node(3).start();
+            first.start();
+            await().until(() -> first.log().contains("INVALID_REPLICATION_FACTOR")
+                    || first.log().contains("Created the topic"));
 
-            awaitLine(brokers, "Created the topic");
-            assertThat(brokers.node().log()).contains("client-telemetry with 6 partitions and 2 replicas");
+            late.start();
+
+            assertThat(awaitCreation(first)).contains("client-telemetry with 6 partitions and 2 replicas");
+            assertThat(first.log()).containsOnlyOnce("client.telemetry.topic.replication.factor");
+
+            late.stop();
+            first.properties().put("client.telemetry.topic.name", "other");
+            first.restart();
+
+            assertThat(awaitCreation(first)).contains("other with 6 partitions and 2 replicas");
         }
+    }
+
+    private static String awaitCreation(KafkaNode broker) {
+        return await().until(
+                        () -> broker.log()
+                                .lines()
+                                .filter(line -> line.contains("Created the topic"))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     @Test

@@ -97,6 +97,29 @@ class StrimziResourcesTest {
     }
 
     @Test
+    void switchingToOtlpLeavesNoKeyOfThePrometheusExporter() throws IOException {
+        ObjectNode config = kafka.get("config").deepCopy();
+        config.setAll((ObjectNode) recipe("otlp-exporter").at("/spec/kafka/config"));
+        config.remove(
+                List.of(Recipe.read("kubernetes.md", "unused-host"), Recipe.read("kubernetes.md", "unused-port")));
+
+        assertThat(config.fieldNames()).toIterable().noneMatch(key -> key.startsWith("client.telemetry.prometheus."));
+    }
+
+    @Test
+    void theHeadersFileIsAKeyOfTheMountedSecret() throws IOException {
+        JsonNode settings = recipe("headers-volume").at("/spec/kafka");
+        JsonNode volume = settings.at("/template/pod/volumes/0");
+        JsonNode mount = settings.at("/template/kafkaContainer/volumeMounts/0");
+        Path file = Path.of(text(settings, "/config/client.telemetry.otlp.headers.path"));
+
+        assertThat(mount.get("name")).isEqualTo(volume.get("name"));
+        assertThat(file.getParent()).hasToString(text(mount, "/mountPath"));
+        assertThat(Recipe.read("kubernetes.md", "headers-secret"))
+                .contains(text(volume, "/secret/secretName") + " --from-literal=" + file.getFileName() + "=");
+    }
+
+    @Test
     void theResourcesAndTheDocsHaveOnlyKnownFields() throws IOException {
         for (JsonNode resource : resources) {
             parse(resource);

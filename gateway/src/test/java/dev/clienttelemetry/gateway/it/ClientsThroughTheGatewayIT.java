@@ -93,6 +93,9 @@ class ClientsThroughTheGatewayIT {
                     .isNotEmpty()
                     .allMatch(line -> line.contains("env=\"prod\""));
             awaitInTheTopic(upstream, app);
+
+            gateway.setToken("rotated");
+            await().until(() -> "rotated".equals(gateway.lastToken));
         }
     }
 

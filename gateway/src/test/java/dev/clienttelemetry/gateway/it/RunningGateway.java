@@ -41,6 +41,7 @@ final class RunningGateway implements AutoCloseable {
     final int port;
     final int managementPort;
     Path clientsTemporaryDirectory;
+    volatile String lastToken;
     private final ConcurrentLinkedQueue<ReceivedPoint> points = new ConcurrentLinkedQueue<>();
 
     private RunningGateway(
@@ -57,7 +58,11 @@ final class RunningGateway implements AutoCloseable {
         this.upstream = upstream;
         this.subscriptions = directory.resolve("subscriptions.yaml");
         subscribe("all", "'*'", 500);
-        this.receiver = OtlpReceiver.start(request -> points.addAll(request.points()));
+        setToken("first");
+        this.receiver = OtlpReceiver.start(request -> {
+            points.addAll(request.points());
+            lastToken = request.headers().get("authorization");
+        });
         this.port = FreePorts.next();
         this.managementPort = FreePorts.next();
         int nodePort = FreePorts.next();
@@ -92,6 +97,7 @@ final class RunningGateway implements AutoCloseable {
                           otel.exporter.otlp.endpoint: %s
                           otel.metric.export.interval: 1000
                           client.telemetry.batch.linger.ms: 50
+                          client.telemetry.otlp.headers.path: headers
                     %s
                         subscriptions:
                           path: %s
@@ -121,13 +127,18 @@ final class RunningGateway implements AutoCloseable {
         return new RunningGateway(directory, upstream, target(upstream), true, "", settings, List.of(jvm));
     }
 
+    /** Changes the token that the gateway sends to the receiver. */
+    void setToken(String token) throws IOException {
+        Path next = Files.writeString(directory.resolve("headers.new"), "authorization=" + token);
+        Files.move(next, directory.resolve("headers"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
     /** Starts a gateway that also writes to the topic of the upstream. */
     static RunningGateway startWithTopic(Path directory, KafkaCluster upstream, String settings, String... jvm)
             throws IOException {
         String exporterConfig = """
                 client.telemetry.exporters: otlp,topic
                 client.telemetry.static.labels: env=prod
-                client.telemetry.topic.replication.factor: 1
                 client.telemetry.applications.interval.ms: 1000
                 client.telemetry.producer.bootstrap.servers: %s
                 client.telemetry.producer.security.protocol: PLAINTEXT

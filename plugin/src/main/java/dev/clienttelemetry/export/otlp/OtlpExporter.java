@@ -13,10 +13,12 @@ import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.function.Consumer;
 import okhttp3.Dns;
 import okhttp3.HttpUrl;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,15 +35,23 @@ public final class OtlpExporter implements Exporter {
         this.reachability =
                 new Reachability("OTLP endpoint " + OtlpSettings.shown(settings.url()), LOG, System::nanoTime);
         this.transport = OtlpTransport.create(settings, reachability, Dns.SYSTEM, System::nanoTime);
+        transport.loadHeaders();
+    }
+
+    /** Opens an exporter that has no file with headers. */
+    public static OtlpExporter open(OtelProperties properties) {
+        return open(properties, null);
     }
 
     /**
      * Checks the configuration and prepares the connection without connecting.
      *
+     * @param headersPath a file with further headers, which may change at any time, or null. If the file is missing or
+     *     invalid, that is only logged
      * @throws ConfigException if a setting is invalid
      */
-    public static OtlpExporter open(OtelProperties properties) {
-        return new OtlpExporter(OtlpSettings.parse(properties));
+    public static OtlpExporter open(OtelProperties properties, @Nullable Path headersPath) {
+        return new OtlpExporter(OtlpSettings.parse(properties).withHeadersPath(headersPath));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.internal.DefaultConfigProperties;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 import okhttp3.Credentials;
 import okhttp3.Headers;
 import okhttp3.HttpUrl;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,16 +30,20 @@ import org.slf4j.LoggerFactory;
  *
  * @param url the endpoint, without user and password; for HTTP it includes the complete path
  * @param headers the configured headers, which may contain secrets
+ * @param headersPath the {@link HeadersFile}, if there is one
  * @param timeout for one request, from connecting to the last byte of the response
  */
 record OtlpSettings(
         OtlpProtocol protocol,
         HttpUrl url,
         Headers headers,
+        @Nullable Path headersPath,
         boolean gzip,
         Duration timeout,
         TlsFiles tls,
         ProxyVariables proxyVariables) {
+    static final String HEADERS_FORMAT = "name=value pairs separated by commas, with percent-encoded ASCII values";
+
     private static final Logger LOG = LoggerFactory.getLogger(OtlpSettings.class);
     private static final String HTTP_PATH = "/v1/metrics";
 
@@ -73,10 +79,7 @@ record OtlpSettings(
                 .option("endpoint", expected, s -> endpoint(s, protocol))
                 .orElse(HttpUrl.get(grpc ? "http://localhost:4317" : "http://localhost:4318" + HTTP_PATH));
         Headers.Builder headers = properties
-                .option(
-                        "headers",
-                        "name=value pairs separated by commas, with percent-encoded ASCII values",
-                        OtlpSettings::parseHeaders)
+                .option("headers", HEADERS_FORMAT, OtlpSettings::parseHeaders)
                 .orElseGet(Headers.Builder::new);
         if (!(url.username() + url.password()).isEmpty() && headers.get("authorization") == null) {
             headers.set("authorization", Credentials.basic(url.username(), url.password(), StandardCharsets.UTF_8));
@@ -98,10 +101,15 @@ record OtlpSettings(
                 protocol,
                 url.newBuilder().username("").password("").build(),
                 headers.build(),
+                null,
                 gzip,
                 timeout,
                 tls,
                 properties.proxyVariables());
+    }
+
+    OtlpSettings withHeadersPath(@Nullable Path path) {
+        return new OtlpSettings(protocol, url, headers, path, gzip, timeout, tls, proxyVariables);
     }
 
     /** Returns a URL without the parts that may be secret. */
@@ -116,6 +124,7 @@ record OtlpSettings(
     public String toString() {
         return shown(url) + ", protocol " + protocol.configured() + ", compression " + (gzip ? "gzip" : "none")
                 + (headers.size() == 0 ? "" : ", headers " + String.join(", ", headers.names()) + " (values not shown)")
+                + (headersPath == null ? "" : ", headers from " + headersPath)
                 + (tls.usesKey() ? ", with a client certificate" : "");
     }
 
@@ -145,7 +154,7 @@ record OtlpSettings(
         return url;
     }
 
-    private static Headers.Builder parseHeaders(Setting setting) {
+    static Headers.Builder parseHeaders(Setting setting) {
         Headers.Builder headers = new Headers.Builder();
         setting.asProperties().getMap(setting.key()).forEach((name, value) -> {
             setting.require(name.matches("[\\w!#$%&'*+.^`|~-]+"));

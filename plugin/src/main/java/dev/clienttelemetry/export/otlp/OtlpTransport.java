@@ -33,6 +33,7 @@ import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
 import okio.Buffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests with OkHttp, without retries and without following redirects. The caller bounds the requests in
@@ -45,6 +46,7 @@ abstract class OtlpTransport implements AutoCloseable {
     private final OtlpSettings settings;
     private final Reachability reachability;
     private final Headers headers;
+    private final @Nullable HeadersFile headersFile;
     private final OtlpConnections connections;
     private final ExecutorService threads;
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
@@ -54,6 +56,7 @@ abstract class OtlpTransport implements AutoCloseable {
         this.settings = settings;
         this.reachability = reachability;
         this.headers = withUserAgent(settings.headers());
+        this.headersFile = settings.headersPath() == null ? null : new HeadersFile(settings.headersPath());
         this.connections = connections;
         AtomicInteger number = new AtomicInteger();
         this.threads =
@@ -105,6 +108,20 @@ abstract class OtlpTransport implements AutoCloseable {
         return settings;
     }
 
+    /** Reads the headers before the first request, so that an unusable file is reported at startup. */
+    final void loadHeaders() {
+        try {
+            currentHeaders();
+        } catch (HeadersFile.UnusableException e) {
+            // No push has failed, so any accepted request ends this failure.
+            reachability.answered(e.result(), reachability.processed(), true);
+        }
+    }
+
+    private Headers currentHeaders() throws HeadersFile.UnusableException {
+        return headersFile == null ? headers : headersFile.applyTo(headers);
+    }
+
     /**
      * Sends a request without retrying. Never blocks or throws.
      *
@@ -149,7 +166,7 @@ abstract class OtlpTransport implements AutoCloseable {
         try {
             Request.Builder request = new Request.Builder()
                     .url(settings.url())
-                    .headers(headers)
+                    .headers(currentHeaders())
                     .tag(CallTrace.class, trace)
                     .post(body(settings.gzip() ? gzip(message) : message));
             prepare(request);
@@ -157,6 +174,8 @@ abstract class OtlpTransport implements AutoCloseable {
             if (result.outcome() != ExportResult.Outcome.ACCEPTED) {
                 result = trace.withProxyDetail(result, settings);
             }
+        } catch (HeadersFile.UnusableException e) {
+            result = e.result();
         } catch (SSLException e) {
             // TLS could not be set up. The message has the cause and the remedy.
             result = ExportResult.of(ExportResult.Outcome.RETRY, ErrorTypes.of(e), String.valueOf(e.getMessage()));

@@ -15,6 +15,7 @@ import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.InvalidTimestampException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -48,10 +49,17 @@ final class TopicFailures {
                 || failure instanceof PolicyViolationException) {
             return ExportResult.of(Outcome.CONTENT_REJECTED, type(failure), type(failure) + ": " + text(failure));
         }
-        String advice = failure instanceof AuthorizationException
+        return ExportResult.of(Outcome.RETRY, type(failure), type(failure) + ": " + text(failure) + advice(failure));
+    }
+
+    private static String advice(Throwable failure) {
+        if (failure instanceof InvalidReplicationFactorException) {
+            return ". The topic will be created when enough brokers have started. If the cluster has no more brokers,"
+                    + " set client.telemetry.topic.replication.factor";
+        }
+        return failure instanceof AuthorizationException
                 ? ". The principal of the plugin's producer needs " + PluginClient.PRODUCER.permission()
                 : "";
-        return ExportResult.of(Outcome.RETRY, type(failure), type(failure) + ": " + text(failure) + advice);
     }
 
     /** Returns whether the record did not fit into {@code buffer.memory}, which says nothing about the cluster. */

@@ -13,13 +13,14 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -27,7 +28,9 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
-import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.BrokerNotAvailableException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -43,8 +46,6 @@ import org.slf4j.Logger;
  */
 final class TopicPreparation implements TopicProducer.Preparation {
     private static final long TIMEOUT_SECONDS = 20;
-    private static final long FURTHER_BROKERS_MS = 10_000;
-    private static final long BROKERS_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long MIN_SEGMENT_MS = 60_000;
     private static final long MIN_SEGMENT_BYTES = 1024 * 1024;
     private static final long MAX_SEGMENT_BYTES = 1024 * 1024 * 1024;
@@ -88,20 +89,17 @@ final class TopicPreparation implements TopicProducer.Preparation {
         }
     }
 
+    /**
+     * Creates the topic. The controller rejects the request while too few brokers are registered. Fewer replicas are no
+     * alternative, because the topic would keep them after the remaining brokers have started.
+     */
     private void create(Admin admin) throws Exception {
         if (!settings.create()) {
             throw new UnknownTopicOrPartitionException(
                     "the topic " + settings.name() + " does not exist, and client.telemetry.topic.create is false");
         }
-        create(admin, settings.replicationFactor(), Math.max(1, brokers(admin)));
-    }
-
-    /**
-     * Creates the topic, with fewer replicas if the cluster has too few brokers. The controller assigns replicas to
-     * stopped brokers, but not to brokers that are shutting down. Those still count as up, so in that case creation
-     * fails and is retried later.
-     */
-    void create(Admin admin, int replicas, int brokersUp) throws Exception {
+        Integer configured = settings.replicationFactor();
+        int replicas = configured != null ? configured : offsetsReplicationFactor(admin, anyBroker(admin));
         NewTopic topic = new NewTopic(settings.name(), settings.partitions(), (short) replicas).configs(configs());
         try {
             await(admin.createTopics(List.of(topic)).all());
@@ -113,27 +111,34 @@ final class TopicPreparation implements TopicProducer.Preparation {
                     configs());
         } catch (TopicExistsException byAnotherBroker) {
             // Another broker created it first. All brokers start with the same settings.
-        } catch (InvalidReplicationFactorException tooFewBrokers) {
-            if (replicas <= brokersUp) {
-                throw tooFewBrokers;
-            }
-            create(admin, replicas - 1, brokersUp);
         }
     }
 
-    /**
-     * Counts the brokers that are up. If there are too few, it waits for more, because the whole cluster may be
-     * starting.
-     */
-    private int brokers(Admin admin) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FURTHER_BROKERS_MS);
-        while (true) {
-            int brokers = await(admin.describeCluster().nodes()).size();
-            if (brokers >= settings.replicationFactor() || System.nanoTime() - deadline > 0) {
-                return brokers;
-            }
-            LockSupport.parkNanos(this, BROKERS_POLL_NANOS);
+    private static Node anyBroker(Admin admin) throws Exception {
+        return await(admin.describeCluster().nodes()).stream()
+                .findAny()
+                .orElseThrow(() -> new BrokerNotAvailableException("no broker is available yet"));
+    }
+
+    /** Reads the setting from a broker. A temporary failure is thrown, so that it does not decide the result. */
+    static int offsetsReplicationFactor(Admin admin, Node broker) throws Exception {
+        try {
+            ConfigEntry entry = describeConfig(admin, ConfigResource.Type.BROKER, broker.idString())
+                    .get(TopicSettings.OFFSETS_REPLICATION_FACTOR);
+            return entry == null || entry.value() == null
+                    ? TopicSettings.DEFAULT_REPLICATION_FACTOR
+                    : Integer.parseInt(entry.value());
+        } catch (RetriableException temporary) {
+            throw temporary;
+        } catch (ApiException deniedOrUnsupported) {
+            return TopicSettings.DEFAULT_REPLICATION_FACTOR;
         }
+    }
+
+    private static Config describeConfig(Admin admin, ConfigResource.Type type, String name) throws Exception {
+        ConfigResource resource = new ConfigResource(type, name);
+        return await(Objects.requireNonNull(
+                admin.describeConfigs(List.of(resource)).values().get(resource)));
     }
 
     /**
@@ -161,11 +166,9 @@ final class TopicPreparation implements TopicProducer.Preparation {
     }
 
     private void compare(Admin admin, TopicDescription found) throws Exception {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, settings.name());
         Config config;
         try {
-            config = await(Objects.requireNonNull(
-                    admin.describeConfigs(List.of(resource)).values().get(resource)));
+            config = describeConfig(admin, ConfigResource.Type.TOPIC, settings.name());
         } catch (org.apache.kafka.common.errors.AuthorizationException mayNot) {
             return;
         }
@@ -187,7 +190,7 @@ final class TopicPreparation implements TopicProducer.Preparation {
             differences.add(
                     "it has " + partitions + " partitions, client.telemetry.topic.partitions=" + settings.partitions());
         }
-        if (replicas != settings.replicationFactor()) {
+        if (settings.replicationFactor() != null && replicas != settings.replicationFactor()) {
             differences.add("it has " + replicas + " replicas, client.telemetry.topic.replication.factor="
                     + settings.replicationFactor());
         }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
@@ -204,7 +205,9 @@ final class TopicProducer implements AutoCloseable {
 
     private void failed(Throwable failure, boolean starting) {
         Producer<byte[], byte[]> producer = current;
-        if (producer != null && !(failure instanceof UnknownTopicOrPartitionException)) {
+        boolean missing = failure instanceof UnknownTopicOrPartitionException
+                || failure instanceof InvalidReplicationFactorException;
+        if (producer != null && !missing) {
             // Keep the producer. The results of its records will show whether it works.
             return;
         }

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of the telemetry topic and of its clients.
@@ -18,7 +19,7 @@ import org.apache.kafka.common.config.ConfigException;
  * @param name the topic's name
  * @param create whether the plugin creates the topic if it does not exist
  * @param partitions the number of partitions of a topic that the plugin creates
- * @param replicationFactor its replication factor, which is lowered if the cluster has fewer brokers
+ * @param replicationFactor its replication factor, or null for that of the cluster's offsets topic
  * @param retentionMs its {@code retention.ms}
  * @param retentionBytes its {@code retention.bytes}, which applies to each partition
  * @param producer the complete settings of the producer; they may contain secrets
@@ -27,10 +28,16 @@ public record TopicSettings(
         String name,
         boolean create,
         int partitions,
-        int replicationFactor,
+        @Nullable Integer replicationFactor,
         long retentionMs,
         long retentionBytes,
         Map<String, Object> producer) {
+    /** The broker setting that provides the replication factor unless the operator sets one. */
+    public static final String OFFSETS_REPLICATION_FACTOR = "offsets.topic.replication.factor";
+
+    /** Kafka's default for {@value #OFFSETS_REPLICATION_FACTOR}. */
+    public static final int DEFAULT_REPLICATION_FACTOR = 3;
+
     private static final String PREFIX = "client.telemetry.producer.";
     private static final long BUFFER_MEMORY = 8L * 1024 * 1024;
     private static final String REQUEST_TIMEOUT_MS = "10000";

@@ -34,7 +34,8 @@ class OtlpResponsesTest {
     private static String remedy(String at) {
         return switch (at == null ? "" : at) {
             case "" -> "";
-            case "headers" -> "; check the credentials in otel.exporter.otlp.headers";
+            case "headers" ->
+                "; check the credentials in otel.exporter.otlp.headers or client.telemetry.otlp.headers.path";
             case "endpoint" ->
                 "; check host, port and path in otel.exporter.otlp.endpoint, and otel.exporter.otlp.protocol";
             case "log" -> "; see the backend's log";

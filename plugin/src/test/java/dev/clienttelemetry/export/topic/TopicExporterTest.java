@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.BufferExhaustedException;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.OutOfOrderSequenceException;
@@ -64,6 +65,30 @@ class TopicExporterTest {
     void close() {
         exporter.close();
         log.close();
+    }
+
+    @Test
+    void tooFewBrokersAreLoggedOnceWithTheKeyEvenAfterAnotherFailure() {
+        topic.missing = new TopicAuthorizationException("may not look");
+        exporter.start(MockTopic.HOST);
+        await().atMost(SOON).until(() -> topic.preparations.get() > 1);
+
+        topic.missing = new InvalidReplicationFactorException("only 2 broker(s) are registered");
+        int attempts = topic.preparations.get();
+        await().atMost(SOON).until(() -> topic.preparations.get() > attempts + 2);
+
+        assertThat(log.lines("client.telemetry.topic.replication.factor")).hasSize(1);
+    }
+
+    /** The producer's metadata requests would make the brokers create the topic with their own defaults. */
+    @Test
+    void theProducerIsClosedIfADeletedTopicCannotBeCreatedAgain() {
+        start();
+        topic.missing = new InvalidReplicationFactorException("only 2 broker(s) are registered");
+
+        exporter.producer.requestCheck();
+
+        await().atMost(SOON).until(() -> topic.last().closed());
     }
 
     @Test

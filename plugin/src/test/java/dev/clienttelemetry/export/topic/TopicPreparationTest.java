@@ -8,32 +8,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.common.errors.InvalidReplicationFactorException;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.slf4j.helpers.NOPLogger;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.ClusterAuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.junit.jupiter.api.Test;
 
 class TopicPreparationTest {
-    /** The controller rejects a replica for a broker that is still up during its controlled shutdown. */
-    @ParameterizedTest
-    @CsvSource({"3, '[3]'", "2, '[3, 2]'", "1, '[3, 2, 1]'"})
-    void neverRequestsFewerReplicasThanThereAreLiveBrokers(int brokersUp, String expected) {
-        List<Short> requested = new ArrayList<>();
-        Admin refusing = (Admin) Proxy.newProxyInstance(
-                Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (admin, createTopics, arguments) -> {
-                    requested.add(((NewTopic) ((List<?>) arguments[0]).get(0)).replicationFactor());
-                    throw new InvalidReplicationFactorException("too few brokers");
-                });
-        TopicSettings settings = new TopicSettings("telemetry", true, 6, 3, -1, -1, Map.of());
-        TopicPreparation preparation = new TopicPreparation(settings, () -> refusing, NOPLogger.NOP_LOGGER);
+    @Test
+    void theReplicationFactorIsThreeIfTheClusterDoesNotRevealItsOwn() throws Exception {
+        assertThat(replicationFactorAfter(new ClusterAuthorizationException("denied")))
+                .isEqualTo(3);
+        assertThat(replicationFactorAfter(new UnsupportedVersionException("unsupported")))
+                .isEqualTo(3);
+    }
 
-        assertThatThrownBy(() -> preparation.create(refusing, 3, brokersUp))
-                .isInstanceOf(InvalidReplicationFactorException.class);
-        assertThat(requested).hasToString(expected);
+    @Test
+    void aTimeoutDoesNotDecideTheReplicationFactor() {
+        assertThatThrownBy(() -> replicationFactorAfter(new TimeoutException("slow")))
+                .isInstanceOf(TimeoutException.class);
+    }
+
+    private static int replicationFactorAfter(RuntimeException failure) throws Exception {
+        Admin failing = (Admin) Proxy.newProxyInstance(
+                Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, (admin, method, arguments) -> {
+                    throw failure;
+                });
+        return TopicPreparation.offsetsReplicationFactor(failing, new Node(1, "broker", 9092));
     }
 }

@@ -1,0 +1,252 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
+import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.client.RawClient;
+import dev.clienttelemetry.testing.client.RecordedPush;
+import dev.clienttelemetry.testing.client.SimulatedClient;
+import dev.clienttelemetry.testing.product.Recipe;
+import dev.clienttelemetry.testing.receiver.Answer;
+import dev.clienttelemetry.testing.receiver.OtlpReceiver;
+import dev.clienttelemetry.testing.receiver.ReceivedRequest;
+import io.grpc.Status;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Follows the documentation through the plugin's whole life on one broker. */
+@Tag("extended")
+class LifecycleIT {
+    private static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
+    private static final String RETENTION_MS = Long.toString(Duration.ofDays(30).toMillis());
+    private static final TopicPartition KEPT = new TopicPartition("orders", 0);
+    private static final TopicPartition EXPIRED = new TopicPartition("orders", 1);
+    private static final int RECORDS = 100;
+
+    private final Set<String> validTokens = ConcurrentHashMap.newKeySet();
+    /** The token with which each push was delivered, by the time of the push. */
+    private final Map<Long, String> delivered = new ConcurrentHashMap<>();
+
+    private int pushes;
+    private KafkaNode broker;
+    private String servers;
+
+    @Test
+    void rotatingTheTokenLosesNoPushAndUninstallingLosesNoRecord() throws Exception {
+        KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
+        try (OtlpReceiver backend = OtlpReceiver.builder().start();
+                KafkaCluster cluster = KafkaCluster.builder(kafka)
+                        .property("log.initial.task.delay.ms", "0")
+                        .property("log.retention.check.interval.ms", "100")
+                        .property("metadata.log.max.snapshot.interval.ms", "1000")
+                        .property("metadata.max.idle.interval.ms", "500")
+                        .build()) {
+            broker = cluster.node(1);
+            servers = cluster.bootstrapServers();
+            backend.answerWith(this::authenticate);
+            addScript(kafka, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
+            addScript(kafka, "kafka-client-metrics.sh", "org.apache.kafka.tools.ClientMetricsCommand");
+
+            install(backend);
+            rotateTheToken();
+            storeTheReporterAndARetention();
+            produce(KEPT, Duration.ofDays(10));
+            removeTheDynamicReporter();
+            uninstall();
+            broker.restart();
+
+            assertTheRetentionApplies();
+        }
+    }
+
+    private void install(OtlpReceiver backend) throws Exception {
+        Operator.install(broker, "100ms");
+        Operator.configure(broker, Recipe.read("configuration.md", "headers-path"));
+        broker.properties()
+                .put("otel.exporter.otlp.endpoint", backend.grpcEndpoint().toString());
+        broker.start();
+        DistributionIT.awaitSubscription(broker);
+        assertThat(broker.log()).doesNotContain("dynamic metric.reporters");
+    }
+
+    /** The first push arrives before the file exists, and the client keeps pushing during the rotation. */
+    private void rotateTheToken() throws Exception {
+        RawClient connection = new RawClient(servers, "shop", "apache-kafka-java", "4.4.0");
+        try (SimulatedClient client = new SimulatedClient(connection, new RecordedPush("java-4.4.0-producer-2"))) {
+            pushUntil(client, () -> pushes >= 10);
+            for (String token : List.of("first-secret", "second-secret", "third-secret")) {
+                String header = "Bearer " + token;
+                validTokens.add(header);
+                run(Recipe.read("configuration.md", "write-headers").replace("TOKEN", token));
+                pushUntil(client, () -> delivered.containsValue(header));
+                validTokens.retainAll(Set.of(header));
+            }
+            await().untilAsserted(() -> assertThat(delivered).hasSize(pushes));
+        }
+        assertThat(broker.log())
+                .containsOnlyOnce("nothing is sent, because the file")
+                .doesNotContain("-secret");
+    }
+
+    private void pushUntil(SimulatedClient client, BooleanSupplier done) {
+        await().pollInterval(Duration.ofMillis(client.pushIntervalMillis())).until(() -> {
+            if (client.push() == Errors.NONE) {
+                pushes++;
+            }
+            return done.getAsBoolean();
+        });
+    }
+
+    private Answer authenticate(ReceivedRequest request) {
+        String token = request.headers().getOrDefault("authorization", "");
+        if (!validTokens.contains(token)) {
+            return new Answer.Grpc(Status.UNAUTHENTICATED, null);
+        }
+        request.points().stream()
+                .filter(point -> "shop".equals(point.resource().get("client_id"))
+                        && point.name().equals("org.apache.kafka.producer.connection.count"))
+                .forEach(point -> delivered.put(point.timeUnixNano(), token));
+        return Answer.ACCEPT;
+    }
+
+    private void storeTheReporterAndARetention() throws Exception {
+        AlterConfigOp reporters = set("metric.reporters", broker.properties().get("metric.reporters"));
+        try (Admin admin = admin()) {
+            admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.BROKER, ""),
+                                    List.of(reporters, set("log.retention.ms", RETENTION_MS)),
+                            new ConfigResource(ConfigResource.Type.BROKER, "1"), List.of(reporters)))
+                    .all()
+                    .get();
+            await().untilAsserted(() -> assertThat(checkSnapshot()).matches("[1-9]"));
+            admin.createTopics(List.of(new NewTopic(KEPT.topic(), 2, (short) 1)))
+                    .all()
+                    .get();
+        }
+    }
+
+    private void removeTheDynamicReporter() throws Exception {
+        await().untilAsserted(() ->
+                assertThat(dynamicReporters()).hasSize(2).allMatch(value -> value.contains("dev.clienttelemetry")));
+        follow("delete-dynamic");
+        follow("replace-dynamic");
+        await().untilAsserted(() -> assertThat(dynamicReporters()).containsExactly(JMX_REPORTER));
+        await().untilAsserted(() -> assertThat(checkSnapshot()).isEqualTo("0"));
+    }
+
+    private void uninstall() throws Exception {
+        broker.properties().put("metric.reporters", JMX_REPORTER);
+        broker.restart();
+        follow("delete-jar");
+        assertThat(follow("delete-subscription").lines()).contains("java");
+    }
+
+    private void assertTheRetentionApplies() throws Exception {
+        try (Admin admin = admin()) {
+            // Records beyond the dynamic retention show when the broker has enforced it.
+            produce(EXPIRED, Duration.ofDays(40));
+            await().until(() -> offset(admin, EXPIRED, OffsetSpec.earliest()) == RECORDS);
+
+            assertThat(offset(admin, KEPT, OffsetSpec.earliest()))
+                    .as("deleted records")
+                    .isZero();
+            assertThat(offset(admin, KEPT, OffsetSpec.latest())).isEqualTo(RECORDS);
+            ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, KEPT.topic());
+            Config config = admin.describeConfigs(List.of(topic)).all().get().get(topic);
+            assertThat(config.get("retention.ms").value()).isEqualTo(RETENTION_MS);
+        }
+        assertThat(broker.log()).doesNotContain("could not be applied", "Kafka Client Telemetry");
+    }
+
+    private List<String> dynamicReporters() throws Exception {
+        return Pattern.compile("(?m)^ +metric\\.reporters=(\\S*)")
+                .matcher(follow("describe-dynamic"))
+                .results()
+                .map(setting -> setting.group(1))
+                .toList();
+    }
+
+    private String checkSnapshot() throws Exception {
+        // grep exits with 1 if it counts no match.
+        return run(Recipe.read("upgrading.md", "check-snapshot").strip() + " || true")
+                .strip();
+    }
+
+    private String follow(String recipe) throws Exception {
+        return run(Recipe.read("upgrading.md", recipe));
+    }
+
+    private String run(String commands) throws Exception {
+        return Operator.run(
+                broker.directory(),
+                commands.replace("localhost:9092", servers)
+                        .replace("/var/lib/kafka", broker.properties().get("log.dirs"))
+                        .replace(Operator.KAFKA, broker.directory().toString()));
+    }
+
+    /** Adds a script that starts one of Kafka's tools, because the test's distribution has only the jars. */
+    private void addScript(KafkaDistribution kafka, String name, String mainClass) throws Exception {
+        List<String> command =
+                JavaProcess.shortLived("-cp", kafka.libs().resolve("*").toString(), mainClass);
+        Path script = Files.createDirectories(broker.directory().resolve("bin")).resolve(name);
+        Files.writeString(script, "#!/bin/sh\nexec '" + String.join("' '", command) + "' \"$@\"\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+    }
+
+    private void produce(TopicPartition partition, Duration age) throws Exception {
+        long timestamp = System.currentTimeMillis() - age.toMillis();
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", servers, "linger.ms", "0", "enable.idempotence", "false"),
+                new StringSerializer(),
+                new StringSerializer())) {
+            for (int i = 0; i < RECORDS; i++) {
+                producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), timestamp, "key", "value"))
+                        .get();
+            }
+        }
+    }
+
+    private Admin admin() {
+        return Admin.create(Map.of("bootstrap.servers", servers));
+    }
+
+    private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec) throws Exception {
+        return admin.listOffsets(Map.of(partition, spec))
+                .partitionResult(partition)
+                .get()
+                .offset();
+    }
+
+    private static AlterConfigOp set(String key, String value) {
+        return new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+    }
+}
