@@ -41,7 +41,7 @@
             <artifactId>opentelemetry-exporter-sender-okhttp</artifactId>
             <scope>runtime</scope>
         </dependency>
-        <!-- Provides the OTLP receiver for the WholePath benchmark. -->
+        <!-- Provides the brokers, receivers and recorded payloads. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry-testing</artifactId>
