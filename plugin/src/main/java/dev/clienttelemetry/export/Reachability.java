@@ -38,6 +38,9 @@ public final class Reachability {
     /** Shorter failures are normal, for example while the leader of a partition moves. */
     private static final long DOWN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A backend with a rate limit or a broken replica fails many requests, but processes some within this time. */
+    private static final long SUSTAINED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private final String endpoint;
     private final Logger log;
     private final LongSupplier nanoClock;
@@ -45,6 +48,7 @@ public final class Reachability {
 
     private volatile State state = State.UNKNOWN;
     private volatile long processed;
+    private volatile long lastReachableNanos;
 
     @GuardedBy("this")
     private boolean everAccepted;
@@ -75,12 +79,18 @@ public final class Reachability {
         this.endpoint = endpoint;
         this.log = log;
         this.nanoClock = nanoClock;
+        this.lastReachableNanos = nanoClock.getAsLong() - SUSTAINED_NANOS;
         this.stateLog = new StateLog(log, nanoClock);
     }
 
     /** Returns the state now. */
     public State state() {
         return state;
+    }
+
+    /** Returns the state for alerts, in which a working backend stays reachable until it has processed nothing for a minute. */
+    public State sustainedState() {
+        return nanoClock.getAsLong() - lastReachableNanos < SUSTAINED_NANOS ? State.REACHABLE : state;
     }
 
     /**
@@ -139,6 +149,7 @@ public final class Reachability {
     private void reachable() {
         boolean first = state == State.UNKNOWN;
         state = State.REACHABLE;
+        lastReachableNanos = nanoClock.getAsLong();
         pushesFail = false;
         if (first) {
             log.info("{} is reachable", endpoint);

@@ -268,7 +268,7 @@ public enum Instrument {
             InstrumentKind.GAUGE,
             InstrumentSource.PROVIDED_BY_EXPORTER,
             "1",
-            "1 if the backend accepts requests or rejects them only for their content, otherwise 0"),
+            "0 if requests are failing and the backend has processed none for a minute, otherwise 1"),
 
     REQUESTS(
             "ClientMetricsRequestCount",

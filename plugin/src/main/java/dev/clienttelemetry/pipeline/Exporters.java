@@ -131,7 +131,7 @@ final class Exporters {
                 () -> Math.max(intake.oldestAgeNanos(nanoClock.getAsLong()), loop.oldestAgeNanos()));
         metrics.provide(Instrument.POINTS_IN_FLIGHT, queue::pointsInFlight);
         metrics.provide(Instrument.BACKEND_REACHABLE, () -> switch (exporter.reachability()
-                .state()) {
+                .sustainedState()) {
             case REACHABLE -> 1;
             case UNREACHABLE -> 0;
             case UNKNOWN -> Instrument.NOT_KNOWN;
@@ -179,15 +179,10 @@ final class Exporters {
         dropLogs.forEach(DropLog::tick);
     }
 
-    /**
-     * Drops the pending and all future items of each exporter whose backend is down, so that shutdown does not wait for
-     * it.
-     */
-    void abandonIfDown() {
-        for (Route route : routes) {
-            if (route.exporter().reachability().isDown()) {
-                DeliveryLoop.close(List.of(route.clients(), route.ownMetrics()), Duration.ZERO);
-            }
+    /** Stops waiting for room in the buffer if a backend is down, so that the others get the last interval in time. */
+    void endBackpressureIfDown() {
+        if (routes.stream().anyMatch(route -> route.exporter().reachability().isDown())) {
+            buffer.endBackpressure();
         }
     }
 

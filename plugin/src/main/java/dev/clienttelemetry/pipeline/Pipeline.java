@@ -243,8 +243,8 @@ public final class Pipeline implements AutoCloseable {
     }
 
     /**
-     * Converts and sends the pending data, then stops every thread, within five seconds in total. Sends nothing to a
-     * backend that is known to be down. Undelivered pushes are counted as dropped. It can be called in any state, and
+     * Converts and sends the pending data, then stops every thread, within five seconds in total. A backend that
+     * is down is tried once more. Undelivered pushes are counted as dropped. It can be called in any state, and
      * is idempotent.
      */
     @Override
@@ -255,7 +255,7 @@ public final class Pipeline implements AutoCloseable {
         closed = true;
         long start = System.nanoTime();
         // This comes first, because the timer may be waiting for the backlog of a backend that is down.
-        closeStep(exporters::abandonIfDown);
+        closeStep(exporters::endBackpressureIfDown);
         if (warmUp != null) {
             warmUp.stop();
         }

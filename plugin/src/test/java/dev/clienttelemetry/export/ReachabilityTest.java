@@ -108,6 +108,33 @@ class ReachabilityTest {
         assertThat(reachability.state()).isEqualTo(State.REACHABLE);
     }
 
+    @Test
+    void theGaugeStaysReachableBehindARateLimitButTheLogDoesNotWait() {
+        for (int i = 0; i < 5; i++) {
+            answerPush(ACCEPTED, "", "");
+            answerPush(RETRY, "429", "HTTP 429");
+            assertThat(reachability.state()).isEqualTo(State.UNREACHABLE);
+            assertThat(log.lines("WARN")).isNotEmpty();
+            clock.advanceMillis(59_999);
+            assertThat(reachability.sustainedState()).isEqualTo(State.REACHABLE);
+        }
+
+        answerOwnMetrics(ACCEPTED, "", "");
+        clock.advanceMillis(1);
+        assertThat(reachability.sustainedState()).isEqualTo(State.UNREACHABLE);
+    }
+
+    @Test
+    void theGaugeShowsABackendThatHasNeverWorkedAtOnceAndIgnoresIdleTime() {
+        assertThat(reachability.sustainedState()).isEqualTo(State.UNKNOWN);
+        answerPush(RETRY, "503", "HTTP 503");
+        assertThat(reachability.sustainedState()).isEqualTo(State.UNREACHABLE);
+
+        answerPush(ACCEPTED, "", "");
+        clock.advanceMillis(3_600_000);
+        assertThat(reachability.sustainedState()).isEqualTo(State.REACHABLE);
+    }
+
     /** VictoriaMetrics without /opentelemetry in the path answers 400. */
     @Test
     void anEndpointThatHasRejectedEverythingIncludingOwnMetricsIsUnreachable() {

@@ -206,7 +206,7 @@ class OwnMetricsIT {
 
     @Test
     @Order(4)
-    void aHungCollectorShowsAsUnreachableWithAnOldPushAndDrops() throws Exception {
+    void aHungCollectorShowsAsTimeoutsWithAnOldPushAndDrops() throws Exception {
         Map<String, Double> before =
                 ours("ClientMetricsPushDroppedCount", "ClientMetricsPushDroppedCount,reason=buffer_full");
         broker.receiver().answerWith(request -> new Answer.Stall(false));
@@ -215,7 +215,6 @@ class OwnMetricsIT {
             assertThat(pushOnce(payload)).isEqualTo(Errors.NONE);
         }
 
-        awaitJmx("ClientMetricsBackendReachable", 0);
         // The first request with pushes may not be the first to time out, because the plugin's own metrics are sent
         // too.
         await().atMost(BrokerWithPlugin.ARRIVAL).untilAsserted(() -> {

@@ -15,7 +15,9 @@ import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.export.delivery.TestExporter;
 import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
+import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
+import dev.clienttelemetry.metrics.ShownValues;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import java.io.IOException;
@@ -31,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
-/** Closing waits only for requests, so it must send none to a backend that is known to be down. */
+/** Tests how the pipeline reports a backend that has been failing, and what closing sends to it. */
 class PipelineCloseTest {
     private final ManualClock clock = new ManualClock();
     private final Backend failing = new Backend("otlp");
@@ -39,14 +41,25 @@ class PipelineCloseTest {
 
     @ParameterizedTest
     @CsvSource({"TIMEOUT, timeout, 0", "RETRY, timeout, 0", "RETRY, 503, 5000", "ENDPOINT_REJECTS, 401, 5000"})
-    void nothingIsSentToABackendThatIsDown(Outcome outcome, String errorType, long failingMs) {
+    void aBackendThatWasDownAndHasRecoveredGetsThePendingData(Outcome outcome, String errorType, long failingMs) {
         failing.answered(outcome, errorType);
         clock.advanceMillis(failingMs);
         failing.answered(outcome, errorType);
 
         Pipeline closed = closeWithAPendingPush();
 
-        assertThat(failing.sent).isEmpty();
+        assertThat(failing.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
+        assertThat(closed.metrics().exporter("otlp").pushesDropped().total()).isZero();
+    }
+
+    @Test
+    void aBackendThatIsStillDownIsTriedOnlyOnce() {
+        failing.answered(Outcome.TIMEOUT, "timeout");
+        failing.result = ExportResult.of(Outcome.RETRY, "503", "");
+
+        Pipeline closed = closeWithAPendingPush();
+
+        assertThat(failing.sent).containsOnlyOnce(ExportItem.Kind.PUSH);
         assertThat(closed.metrics().exporter("otlp").pushesDropped().total(PushDropReason.SHUTDOWN))
                 .isEqualTo(1);
         assertThat(healthy.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
@@ -65,6 +78,22 @@ class PipelineCloseTest {
         closeWithAPendingPush();
 
         assertThat(failing.sent).contains(ExportItem.Kind.PUSH, ExportItem.Kind.OWN_METRICS);
+    }
+
+    @Test
+    void aBackendIsReportedAsUnreachableAMinuteAfterItsLastProcessedRequest() {
+        try (Pipeline pipeline =
+                Pipeline.create(new ClientTelemetryConfig(Map.of()), false, (ignored, otel) -> List.of(failing))) {
+            ShownValues shown = new ShownValues();
+            pipeline.metrics().show(shown);
+            failing.answered(Outcome.ACCEPTED, "");
+            failing.answered(Outcome.RETRY, "429");
+
+            clock.advanceMillis(59_999);
+            assertThat(shown.value(Instrument.BACKEND_REACHABLE, "otlp")).isEqualTo(1);
+            clock.advanceMillis(1);
+            assertThat(shown.value(Instrument.BACKEND_REACHABLE, "otlp")).isZero();
+        }
     }
 
     /** The clients reconnect to other brokers, which count them while the backend still shows this broker's last value. */
@@ -101,9 +130,10 @@ class PipelineCloseTest {
         }
     }
 
-    /** Accepts every request, whatever its earlier answers were. */
+    /** Accepts every request by default, whatever its earlier answers were. */
     private final class Backend extends TestExporter {
         private final List<ExportItem.Kind> sent = new CopyOnWriteArrayList<>();
+        private volatile ExportResult result = ExportResult.accepted(0, "");
 
         Backend(String name) {
             super(
@@ -123,7 +153,7 @@ class PipelineCloseTest {
         @Override
         public void export(Batch batch, Consumer<ExportResult> onResult) {
             sent.add(batch.first().kind());
-            onResult.accept(ExportResult.accepted(0, ""));
+            onResult.accept(result);
         }
     }
 }

@@ -8,77 +8,82 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /**
- * Decides when and how many requests may be sent. After a failure, it allows one request at a time, called a probe, at
- * growing intervals. Each success then allows one more concurrent request. Requests that were already in flight at a
- * failure neither lengthen nor end the back-off. Not thread-safe.
+ * Paces the requests to a failing backend with a token bucket, like gRPC's retry throttling. A failure takes one token
+ * and a success returns four, so requests slow down only if most of them fail. Not thread-safe.
  */
 final class BackOff {
-    // The first delay, the multiplier and the jitter are those of OpenTelemetry's exporters.
-    private static final long FIRST_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MAX_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int MAX_TOKENS = 16;
+    private static final int TOKENS_PER_SUCCESS = 4;
+
+    /** With this many tokens or more, requests are not paced. */
+    private static final int UNPACED_TOKENS = 8;
+
+    /** The time between requests if the bucket is empty. Each token halves it. */
+    private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long FIRST_RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    // The multiplier and the jitter are those of OpenTelemetry's exporters.
     private static final double MULTIPLIER = 1.5;
     private static final double JITTER = 0.2;
 
-    private final int configuredMaxRequests;
+    /** The number of failures after the bucket has run empty from which the backend counts as down. */
+    private static final int DOWN_FAILURES = 2;
+
     private final DoubleSupplier random;
-    private int failures;
-    private int maxRequests;
-    private long resumeNanos;
+
+    /** Negative while failures continue with an empty bucket. */
+    private int tokens = MAX_TOKENS;
+
+    private long sentNanos;
+    private long intervalNanos;
     private long requestedResumeNanos;
 
-    BackOff(int maxRequests, DoubleSupplier random, long now) {
-        this.configuredMaxRequests = maxRequests;
+    BackOff(DoubleSupplier random, long now) {
         this.random = random;
         this.requestedResumeNanos = now;
-        skip(now);
     }
 
     /** Returns the nanoseconds for which nothing may be sent. */
     long remainingNanos(long now) {
-        return Math.max(0, resumeNanos - now);
+        long paced = tokens >= UNPACED_TOKENS ? 0 : sentNanos + (intervalNanos >> Math.max(0, tokens)) - now;
+        return Math.max(0, Math.max(paced, requestedResumeNanos - now));
     }
 
-    int maxRequests() {
-        return maxRequests;
+    /** Returns whether even requests at the longest interval keep failing. */
+    boolean isBackendDown() {
+        return tokens == -DOWN_FAILURES;
     }
 
-    /** Returns whether the request that began at the given time is a probe. */
-    boolean isProbe(long startNanos) {
-        return failures > 0 && startNanos - resumeNanos >= 0;
+    void sent(long now) {
+        sentNanos = now;
+        intervalNanos = withJitter(MAX_INTERVAL_NANOS);
     }
 
-    /** Records that the backend has processed a request. */
-    void succeeded(long startNanos) {
-        if (startNanos - resumeNanos >= 0) {
-            failures = 0;
-            maxRequests = Math.min(configuredMaxRequests, maxRequests + 1);
-        }
+    /** Records an answer that is not retried. */
+    void succeeded() {
+        tokens = Math.min(MAX_TOKENS, Math.max(0, tokens) + TOKENS_PER_SUCCESS);
     }
 
-    /** Records a retryable failure. The delay that the backend has requested, if any, is a minimum. */
-    void failed(long startNanos, long requestedNanos, long now) {
-        if (startNanos - resumeNanos >= 0) {
-            maxRequests = 1;
-            resumeNanos = now + delay(FIRST_DELAY_NANOS * Math.pow(MULTIPLIER, failures++));
-        }
+    /** Records a retryable failure, and the delay that the backend has requested, if any. */
+    void failed(long requestedNanos, long now) {
+        tokens = Math.max(-DOWN_FAILURES, tokens - 1);
         requestedResumeNanos = now + Math.max(requestedResumeNanos - now, requestedNanos);
-        resumeNanos = now + Math.max(resumeNanos - now, requestedResumeNanos - now);
     }
 
     /** Ends the back-off, except for a delay that the backend has requested. */
-    void skip(long now) {
-        failures = 0;
-        maxRequests = configuredMaxRequests;
-        resumeNanos = now + Math.max(0, requestedResumeNanos - now);
+    void skip() {
+        tokens = MAX_TOKENS;
     }
 
-    /** Returns when to retry a batch that waits alone. It waits for as long as it has been failing outside a back-off. */
-    long batchDueNanos(long firstAttemptNanos, long now) {
-        long failingNanos = Math.min(now - firstAttemptNanos, now - resumeNanos);
-        return now + remainingNanos(now) + delay((double) Math.max(FIRST_DELAY_NANOS, failingNanos));
+    /** Returns how long a batch waits after it has failed the given number of times. */
+    long retryDelayNanos(int failures) {
+        return withJitter(
+                Math.min(MAX_RETRY_DELAY_NANOS, FIRST_RETRY_DELAY_NANOS * Math.pow(MULTIPLIER, failures - 1)));
     }
 
-    private long delay(double nanos) {
-        return (long) (Math.min(MAX_DELAY_NANOS, nanos) * (1 - JITTER + 2 * JITTER * random.getAsDouble()));
+    private long withJitter(double nanos) {
+        return (long) (nanos * (1 - JITTER + 2 * JITTER * random.getAsDouble()));
     }
 }

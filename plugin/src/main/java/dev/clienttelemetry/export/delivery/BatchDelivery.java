@@ -9,14 +9,12 @@ import dev.clienttelemetry.export.queue.Batch;
 /** The delivery state of one batch across all its attempts. Not thread-safe. */
 final class BatchDelivery {
     final Batch batch;
-    /** Whether an attempt failed. */
-    boolean failed;
-    /** Whether the content may be the cause, because the batch has failed while the backend was not in back-off. */
-    boolean suspect;
+    /** Whether the batch is retried as it is, instead of being merged with other items. */
+    boolean separate;
+    /** Whether this separate batch has failed with exactly its present content. */
+    boolean failedSeparately;
     /** The earliest time of the next attempt. */
     long dueNanos;
-    /** Whether an attempt timed out. */
-    boolean timedOut;
     /** Whether the previous attempt failed on a stale connection and was repeated at once. */
     boolean reconnected;
 

@@ -44,6 +44,7 @@ public final class DeliveryLoop {
     private final int batchMaxItems;
     private final ExporterMetrics metrics;
     private final LongSupplier nanoClock;
+    private final DoubleSupplier random;
     private final RateLimitedLog limitedLog;
     private final BackOff backOff;
     private final ResultPolicy policy;
@@ -53,7 +54,7 @@ public final class DeliveryLoop {
     private volatile boolean closing;
     private volatile long deadlineNanos;
     private boolean flushRequested;
-    private long lastNewBatchNanos;
+    private boolean failedWhileClosing;
 
     /**
      * The batch that is being handed over. After an unexpected exception, the next step drops it to free its memory.
@@ -85,7 +86,7 @@ public final class DeliveryLoop {
      * Creates a loop without starting it. The caller must close the exporter after closing the loop.
      *
      * @param nanoClock a monotonic clock in nanoseconds
-     * @param random numbers from 0 to 1, for the jitter of the back-off
+     * @param random numbers from 0 to 1, for the jitter and the order of retries
      */
     public DeliveryLoop(
             DeliverySettings settings,
@@ -100,9 +101,9 @@ public final class DeliveryLoop {
         this.batchMaxItems = exporter.descriptor().batching() ? BATCH_MAX_ITEMS : 1;
         this.metrics = queue.metrics();
         this.nanoClock = nanoClock;
-        this.lastNewBatchNanos = nanoClock.getAsLong();
+        this.random = random;
         this.limitedLog = new RateLimitedLog(log, nanoClock);
-        this.backOff = new BackOff(settings.requestsInFlightMax(), random, nanoClock.getAsLong());
+        this.backOff = new BackOff(random, nanoClock.getAsLong());
         this.policy = new ResultPolicy(settings, exporter, queue, backOff, limitedLog);
     }
 
@@ -181,9 +182,14 @@ public final class DeliveryLoop {
         }
         long now = nanoClock.getAsLong();
         long remaining = deadlineNanos - now;
-        long untilDue = Math.min(policy.untilDue(now), queue.untilDue(0, now));
-        boolean nothingToSend = Math.max(untilDue, backOff.remainingNanos(now)) >= remaining;
+        long untilDue = Math.min(untilRetry(now), queue.untilDue(0, now));
+        boolean nothingToSend = hasGivenUp() || Math.max(untilDue, backOff.remainingNanos(now)) >= remaining;
         return remaining <= 0 || (inFlight.isEmpty() && nothingToSend);
+    }
+
+    /** Returns whether a backend that is down has also failed its last attempt, so that closing need not wait for it. */
+    private boolean hasGivenUp() {
+        return failedWhileClosing && exporter.reachability().isDown();
     }
 
     private void abandon() {
@@ -199,7 +205,7 @@ public final class DeliveryLoop {
         queue.dropOlderThan(TimeUnit.MILLISECONDS.toNanos(settings.batchMaxAgeMs()), now);
         if (closing && !flushRequested) {
             flushRequested = true;
-            backOff.skip(now);
+            backOff.skip();
             policy.retryAllNow(now);
         }
         while (!isSaturated() && backOff.remainingNanos(now) == 0 && !isFinished()) {
@@ -218,19 +224,35 @@ public final class DeliveryLoop {
      * of memory, because an oversized item is still sent.
      */
     private boolean isSaturated() {
-        return inFlight.size() >= backOff.maxRequests()
+        return hasGivenUp()
+                || inFlight.size() >= settings.requestsInFlightMax()
                 || (!inFlight.isEmpty()
                         && queue.inFlightBytes() >= queue.buffer().inFlightMaxBytes());
     }
 
     /**
-     * Gives a new batch one turn in each round of retries. With fewer turns, batches that keep failing would block the
-     * others. With more, small new batches would use up the rate limit of a backend.
+     * Chooses at random between a separate batch and a new one, if both are due. Any fixed order would starve one of them
+     * behind a rate limit, which admits the same position in each round of requests.
      */
     private @Nullable BatchDelivery nextDelivery(long now) {
-        BatchDelivery next = policy.pollDue(lastNewBatchNanos, now);
-        next = next == null ? newDelivery(now) : next;
-        return next == null ? policy.pollDue(now, now) : next;
+        BatchDelivery next = random.getAsDouble() < 0.5 ? newDelivery(now) : null;
+        if (next == null && hasRoomForSeparate()) {
+            next = policy.pollSeparate(now);
+        }
+        return next == null ? newDelivery(now) : next;
+    }
+
+    /** Separate batches may use half of the requests, so that those that always hang leave room for the others. */
+    private boolean hasRoomForSeparate() {
+        return 2
+                        * inFlight.stream()
+                                .filter(attempt -> attempt.delivery.separate)
+                                .count()
+                < settings.requestsInFlightMax();
+    }
+
+    private long untilRetry(long now) {
+        return hasRoomForSeparate() ? policy.untilSeparateDue(now) : Long.MAX_VALUE;
     }
 
     private @Nullable BatchDelivery newDelivery(long now) {
@@ -241,7 +263,6 @@ public final class DeliveryLoop {
         if (!queue.takeBatch(batch, limit, lingerNanos(), now)) {
             return null;
         }
-        lastNewBatchNanos = now;
         return new BatchDelivery(batch);
     }
 
@@ -258,6 +279,7 @@ public final class DeliveryLoop {
         Attempt attempt = new Attempt(delivery, now);
         queue.begin(delivery.batch, now);
         inFlight.add(attempt);
+        backOff.sent(now);
         currentBatch = null;
         try {
             metrics.counter(Instrument.REQUESTS).increment();
@@ -283,7 +305,7 @@ public final class DeliveryLoop {
         if (backOff.remainingNanos(now) > 0) {
             return new Wait(SendQueue.NEVER, Math.min(wait, backOff.remainingNanos(now)));
         }
-        wait = Math.min(wait, policy.untilDue(now));
+        wait = Math.min(wait, untilRetry(now));
         long due = queue.untilDue(lingerNanos(), now);
         return new Wait(due == Long.MAX_VALUE ? 0 : policy.batchBytes(now), Math.min(wait, due));
     }
@@ -299,7 +321,9 @@ public final class DeliveryLoop {
                 inFlight.remove(attempt);
                 currentBatch = attempt.delivery.batch;
                 count(attempt, result, now);
-                policy.apply(attempt.delivery, result, attempt.startNanos, now);
+                failedWhileClosing |=
+                        flushRequested && (result.outcome() == Outcome.RETRY || result.outcome() == Outcome.TIMEOUT);
+                policy.apply(attempt.delivery, result, now);
                 currentBatch = null;
             }
         }

@@ -15,7 +15,6 @@ import dev.clienttelemetry.metrics.Distribution;
 import dev.clienttelemetry.metrics.ExporterMetrics;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -29,23 +28,22 @@ final class ResultPolicy {
     /** How long a source is sent in separate requests, which is six pushes at the default push interval. */
     private static final long ISOLATION_NANOS = TimeUnit.MINUTES.toNanos(30);
 
-    /** With more unbatched items than this waiting for a retry, a further failure makes the whole queue back off. */
-    private static final int MAX_UNBATCHED_WAITING = 256;
+    /** After this many failures, the content of a batch may be the cause. A lower number would split batches by chance. */
+    private static final int SPLIT_FAILURES = 5;
+
+    /** The parts of a split batch are split sooner, because the healthy sources in them are waiting. */
+    private static final int SPLIT_AGAIN_FAILURES = 3;
 
     private final DeliverySettings settings;
     private final Exporter exporter;
     private final SendQueue queue;
     private final ExporterMetrics metrics;
-    /** The limit after a rejection. It grows slowly, because each rejected request wastes a whole request body. */
-    private final BatchBound sizeBound;
-    /** The limit after timeouts. It stays above 1/32 and grows quickly, because the cause is usually an outage. */
-    private final BatchBound timeoutBound;
-
+    private final BatchSize batchSize;
     private final BackOff backOff;
     private final RateLimitedLog log;
 
-    /** The batches that wait for a retry, sorted by due time. */
-    private final List<BatchDelivery> retries = new ArrayList<>();
+    /** The batches that wait to be retried apart from other items, sorted by due time. */
+    private final List<BatchDelivery> separate = new ArrayList<>();
 
     ResultPolicy(DeliverySettings settings, Exporter exporter, SendQueue queue, BackOff backOff, RateLimitedLog log) {
         this.settings = settings;
@@ -53,65 +51,70 @@ final class ResultPolicy {
         this.queue = queue;
         this.metrics = queue.metrics();
         // A batch must be full long before the buffer is. Otherwise items would be evicted while they linger.
-        long maxBytes = Math.min(settings.batchMaxBytes(), queue.buffer().maxBytes() / 8);
-        this.sizeBound = new BatchBound(1, maxBytes, Duration.ofMinutes(10));
-        this.timeoutBound = new BatchBound(Math.max(1, maxBytes / 32), maxBytes, Duration.ofMinutes(1));
+        this.batchSize =
+                new BatchSize(Math.min(settings.batchMaxBytes(), queue.buffer().maxBytes() / 8));
         this.backOff = backOff;
         this.log = log;
     }
 
-    /** Returns the maximum size of a batch in bytes. */
+    /** Returns the maximum size of a batch in bytes. A backend that is down is probed with single items. */
     long batchBytes(long now) {
-        return Math.min(sizeBound.bytes(now), timeoutBound.bytes(now));
+        return backOff.isBackendDown() ? 1 : batchSize.max(now);
     }
 
-    /** Removes the delivery that has been due longest, if it was due by the given time. Its batch is within the limit. */
+    /** Removes the separate batch that has been due longest, if any. It is within {@link #batchBytes}. */
     @Nullable
-    BatchDelivery pollDue(long dueNanos, long now) {
-        while (untilDue(dueNanos) == 0) {
-            BatchDelivery due = retries.remove(0);
+    BatchDelivery pollSeparate(long now) {
+        while (untilSeparateDue(now) == 0) {
+            BatchDelivery due = separate.remove(0);
             if (!queue.unpark(due.batch)) {
                 continue;
             }
             if (due.batch.itemCount() == 1 || due.batch.size() <= batchBytes(now)) {
                 return due;
             }
-            split(due, due.dueNanos, now);
+            if (backOff.isBackendDown()) {
+                queue.requeue(due.batch, now);
+            } else {
+                split(due, due.dueNanos, now);
+            }
         }
         return null;
     }
 
-    /** Returns the nanoseconds until the next retry; {@code Long.MAX_VALUE} if there is none. */
-    long untilDue(long now) {
-        return retries.isEmpty() ? Long.MAX_VALUE : Math.max(0, retries.get(0).dueNanos - now);
+    /** Returns the nanoseconds until a separate batch is due; {@code Long.MAX_VALUE} if there is none. */
+    long untilSeparateDue(long now) {
+        return separate.isEmpty() ? Long.MAX_VALUE : Math.max(0, separate.get(0).dueNanos - now);
     }
 
     /** Makes every retry due at once, in its present order. */
     void retryAllNow(long now) {
-        retries.forEach(delivery -> delivery.dueNanos = now + Math.min(0, delivery.dueNanos - now));
+        queue.lingerUntil(now);
+        separate.forEach(delivery -> delivery.dueNanos = now + Math.min(0, delivery.dueNanos - now));
     }
 
     /**
      * Handles a delivery whose request has completed. It logs only after the batch has been handed on, so that a
      * logging failure cannot lose the batch.
      */
-    void apply(BatchDelivery delivery, ExportResult result, long startNanos, long now) {
+    void apply(BatchDelivery delivery, ExportResult result, long now) {
         Batch batch = delivery.batch;
         delivery.reconnected = result.outcome() == Outcome.STALE_CONNECTION && !delivery.reconnected;
         if (delivery.reconnected) {
-            retryAt(delivery, now);
+            retrySeparately(delivery, now);
             return;
         }
         if (!result.outcome().isRetried()) {
-            backOff.succeeded(startNanos);
+            backOff.succeeded();
         }
-        if (delivery.failed && result.outcome() == Outcome.ACCEPTED) {
-            // The backend also fails good batches, so a failure is no evidence against the others.
-            retries.forEach(other -> other.suspect = false);
+        if (result.outcome() == Outcome.ACCEPTED
+                && delivery.failedSeparately
+                && exporter.descriptor().batching()) {
+            mergeSeparateBatches(now);
         }
         switch (result.outcome()) {
             case ACCEPTED -> accepted(batch, result, now);
-            case RETRY, STALE_CONNECTION, TIMEOUT -> failed(delivery, result, startNanos, now);
+            case RETRY, STALE_CONNECTION, TIMEOUT -> failed(delivery, result, now);
             case CONTENT_REJECTED -> rejected(delivery, result, now);
             case TOO_LARGE -> tooLarge(delivery, result, now);
             case RECORD_TOO_LARGE -> dropTooLarge(batch, PushDropReason.RECORD_TOO_LARGE, result.detail(), now);
@@ -126,7 +129,22 @@ final class ResultPolicy {
         }
     }
 
+    /**
+     * Returns the items of all separate batches to the queue. The backend has accepted content that it failed before, so
+     * their failures were probably not caused by their content either, and small batches would waste a rate limit.
+     */
+    private void mergeSeparateBatches(long now) {
+        while (!separate.isEmpty()) {
+            Batch batch = separate.remove(separate.size() - 1).batch;
+            if (queue.unpark(batch)) {
+                batch.resetRetries();
+                queue.requeue(batch, now);
+            }
+        }
+    }
+
     private void accepted(Batch batch, ExportResult result, long now) {
+        batchSize.accepted(batch.size(), now);
         long points = batch.points();
         long rejected = Math.min(result.rejectedPoints(), points);
         metrics.counter(Instrument.POINTS_SENT).add(points - rejected);
@@ -150,37 +168,35 @@ final class ResultPolicy {
     }
 
     /**
-     * Handles a retryable failure. At its first failure, a batch makes the whole queue back off, and keeps its place so
-     * that it becomes the probe. A failed probe goes to the end of the line. A batch that fails again after the backend
-     * has recovered waits alone, so that it cannot keep the backend in back-off.
+     * Handles a retryable failure. The items normally return to the queue, where they are merged with newer ones. A batch
+     * that keeps failing is split instead, and its parts wait separately, so that they do not hold up other sources.
      */
-    private void failed(BatchDelivery delivery, ExportResult result, long startNanos, long now) {
+    private void failed(BatchDelivery delivery, ExportResult result, long now) {
         Batch batch = delivery.batch;
-        boolean probe = backOff.isProbe(startNanos);
-        // The topic's records are not batched, and one of its partitions can fail while the others work.
-        boolean independent = !exporter.descriptor().batching() && retries.size() < MAX_UNBATCHED_WAITING;
-        boolean waitsAlone = !probe && (delivery.suspect || independent);
-        delivery.suspect |= !probe;
-        delivery.failed = true;
         long requested = Math.min(
                 Math.min(result.retryAfterNanos(), ExportResult.MAX_RETRY_AFTER_NANOS),
                 TimeUnit.MILLISECONDS.toNanos(settings.batchMaxAgeMs()));
-        if (!waitsAlone || requested > 0) {
-            backOff.failed(startNanos, requested, now);
-        }
-        long due = probe || waitsAlone ? now : batch.firstAttemptNanos();
-        boolean timedOutAgain = delivery.timedOut && result.outcome() == Outcome.TIMEOUT;
-        delivery.timedOut |= result.outcome() == Outcome.TIMEOUT;
-        if (timedOutAgain && probe) {
-            timeoutBound.lower(Math.min(batch.size(), timeoutBound.bytes(now)), now);
-        }
-        if (timedOutAgain && batch.itemCount() > 1) {
-            split(delivery, due, now);
-            return;
-        }
+        backOff.failed(requested, now);
+        batchSize.failed(batch.size(), now);
+        int failures = batch.countRetry();
+        long due = now + backOff.retryDelayNanos(failures);
+        boolean keepsFailing = failures >= (delivery.separate ? SPLIT_AGAIN_FAILURES : SPLIT_FAILURES);
+        boolean single = batch.itemCount() == 1;
         String item = batch.first().describe();
-        retryAt(delivery, waitsAlone ? backOff.batchDueNanos(batch.firstAttemptNanos(), now) : due);
-        if (timedOutAgain && waitsAlone) {
+        // A failed probe must make way for another source. The topic's records cannot be merged.
+        delivery.separate |= keepsFailing
+                || backOff.isBackendDown()
+                || !exporter.descriptor().batching();
+        delivery.failedSeparately = delivery.separate;
+        if (keepsFailing && !single) {
+            split(delivery, due, now);
+        } else if (delivery.separate) {
+            retrySeparately(delivery, due);
+        } else {
+            queue.requeue(batch, now);
+            queue.lingerUntil(due);
+        }
+        if (keepsFailing && single && result.outcome() == Outcome.TIMEOUT && !backOff.isBackendDown()) {
             log.warn(
                     "slow",
                     () -> "Requests with " + item + " time out and are retried: " + result.detail()
@@ -218,11 +234,11 @@ final class ResultPolicy {
         }
         int size = batch.size();
         split(delivery, now, now);
-        if (sizeBound.lower(size, now)) {
+        if (batchSize.rejected(size, now)) {
             log.warn(
                     "too large",
                     () -> "The backend rejected a request of " + size + " bytes as too large: " + result.detail()
-                            + ". Requests are limited to " + sizeBound.bytes(now)
+                            + ". Requests are limited to " + batchSize.max(now)
                             + " bytes for now. Set client.telemetry.batch.max.bytes to the backend's limit");
         }
     }
@@ -240,19 +256,18 @@ final class ResultPolicy {
         List<Batch> halves = whole.batch.halves();
         for (Batch half : whole.batch.sources() > 1 ? halves : halves.subList(0, 1)) {
             BatchDelivery delivery = new BatchDelivery(half);
-            delivery.suspect = whole.suspect;
-            delivery.timedOut = whole.timedOut;
-            retryAt(delivery, dueNanos);
+            delivery.separate = true;
+            retrySeparately(delivery, dueNanos);
         }
         if (whole.batch.sources() == 1) {
             queue.requeue(halves.get(1), now);
         }
     }
 
-    private void retryAt(BatchDelivery delivery, long dueNanos) {
+    private void retrySeparately(BatchDelivery delivery, long dueNanos) {
         delivery.dueNanos = dueNanos;
         queue.park(delivery.batch);
-        retries.add(delivery);
-        retries.sort((a, b) -> Long.signum(a.dueNanos - b.dueNanos));
+        separate.add(delivery);
+        separate.sort((a, b) -> Long.signum(a.dueNanos - b.dueNanos));
     }
 }

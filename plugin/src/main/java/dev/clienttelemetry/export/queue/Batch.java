@@ -72,6 +72,20 @@ public final class Batch {
         entries.forEach(entry -> entry.errorType = errorType);
     }
 
+    /** Counts a retry for each item, and returns the highest count. The counts start again when a batch is split. */
+    public int countRetry() {
+        int highest = 0;
+        for (Entry entry : entries) {
+            highest = Math.max(highest, ++entry.retries);
+        }
+        return highest;
+    }
+
+    /** Forgets how often the items have been retried. */
+    public void resetRetries() {
+        entries.forEach(entry -> entry.retries = 0);
+    }
+
     /** Returns the number of distinct sources. */
     public int sources() {
         return sourceOffsets().length;
@@ -82,6 +96,7 @@ public final class Batch {
         int[] offsets = sourceOffsets();
         int middle = offsets.length > 1 ? offsets[offsets.length / 2] : entries.size() / 2;
         List<Batch> halves = List.of(slice(0, middle), slice(middle, entries.size()));
+        resetRetries();
         taken = false;
         return halves;
     }

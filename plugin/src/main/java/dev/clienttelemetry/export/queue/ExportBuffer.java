@@ -40,6 +40,9 @@ public final class ExportBuffer {
     @GuardedBy("lock")
     private long queuedBytes;
 
+    @GuardedBy("lock")
+    private boolean backpressure = true;
+
     /** The memory of one item, which is freed when its last holder releases it. */
     final class Reservation {
         private final long cost;
@@ -125,12 +128,20 @@ public final class ExportBuffer {
     public void awaitNoBacklog(long deadlineNanos) {
         synchronized (lock) {
             try {
-                while (hasBacklog() && deadlineNanos - System.nanoTime() > 0) {
+                while (backpressure && hasBacklog() && deadlineNanos - System.nanoTime() > 0) {
                     TimeUnit.NANOSECONDS.timedWait(lock, deadlineNanos - System.nanoTime());
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** Makes the current and all later calls of {@link #awaitNoBacklog} return at once. */
+    public void endBackpressure() {
+        synchronized (lock) {
+            backpressure = false;
+            lock.notifyAll();
         }
     }
 

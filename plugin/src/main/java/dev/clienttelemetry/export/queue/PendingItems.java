@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ final class PendingItems {
         final Lane lane;
         boolean attempted;
         long firstAttemptNanos;
+        int retries;
 
         /** The {@code error.type} to count if the item is dropped after an attempt. */
         String errorType = Instrument.CANCELLED;
@@ -88,6 +90,7 @@ final class PendingItems {
      */
     private final Map<Integer, Long> isolatedUntilNanos = new LinkedHashMap<>();
 
+    private OptionalLong lingerUntilNanos = OptionalLong.empty();
     private long readyBytes;
     private long cost;
     private long lastSequence;
@@ -134,9 +137,15 @@ final class PendingItems {
     }
 
     private long remainingLinger(long lingerNanos, long now) {
-        return ready.isEmpty()
-                ? Long.MAX_VALUE
-                : Math.max(0, ready.first().waiting.getFirst().addedNanos + lingerNanos - now);
+        if (ready.isEmpty()) {
+            return Long.MAX_VALUE;
+        }
+        long ofOldest = ready.first().waiting.getFirst().addedNanos + lingerNanos - now;
+        return Math.max(0, Math.max(ofOldest, lingerUntilNanos.orElse(now) - now));
+    }
+
+    void lingerUntil(long nanos) {
+        lingerUntilNanos = OptionalLong.of(nanos);
     }
 
     void remove(Entry entry, long now) {
@@ -149,6 +158,12 @@ final class PendingItems {
         } else {
             entry.parkedIn.entries.remove(entry);
             lane.itemsInBatch--;
+            if (entry.parkedIn.entries.isEmpty() && !lane.waiting.isEmpty()) {
+                // The source's next item takes over, so that a source that always fails stays apart from the others.
+                Entry next = takeFirst(lane, entry.parkedIn);
+                next.parkedIn = entry.parkedIn;
+                next.retries = entry.retries;
+            }
         }
         makeReady(lane, now);
     }
@@ -187,12 +202,16 @@ final class PendingItems {
 
     private void moveFirst(Lane lane, Batch batch) {
         unready(lane);
+        unlink(takeFirst(lane, batch));
+        batch.taken = true;
+    }
+
+    private static Entry takeFirst(Lane lane, Batch batch) {
         Entry entry = lane.waiting.removeFirst();
         lane.waitingBytes -= entry.item.size();
         lane.itemsInBatch++;
-        unlink(entry);
         batch.entries.add(entry);
-        batch.taken = true;
+        return entry;
     }
 
     void park(Batch batch) {

@@ -236,6 +236,13 @@ public final class SendQueue {
         }
     }
 
+    /** Holds back batches that are not full until the given time, which replaces that of an earlier call. */
+    public void lingerUntil(long nanos) {
+        synchronized (lock) {
+            pending.lingerUntil(nanos);
+        }
+    }
+
     /** Sends each item of a source in a request of its own for {@code isolationNanos}. */
     public void isolate(Object source, long isolationNanos, long now) {
         synchronized (lock) {
@@ -280,10 +287,10 @@ public final class SendQueue {
 
     @GuardedBy("lock")
     private void evict(Entry entry, PushDropReason reason) {
-        pending.remove(entry, latestNanos);
-        if (entry.parkedIn == null || entry.parkedIn.itemCount() == 0) {
+        if (entry.parkedIn == null || entry.parkedIn.itemCount() == 1) {
             recordFailedExport(entry, entry.firstAttemptNanos, latestNanos);
         }
+        pending.remove(entry, latestNanos);
         complete(entry, reason);
     }
 

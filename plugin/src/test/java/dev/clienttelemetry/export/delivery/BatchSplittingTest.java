@@ -18,8 +18,10 @@ import dev.clienttelemetry.instance.Unrestricted;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.slf4j.helpers.NOPLogger;
 
 /** Tests how the delivery isolates a push that the backend rejects or hangs on. */
 class BatchSplittingTest extends DeliveryFixture {
@@ -103,7 +105,7 @@ class BatchSplittingTest extends DeliveryFixture {
             stepAfter(6000);
         }
 
-        assertThat(requests.sent).containsExactly("a1 b1", "a1 b1", "a1", "b1", "a1", "b1");
+        assertThat(requests.sent).containsExactly("a1 b1", "a1 b1", "a1 b1", "a1 b1", "a1 b1", "a1", "b1");
         assertThat(metrics.pushesDropped().total()).isZero();
     }
 
@@ -145,7 +147,14 @@ class BatchSplittingTest extends DeliveryFixture {
 
     @Test
     void pushesThatAlwaysTimeOutExpireWithoutBlockingOthers() {
-        exporter = exporter(100, 8, 900_000);
+        // With the fixture's constant random number, the separate batches would get every turn.
+        exporter = new DeliveryLoop(
+                new DeliverySettings(100, LINGER_MS, 900_000, 8),
+                buffer.queue,
+                requests,
+                clock,
+                new Random(1)::nextDouble,
+                NOPLogger.NOP_LOGGER);
         for (char client = 'a'; client < 'u'; client++) {
             push(client + "!");
         }
@@ -171,33 +180,24 @@ class BatchSplittingTest extends DeliveryFixture {
         exporter = exporter(100, 1);
         push("a1", "b1");
         stepAfter(LINGER_MS);
-        requests.next().answer(TIMEOUT);
-        exporter.step();
-        stepAfter(1000);
-        requests.next().answer(TIMEOUT);
-        exporter.step();
-        stepAfter(1500);
+        timeOut(5);
         requests.next().answer(ACCEPTED);
         exporter.step();
 
-        assertThat(requests.sent).containsExactly("a1 b1", "a1 b1", "a1", "b1");
+        assertThat(requests.sent).hasSize(7).endsWith("a1 b1", "a1", "b1");
     }
 
     @Test
     void aClientsPushesAreHalvedAfterTimeoutsAndStayInOrderWithoutIsolation() {
         push("a1", "a2", "a3", "a4");
         stepAfter(LINGER_MS);
-        for (int i = 0; i < 3; i++) {
-            requests.next().answer(TIMEOUT);
-            exporter.step();
-            stepAfter(5000);
-        }
+        timeOut(8);
         for (int i = 0; i < 4; i++) {
             requests.answerAll(any -> true, ACCEPTED);
             exporter.step();
         }
 
-        assertThat(requests.sent).containsExactly("a1 a2 a3 a4", "a1 a2 a3 a4", "a1 a2", "a1", "a2", "a3", "a4");
+        assertThat(requests.sent).endsWith("a1 a2 a3 a4", "a1 a2", "a1 a2", "a1 a2", "a1", "a2 a3 a4");
         stepAfter(TimeUnit.MINUTES.toMillis(10));
         push("a5", "b1");
         stepAfter(LINGER_MS);
@@ -215,11 +215,16 @@ class BatchSplittingTest extends DeliveryFixture {
         exporter.step();
         stepAfter(20_000);
 
-        assertThat(requests.sent).containsExactly("b12345", "a1 a2", "b12345");
-        requests.next().answer(ACCEPTED);
-        exporter.step();
-        assertThat(requests.sent).endsWith("a1");
+        assertThat(requests.sent).containsExactly("b12345", "a1 a2", "a1", "b12345");
         assertThat(metrics.pushesDropped().total()).isZero();
+    }
+
+    private void timeOut(int times) {
+        for (int i = 0; i < times; i++) {
+            requests.next().answer(TIMEOUT);
+            exporter.step();
+            stepAfter(6000);
+        }
     }
 
     private void assertLoggedByItsId(ClientInstance instance) {

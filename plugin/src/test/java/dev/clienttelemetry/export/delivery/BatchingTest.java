@@ -119,10 +119,7 @@ class BatchingTest extends DeliveryFixture {
         requests.of("b1").answer(ACCEPTED);
         requests.of("a1").answer(RETRY);
         stepAfter(0);
-        assertThat(requests.sent).as("a2 waits for a1").hasSize(2);
-
-        stepAfter(1000);
-        assertThat(requests.sent).containsExactly("a1", "b1", "a1");
+        assertThat(requests.sent).as("a2 waits for a1").containsExactly("a1", "b1", "a1");
         requests.of("a1").answer(ACCEPTED);
         exporter.step();
         requests.of("a2").answer(ACCEPTED);

@@ -42,13 +42,14 @@ class DeliveryLoopTest extends DeliveryFixture {
         push("c1");
         assertPause(Long.MAX_VALUE, 1000);
 
-        requests.answerAll(any -> true, RETRY);
+        requests.next().answer(RETRY);
+        requests.next().retryAfter(1_000_000_000);
         stepAfter(0);
         stepAfter(100);
         assertPause(Long.MAX_VALUE, 900);
 
         stepAfter(900);
-        assertThat(exporter.requestsInFlight()).as("a probe").isEqualTo(1);
+        assertThat(exporter.requestsInFlight()).isEqualTo(2);
         assertPause(Long.MAX_VALUE, 1000);
 
         requests.next().answer(ACCEPTED);

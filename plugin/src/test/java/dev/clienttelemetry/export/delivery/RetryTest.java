@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests when and how often a failed batch is retried. */
 class RetryTest extends DeliveryFixture {
     @Test
-    void theBackOffGrowsTo30Seconds() {
+    void theDelayOfABatchGrowsTo30Seconds() {
         exporter = exporter(100, 8, 900_000);
         push("a1");
         stepAfter(LINGER_MS);
@@ -44,110 +44,74 @@ class RetryTest extends DeliveryFixture {
     @ParameterizedTest
     @CsvSource({"0, 800", "1, 1200"})
     void jitterStaysWithin20Percent(double random, long delayMs) {
-        BackOff backOff = new BackOff(1, () -> random, 0);
+        BackOff backOff = new BackOff(() -> random, 0);
 
-        backOff.failed(0, ExportResult.NO_RETRY_AFTER, 0);
-
-        assertThat(Math.round(backOff.remainingNanos(0) / 1e6)).isEqualTo(delayMs);
+        assertThat(Math.round(backOff.retryDelayNanos(1) / 1e6)).isEqualTo(delayMs);
     }
 
     @Test
-    void afterAFailureOneRequestProbesAndEachSuccessAllowsOneMore() {
+    void aFewFailuresDoNotReduceTheConcurrency() {
         exporter = exporter(3, 4);
-        for (char client = 'a'; client <= 'z'; client++) {
-            push(client + "1");
-        }
+        push("a1", "b1", "c1", "d1", "e1");
         exporter.step();
+
         requests.answerAll(any -> true, RETRY);
         exporter.step();
 
-        // The four requests failed together, so they count as one failure.
-        stepAfter(999);
-        assertThat(requests.open).isEmpty();
-        stepAfter(1);
-        for (int allowed : new int[] {1, 2, 3, 4, 4}) {
-            assertThat(requests.open).hasSize(allowed);
-            requests.next().answer(ACCEPTED);
-            exporter.step();
-        }
-    }
-
-    @Test
-    void theSuccessOfAnEarlierRequestDoesNotEndTheBackOff() {
-        exporter = exporter(3, 2);
-        push("a1", "b1", "c1", "d1");
-        exporter.step();
-        requests.of("a1").answer(RETRY);
-        exporter.step();
-
-        requests.of("b1").answer(ACCEPTED);
-        stepAfter(999);
-        assertThat(requests.open).isEmpty();
-        stepAfter(1);
-        assertThat(requests.open).hasSize(1);
+        assertThat(requests.open).hasSize(4);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ACCEPTED", "CONTENT_REJECTED", "TOO_LARGE"})
-    void aProbeThatTheBackendProcessesEndsTheBackOff(Outcome outcome) {
-        exporter = exporter(3, 8);
-        push("a1");
-        exporter.step();
-        requests.next().answer(RETRY);
-        exporter.step();
-        stepAfter(1000);
+    void aBackendThatIsDownIsProbedWithOnePushEveryFiveSecondsUntilItProcessesOne(Outcome outcome) {
+        exporter = exporter(100, 8, 900_000);
+        for (char client = 'a'; client <= 'z'; client++) {
+            push(client + "1");
+        }
+        failEverythingFor(60);
+        requests.sent.clear();
 
+        failEverythingFor(60);
+        assertThat(requests.sent).hasSize(12).noneMatch(request -> request.contains(" "));
+
+        stepAfter(5000);
         requests.next().answer(outcome);
-        push("b1", "c1", "d1");
-        exporter.step();
-
-        assertThat(requests.open).hasSize(2);
+        stepAfter(313);
+        assertThat(requests.open).hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"RETRY", "TIMEOUT"})
-    void aBatchThatKeepsFailingWaitsAloneEvenWithAnInFlightLimitOfOne(Outcome failure) {
+    void aBatchThatKeepsFailingWaitsSeparatelyEvenWithAnInFlightLimitOfOne(Outcome failure) {
         exporter = exporter(3, 1);
-        push("a1", "b1", "c1", "d1");
+        push("a1", "b1");
         exporter.step();
-        for (int waitMs : new int[] {1000, 1500}) {
+        for (int i = 0; i < 5; i++) {
             requests.of("a1").answer(failure);
             exporter.step();
-            stepAfter(waitMs);
         }
         requests.of("b1").answer(ACCEPTED);
-        exporter.step();
 
-        requests.of("a1").answer(failure);
-        exporter.step();
-        requests.of("c1").answer(ACCEPTED);
-        exporter.step();
-        requests.of("d1").answer(ACCEPTED);
-        stepAfter(999);
-        assertThat(requests.sent).containsExactly("a1", "a1", "b1", "a1", "c1", "d1");
-        stepAfter(1);
+        stepAfter(4500);
+        assertThat(requests.open).isEmpty();
+        assertThat(exporter.nextWait().nanos()).isEqualTo(562_500_000);
+        stepAfter(563);
         assertThat(requests.sent).hasSize(7).endsWith("a1");
     }
 
     @Test
-    void theSenderWakesUpForABatchThatWaitsAlone() {
+    void aSourceThatKeepsFailingStaysSeparateWhenItsOldestPushExpires() {
         push("a1");
-        stepAfter(LINGER_MS);
-        requests.next().answer(RETRY);
-        exporter.step();
+        failEverythingFor(30);
+        push("a2");
+        requests.sent.clear();
         push("b1");
+
+        stepAfter(MAX_AGE_MS - 30_000);
         stepAfter(1000);
-        requests.of("a1").answer(RETRY);
-        exporter.step();
-        stepAfter(1500);
-        requests.of("b1").answer(ACCEPTED);
-        exporter.step();
 
-        requests.of("a1").answer(RETRY);
-        exporter.step();
-        stepAfter(400);
-
-        assertPause(0, 600);
+        assertThat(dropped(PushDropReason.TOO_OLD)).isEqualTo(1);
+        assertThat(requests.sent).containsExactlyInAnyOrder("a2", "b1");
     }
 
     /** Some proxies send Retry-After: 0 when they have no better estimate. */
@@ -178,7 +142,7 @@ class RetryTest extends DeliveryFixture {
         assertThat(requests.sent).hasSize(1);
 
         stepAfter(1);
-        assertThat(requests.sent).containsExactly("a1", "a1");
+        assertThat(requests.sent).containsExactly("a1", "a1 b1");
     }
 
     @Test
@@ -194,7 +158,7 @@ class RetryTest extends DeliveryFixture {
         assertThat(requests.sent).hasSize(2);
 
         stepAfter(1);
-        assertThat(requests.sent).containsExactly("a1", "b1", "a1");
+        assertThat(requests.sent).containsExactly("a1", "b1", "a1", "b1");
     }
 
     @Test
@@ -292,20 +256,10 @@ class RetryTest extends DeliveryFixture {
         clock.advanceMillis(1000);
         of.step();
 
-        assertThat(requests.sent).containsExactly("a1 b1", "b1");
-        assertThat(small.queue.pointsInFlight()).isEqualTo(3);
-        assertExported(0, Map.of("type", 3));
-        assertOperations(0, 0);
-        requests.next().answer(RETRY);
-        of.step();
-        for (int i = 0; i < 7; i++) {
-            push(small, "d" + i);
-        }
-        clock.advanceMillis(1500);
-        of.step();
         // A batch may use a quarter of the memory.
-        assertThat(small.queue.pointsInFlight()).as("those of the next batch").isEqualTo(2 * 3);
-        assertExported(0, Map.of("type", 6));
+        assertThat(requests.sent).containsExactly("a1 b1", "b1 c0");
+        assertThat(small.queue.pointsInFlight()).isEqualTo(2 * 3);
+        assertExported(0, Map.of("type", 3));
         assertOperations(0, 1);
     }
 
@@ -320,5 +274,15 @@ class RetryTest extends DeliveryFixture {
         assertThat(requests.sent).hasSize(1);
         assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(2);
         assertThat(buffer.bytes()).isZero();
+    }
+
+    private void failEverythingFor(int seconds) {
+        for (int i = 0; i < 10 * seconds; i++) {
+            stepAfter(100);
+            while (!requests.open.isEmpty()) {
+                requests.answerAll(any -> true, RETRY);
+                exporter.step();
+            }
+        }
     }
 }

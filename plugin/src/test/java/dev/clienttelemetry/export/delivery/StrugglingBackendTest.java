@@ -4,275 +4,329 @@
  */
 package dev.clienttelemetry.export.delivery;
 
+import static dev.clienttelemetry.export.delivery.DeliverySimulation.ACCEPTED;
+import static dev.clienttelemetry.export.delivery.DeliverySimulation.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.config.ClientTelemetryConfig;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
-import dev.clienttelemetry.export.ManualClock;
-import dev.clienttelemetry.export.Pushes;
-import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.delivery.DeliverySimulation.Backend;
+import dev.clienttelemetry.export.delivery.DeliverySimulation.Request;
+import dev.clienttelemetry.export.delivery.DeliverySimulation.Traffic;
 import dev.clienttelemetry.export.otlp.Statuses;
-import dev.clienttelemetry.export.queue.Batch;
-import dev.clienttelemetry.export.queue.OneExporter;
-import dev.clienttelemetry.metrics.PushDropReason;
-import dev.clienttelemetry.metrics.TelemetryMetrics;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import org.junit.jupiter.api.Test;
+import java.util.function.IntPredicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.helpers.NOPLogger;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Simulates one broker with the default settings, whose 300 consumers push 3 MiB a minute, and a backend that is down,
- * overloaded or slow. Each client's pushes must always arrive in order.
+ * Specifies what the delivery achieves with a backend that is down, overloaded or partly broken. Unless a case says
+ * otherwise, the settings are the defaults, the fault lasts 30 minutes, and no push of a healthy client may be lost.
+ * Each run prints its results, and {@code -Dfuzz.seed} and {@code -Dfuzz.runs} select other seeds.
  */
 class StrugglingBackendTest {
-    private static final int CLIENTS = 300;
-    private static final int PUSH_BYTES = 10_500;
-    private static final int STEP_MS = 100;
-    private static final int TIMEOUT_MS = 10_000;
-    private static final ExportResult ACCEPTED = ExportResult.accepted(0, "");
-    private static final ExportResult TIMEOUT = ExportResult.of(Outcome.TIMEOUT, "timeout", "no response");
+    private static final ExportResult HTTP_503 = Statuses.result("HTTP 503");
+    private static final ExportResult HTTP_504 = Statuses.result("HTTP 504");
+    private static final ExportResult NOT_ENOUGH_REPLICAS = ExportResult.of(Outcome.RETRY, "NOT_ENOUGH_REPLICAS", "");
+    private static final Backend HEALTHY = request -> ACCEPTED;
 
-    private final ManualClock clock = new ManualClock();
-    private final Pushes pushes = new Pushes(clock);
-    private final TelemetryMetrics metrics = new TelemetryMetrics();
-    private final OneExporter buffer = new OneExporter(64 << 20, metrics, clock);
-    private final DeliverySettings settings = new ClientTelemetryConfig(Map.of()).delivery();
-    private DeliveryLoop loop = loop(settings, new Backend(true));
+    static Stream<Case> mainCases() {
+        return Stream.of(
+                new Case("10 % hang", 3000, fails(0.1, TIMEOUT)),
+                new Case("33 % hang", 3000, fails(0.33, TIMEOUT)),
+                new Case("50 % hang", 1200, fails(0.5, TIMEOUT)),
+                new Case("50 % get 503, small batches", 3000, fails(0.5, HTTP_503)).with("batch.max.bytes", 500_000),
+                new Case("up for 10 s a minute", 3000, upForTenSecondsIn(60, HTTP_503)),
+                new Case("twice the normal bytes", 300, admitsBytes(100_000, 5, retryAfter(5))).afterOutageMinutes(1),
+                new Case("one request in 10 s", 300, admitsRequests(1, 10, retryAfter(10))).deliversWithinSeconds(120),
+                new Case("one request a second", 300, admitsRequests(1, 1, HTTP_504))
+                        .afterOutageMinutes(15)
+                        .catchesUpWithinMinutes(5),
+                new Case("two requests a second", 300, admitsRequests(2, 1, HTTP_504))
+                        .afterOutageMinutes(3)
+                        .catchesUpWithinMinutes(5),
+                new Case("always 503", 300, fails(1, HTTP_503))
+                        .losesAtMostPercent(45)
+                        .sendsLessThanTwiceTheNormalTraffic(),
+                new Case("times out above 200 KB", 300, timesOutAbove(200_000))
+                        .afterOutageMinutes(5)
+                        .catchesUpWithinMinutes(5),
+                Case.failsClients("503 for one client", 300, 300, HTTP_503).deliversWithinSeconds(5),
+                Case.failsClients("one of six partitions offline", 1320, 6, TIMEOUT)
+                        .topic(),
+                Case.failsClients("one of six partitions lacks replicas", 1320, 6, NOT_ENOUGH_REPLICAS)
+                        .topic());
+    }
 
-    private final List<Request> open = new ArrayList<>();
-    private final long[] latestArrival = new long[CLIENTS];
-    private Function<List<Push>, ExportResult> backend = request -> ACCEPTED;
-    private List<Request> requests = new ArrayList<>();
-    private long nowMs;
-    private long admittedSinceMs;
-    private int admitted;
+    static Stream<Case> variations() {
+        return Stream.of(
+                new Case("50 % hang", 3000, fails(0.5, TIMEOUT)),
+                new Case("67 % hang", 1200, fails(0.67, TIMEOUT)),
+                new Case("33 % hang after an outage", 1200, fails(0.33, TIMEOUT)).afterOutageMinutes(2),
+                new Case("33 % hang, small batches", 3000, fails(0.33, TIMEOUT)).with("batch.max.bytes", 500_000),
+                new Case("33 % hang, one request at a time", 300, fails(0.33, TIMEOUT))
+                        .with("requests.in.flight.max", 1),
+                new Case("67 % get 503", 3000, fails(0.67, HTTP_503)),
+                new Case("80 % get 503", 300, fails(0.8, HTTP_503)),
+                new Case("33 % get 429", 3000, fails(0.33, retryAfter(5))),
+                new Case("hangs for 50 s a minute", 3000, upForTenSecondsIn(60, TIMEOUT)),
+                new Case("up for 10 s in two minutes", 1200, upForTenSecondsIn(120, HTTP_503)),
+                new Case("twice the normal bytes, with 503", 300, admitsBytes(100_000, 5, HTTP_503))
+                        .afterOutageMinutes(5),
+                new Case("twice the normal bytes, short bursts", 300, admitsBytes(100_000, 1, retryAfter(1)))
+                        .afterOutageMinutes(5),
+                new Case("twice the normal bytes", 1200, admitsBytes(400_000, 5, retryAfter(5))).afterOutageMinutes(1),
+                new Case("one request in 10 s, with 503", 300, admitsRequests(1, 10, HTTP_503)),
+                new Case("one request in 10 s after an outage", 300, admitsRequests(1, 10, retryAfter(10)))
+                        .afterOutageMinutes(10),
+                new Case("one request in 20 s", 300, admitsRequests(1, 20, retryAfter(20))),
+                new Case("one request in 3 s", 300, admitsRequests(1, 3, HTTP_504))
+                        .afterOutageMinutes(3)
+                        .catchesUpWithinMinutes(5),
+                new Case("one request a second", 3000, admitsRequests(1, 1, HTTP_504)),
+                new Case("two gRPC requests a second", 300, admitsRequests(2, 1, Statuses.result("gRPC 8")))
+                        .afterOutageMinutes(3)
+                        .catchesUpWithinMinutes(5),
+                new Case("always 503 for two hours", 30, fails(1, HTTP_503))
+                        .lastsMinutes(120)
+                        .losesAtMostPercent(63)
+                        .sendsLessThanTwiceTheNormalTraffic(),
+                new Case("always hangs", 300, fails(1, TIMEOUT))
+                        .lastsMinutes(15)
+                        .sendsLessThanTwiceTheNormalTraffic(),
+                new Case("times out above 100 KB", 300, timesOutAbove(100_000))
+                        .afterOutageMinutes(5)
+                        .catchesUpWithinMinutes(15),
+                new Case("times out above 200 KB", 1200, timesOutAbove(200_000)).afterOutageMinutes(1),
+                new Case("times out above 200 KB", 3000, timesOutAbove(200_000)),
+                Case.failsClients("one of three partitions offline", 1320, 3, TIMEOUT)
+                        .topic(),
+                Case.failsClients("one of two partitions lacks replicas", 1320, 2, NOT_ENOUGH_REPLICAS)
+                        .topic(),
+                Case.failsClients("hangs for one client", 300, 300, TIMEOUT),
+                Case.failsClients("503 for one client", 3, 3, HTTP_503).lastsMinutes(120),
+                Case.failsClients("503 for one client after an outage", 300, 300, HTTP_503)
+                        .afterOutageMinutes(10)
+                        .lastsMinutes(60),
+                Case.failsClients("429 for one client", 300, 300, retryAfter(5)).lastsMinutes(60),
+                Case.failsClients("503 for 12 clients", 300, 25, HTTP_503).lastsMinutes(90),
+                Case.failsClients("hangs for 12 clients", 300, 25, TIMEOUT).lastsMinutes(90),
+                Case.failsClients("503 for one client, and 33 % hang", 1200, 1200, HTTP_503)
+                        .behind(fails(0.33, TIMEOUT)),
+                Case.failsClients("503 for 12 clients, and for 10 %", 300, 25, HTTP_503)
+                        .behind(fails(0.1, HTTP_503))
+                        .lastsMinutes(60),
+                Case.failsClients("503 for one client, and one request a second", 300, 300, HTTP_503)
+                        .behind(admitsRequests(1, 1, HTTP_504)),
+                Case.failsClients("400 for one client, and 503 for 50 %", 1200, 1200, Statuses.result("HTTP 400"))
+                        .behind(fails(0.5, HTTP_503)),
+                Case.failsClients("503 for 30 clients", 300, 10, HTTP_503),
+                Case.failsClients("503 for 10 clients", 3000, 300, HTTP_503),
+                Case.failsClients("one of six partitions lacks replicas", 3000, 6, NOT_ENOUGH_REPLICAS)
+                        .topic(),
+                Case.failsClients("one of six partitions offline", 3000, 6, TIMEOUT)
+                        .topic()
+                        .losesAtMostPercent(5),
+                Case.failsClients("one of three partitions offline", 300, 3, TIMEOUT)
+                        .topic()
+                        .deliversWithinSeconds(5),
+                Case.failsClients("one of three partitions lacks replicas", 300, 3, NOT_ENOUGH_REPLICAS)
+                        .topic()
+                        .deliversWithinSeconds(30),
+                new Case("all partitions lack replicas", 300, fails(1, NOT_ENOUGH_REPLICAS))
+                        .topic()
+                        .lastsMinutes(10)
+                        .sendsLessThanTwiceTheNormalTraffic());
+    }
 
-    private record Push(int client, long createdMs) {}
+    static Stream<Arguments> allCasesAndSeeds() {
+        long first = Long.getLong("fuzz.seed", 2);
+        return LongStream.range(first, first + Long.getLong("fuzz.runs", 2))
+                .boxed()
+                .flatMap(seed -> Stream.concat(mainCases(), variations()).map(each -> Arguments.of(each, seed)));
+    }
 
-    /** A request, and the answer that the backend will give to it. */
-    private record Request(
-            List<Push> pushes, long sentMs, int othersInFlight, ExportResult result, Consumer<ExportResult> onResult) {
-        long answeredMs() {
-            return sentMs + (result.equals(TIMEOUT) ? TIMEOUT_MS : STEP_MS);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mainCases")
+    void theMainCasesMeetTheirRequirements(Case fault) {
+        everyCaseMeetsItsRequirements(fault, 1);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest(name = "{0}, seed {1}")
+    @MethodSource("allCasesAndSeeds")
+    void everyCaseMeetsItsRequirements(Case fault, long seed) {
+        DeliverySimulation broker = new DeliverySimulation(fault.clients, fault.settings, fault.batching, seed);
+        Traffic normal = broker.runMinute(HEALTHY);
+        for (int minute = 0; minute < fault.outageMinutes; minute++) {
+            broker.runMinute(request -> HTTP_503);
         }
 
-        boolean isAccepted() {
-            return result.equals(ACCEPTED);
+        double peakTraffic = 0;
+        int minutesBehind = 0;
+        for (int minute = 1; minute <= fault.minutes; minute++) {
+            Traffic traffic = broker.runMinute(fault.backend);
+            peakTraffic = Math.max(peakTraffic, (double) traffic.pushes() / normal.pushes());
+            peakTraffic = Math.max(peakTraffic, (double) traffic.requests() / normal.requests());
+            minutesBehind = broker.oldestAge().toSeconds() < 60 ? minutesBehind : minute;
         }
+        long delaySeconds = broker.delayP99().toSeconds();
+        broker.runMinute(HEALTHY);
+        broker.runMinute(HEALTHY);
+        Traffic recovered = broker.runMinute(HEALTHY);
+        broker.drain();
+
+        double lostPercent = broker.missingPercent(fault.healthyClients);
+        System.out.printf(
+                "%s: %.1f %% lost, 99 %% within %d s, behind for %d min, peak traffic %.1f times normal%n",
+                fault, lostPercent, delaySeconds, minutesBehind, peakTraffic);
+        assertThat(lostPercent).as("percentage lost").isLessThanOrEqualTo(fault.maxLostPercent);
+        assertThat(peakTraffic).as("traffic relative to normal").isLessThan(fault.maxTraffic);
+        assertThat(delaySeconds).as("delay in seconds").isLessThan(fault.maxDelaySeconds);
+        assertThat(minutesBehind).as("minutes with a backlog").isLessThan(fault.maxMinutesBehind);
+        // Isolated clients or small batches would need more requests.
+        assertThat(recovered.requests()).as("requests afterwards").isLessThanOrEqualTo(normal.requests() + 2);
     }
 
-    @Test
-    void anOutageOfAnyLengthCausesLessThanTwiceTheNormalTraffic() {
-        List<Request> normal = runMinutes(1);
-
-        backend = request -> Statuses.result("HTTP 503");
-        for (int minute = 1; minute <= 60; minute++) {
-            List<Request> outage = runMinutes(1);
-
-            assertThat(pushesIn(outage)).as("pushes in minute %d", minute).isBetween(1, 2 * pushesIn(normal) - 1);
-            assertThat(outage.size()).as("requests in minute %d", minute).isLessThan(normal.size());
-            assertThat(outage).allMatch(request -> request.othersInFlight() == 0, "is the only request");
-        }
-        assertThat(metrics.exporter("otlp").pushesDropped().total(PushDropReason.BUFFER_FULL))
-                .isPositive();
+    private static Backend fails(double probability, ExportResult failure) {
+        return request -> request.chance() < probability ? failure : ACCEPTED;
     }
 
-    @ParameterizedTest(name = "{0} after {1} minutes, with {2} requests in {3} ms")
-    @CsvSource({
-        "HTTP 504, 3, 2, 1000",
-        "gRPC 8, 3, 2, 1000",
-        "gRPC 4, 3, 2, 1000",
-        "HTTP 429, 15, 2, 1000",
-        "HTTP 504, 3, 1, 1000",
-        "HTTP 504, 3, 1, 3000"
-    })
-    void aRateLimitedBackendCatchesUpWithinFiveMinutesAndNothingIsSplitOrIsolated(
-            String status, int downMinutes, int limit, int periodMs) {
-        List<Request> normal = runMinutes(1);
-        backend = request -> Statuses.result("HTTP 503");
-        List<Request> all = new ArrayList<>(runMinutes(downMinutes));
-
-        backend = request -> admits(limit, periodMs) ? ACCEPTED : Statuses.result(status);
-        all.addAll(runMinutes(5));
-
-        assertThat(TimeUnit.NANOSECONDS.toMillis(loop.oldestAgeNanos())).isLessThan(periodMs == 1000 ? 5000 : 90_000);
-        backend = request -> ACCEPTED;
-        all.addAll(runMinutes(1));
-        List<List<Push>> accepted =
-                all.stream().filter(Request::isAccepted).map(Request::pushes).toList();
-        assertThat(all).allMatch(request -> accepted.contains(request.pushes()), "was accepted as a whole");
-        // An isolated client would need requests of its own.
-        assertThat(runMinutes(1).size()).isLessThanOrEqualTo(normal.size() + 1);
-        assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();
+    private static Backend upForTenSecondsIn(int seconds, ExportResult failure) {
+        return request -> request.sentMs() / 1000 % seconds < 10 ? ACCEPTED : failure;
     }
 
-    @ParameterizedTest
-    @CsvSource({"HTTP 503, 1", "HTTP 504, 1", "gRPC 8, 1", "timeout, 1", "HTTP 503, 12", "timeout, 12"})
-    void batchesThatAlwaysFailDoNotDelayTheOthers(String failure, int faultyClients) {
-        int distance = CLIENTS / faultyClients;
-        ExportResult result = failure.equals("timeout") ? TIMEOUT : Statuses.result(failure);
-        backend = request -> request.stream().anyMatch(push -> push.client() % distance == 0) ? result : ACCEPTED;
-        runMinutes(faultyClients == 1 ? 2 : 10);
-
-        List<Request> later = runMinutes(2);
-
-        List<Request> accepted = later.stream().filter(Request::isAccepted).toList();
-        // Clients that share a batch with a faulty one are held up with it.
-        assertThat(pushesIn(accepted)).isGreaterThan(faultyClients == 1 ? 2 * (CLIENTS - 5) : CLIENTS);
-        assertThat(accepted)
-                .allMatch(
-                        request -> request.sentMs() - request.pushes().get(0).createdMs()
-                                <= 500 * (1 + faultyClients) + STEP_MS,
-                        "has only lingered");
-        assertThat(later.size() - accepted.size()).isBetween(1, 6 * faultyClients);
+    private static Backend timesOutAbove(int bytes) {
+        return request -> request.bytes() > bytes ? TIMEOUT : ACCEPTED;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {10, 40})
-    void aBackendThatIsTooSlowForAFullBatchCatchesUp(int maxPushes) {
-        backend = request -> Statuses.result("HTTP 503");
-        runMinutes(5);
-
-        backend = request -> request.size() > maxPushes ? TIMEOUT : ACCEPTED;
-        runMinutes(15);
-
-        assertThat(TimeUnit.NANOSECONDS.toSeconds(loop.oldestAgeNanos())).isLessThan(60);
-        assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();
+    private static Backend admitsBytes(int perSecond, int burstSeconds, ExportResult failure) {
+        return tokenBucket(perSecond * burstSeconds, burstSeconds, Request::bytes, failure);
     }
 
-    @Test
-    void batchesReturnToTheirNormalSizeAfterTheBackendHasHung() {
-        List<Request> normal = runMinutes(1);
-        backend = request -> TIMEOUT;
-        runMinutes(15);
-
-        backend = request -> ACCEPTED;
-        runMinutes(2);
-
-        assertThat(TimeUnit.NANOSECONDS.toSeconds(loop.oldestAgeNanos())).isLessThan(2);
-        assertThat(runMinutes(1).size()).isLessThanOrEqualTo(normal.size() + 1);
-        assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();
+    private static Backend admitsRequests(int requests, int seconds, ExportResult failure) {
+        return tokenBucket(requests, seconds, request -> 1, failure);
     }
 
-    @ParameterizedTest
-    @CsvSource({"6, true", "6, false", "3, true", "3, false"})
-    void anOfflinePartitionOfTheTopicDoesNotDelayTheOthers(int partitions, boolean failsSlowly) {
-        loop = loop(settings.withoutLinger(64), new Backend(false));
-        ExportResult failure = failsSlowly ? TIMEOUT : ExportResult.of(Outcome.RETRY, "NOT_ENOUGH_REPLICAS", "");
-        backend = request -> request.get(0).client() % partitions == 0 ? failure : ACCEPTED;
+    private static Backend tokenBucket(
+            int capacity, int refillSeconds, ToIntFunction<Request> cost, ExportResult failure) {
+        return new Backend() {
+            private double tokens;
+            private long refilledMs;
 
-        for (int minute = 1; minute <= 5; minute++) {
-            assertThat(runMinutes(1).stream().filter(Request::isAccepted))
-                    .as("records in minute %d", minute)
-                    .hasSize(CLIENTS - CLIENTS / partitions);
-        }
-
-        backend = request -> ACCEPTED;
-        runMinutes(1);
-        assertThat(TimeUnit.NANOSECONDS.toSeconds(loop.oldestAgeNanos())).isLessThan(2);
-    }
-
-    @Test
-    void aTopicThatFailsCompletelyIsOnlyProbed() {
-        loop = loop(settings.withoutLinger(64), new Backend(false));
-        backend = request -> ExportResult.of(Outcome.RETRY, "NOT_ENOUGH_REPLICAS", "");
-        runMinutes(3);
-
-        assertThat(runMinutes(1)).hasSizeBetween(1, 3);
-
-        backend = request -> ACCEPTED;
-        runMinutes(2);
-        assertThat(TimeUnit.NANOSECONDS.toSeconds(loop.oldestAgeNanos())).isLessThan(2);
-        assertThat(metrics.exporter("otlp").pushesDropped().total()).isZero();
-    }
-
-    private DeliveryLoop loop(DeliverySettings delivery, Backend exporter) {
-        Random random = new Random(Long.getLong("fuzz.seed", 1));
-        return new DeliveryLoop(delivery, buffer.queue, exporter, clock, random::nextDouble, NOPLogger.NOP_LOGGER);
-    }
-
-    private boolean admits(int limit, int periodMs) {
-        if (nowMs - admittedSinceMs >= periodMs) {
-            admittedSinceMs = nowMs;
-            admitted = 0;
-        }
-        return ++admitted <= limit;
-    }
-
-    private static int pushesIn(List<Request> requests) {
-        return requests.stream().mapToInt(request -> request.pushes().size()).sum();
-    }
-
-    /** Returns the requests that were sent in that time. */
-    private List<Request> runMinutes(int minutes) {
-        requests = new ArrayList<>();
-        int pushEveryMs = 60_000 / CLIENTS;
-        for (long endMs = nowMs + minutes * 60_000L; nowMs < endMs; nowMs += STEP_MS) {
-            if (nowMs % pushEveryMs == 0) {
-                int client = (int) (nowMs / pushEveryMs % CLIENTS);
-                byte[] bytes = ByteBuffer.allocate(PUSH_BYTES)
-                        .putInt(client)
-                        .putLong(nowMs)
-                        .array();
-                buffer.memory.add(Pushes.of(pushes.instance(client), bytes, 1, clock.getAsLong()), clock.getAsLong());
+            @Override
+            public ExportResult apply(Request request) {
+                tokens = Math.min(
+                        capacity, tokens + (request.sentMs() - refilledMs) * capacity / (1000.0 * refillSeconds));
+                refilledMs = request.sentMs();
+                if (tokens < cost.applyAsInt(request)) {
+                    return failure;
+                }
+                tokens -= cost.applyAsInt(request);
+                return ACCEPTED;
             }
-            answer(request -> request.answeredMs() <= nowMs);
-            loop.step();
-            clock.advanceMillis(STEP_MS);
-        }
-        return requests;
+        };
     }
 
-    private void answer(Predicate<Request> due) {
-        for (Request request : open.stream().filter(due).toList()) {
-            for (Push push : request.isAccepted() ? request.pushes() : List.<Push>of()) {
-                assertThat(push.createdMs()).as("%s", push).isGreaterThanOrEqualTo(latestArrival[push.client()]);
-                latestArrival[push.client()] = push.createdMs();
-            }
-            request.onResult().accept(request.result());
-        }
-        open.removeIf(due);
+    private static ExportResult retryAfter(int seconds) {
+        return new ExportResult(Outcome.RETRY, "429", "HTTP 429", TimeUnit.SECONDS.toNanos(seconds), 0);
     }
 
-    private final class Backend extends TestExporter {
-        Backend(boolean batching) {
-            super(
-                    new Descriptor("otlp", "backend", null, batching, 0),
-                    new Reachability("backend", NOPLogger.NOP_LOGGER, clock));
+    /** A fault, and what is required during it. */
+    static final class Case {
+        private final String name;
+        private final int clients;
+        private Backend backend;
+        private DeliverySettings settings = new ClientTelemetryConfig(Map.of()).delivery();
+        private boolean batching = true;
+        private IntPredicate healthyClients = client -> true;
+        private int outageMinutes;
+        private int minutes = 30;
+        private double maxLostPercent;
+        private double maxTraffic = Double.MAX_VALUE;
+        private long maxDelaySeconds = Long.MAX_VALUE;
+        private int maxMinutesBehind = Integer.MAX_VALUE;
+
+        Case(String name, int clients, Backend backend) {
+            this.name = name;
+            this.clients = clients;
+            this.backend = backend;
+        }
+
+        /** Returns a case in which every request fails that contains a push of every nth client. */
+        static Case failsClients(String name, int clients, int nth, ExportResult failure) {
+            IntPredicate healthy = client -> client % nth != 0;
+            Case created = new Case(
+                    name,
+                    clients,
+                    request -> request.pushes().stream().allMatch(push -> healthy.test(push.client()))
+                            ? ACCEPTED
+                            : failure);
+            created.healthyClients = healthy;
+            return created;
+        }
+
+        Case with(String key, int value) {
+            settings = new ClientTelemetryConfig(Map.of("client.telemetry." + key, value)).delivery();
+            return this;
+        }
+
+        /** Puts a second fault in front of the first. */
+        Case behind(Backend front) {
+            Backend back = backend;
+            backend = request -> {
+                ExportResult result = front.apply(request);
+                return result.equals(ACCEPTED) ? back.apply(request) : result;
+            };
+            return this;
+        }
+
+        Case topic() {
+            settings = settings.withoutLinger(64);
+            batching = false;
+            return this;
+        }
+
+        Case afterOutageMinutes(int value) {
+            outageMinutes = value;
+            return this;
+        }
+
+        Case lastsMinutes(int value) {
+            minutes = value;
+            return this;
+        }
+
+        Case losesAtMostPercent(double value) {
+            maxLostPercent = value;
+            return this;
+        }
+
+        Case sendsLessThanTwiceTheNormalTraffic() {
+            maxTraffic = 2;
+            return this;
+        }
+
+        Case deliversWithinSeconds(int value) {
+            maxDelaySeconds = value;
+            return this;
+        }
+
+        Case catchesUpWithinMinutes(int value) {
+            maxMinutesBehind = value;
+            return this;
         }
 
         @Override
-        public void export(Batch batch, Consumer<ExportResult> onResult) {
-            List<Push> content = new ArrayList<>();
-            try {
-                batch.writeTo(new ByteArrayOutputStream() {
-                    @Override
-                    public void write(byte[] item) {
-                        ByteBuffer bytes = ByteBuffer.wrap(item);
-                        content.add(new Push(bytes.getInt(), bytes.getLong()));
-                    }
-                });
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            Request request = new Request(content, nowMs, open.size(), backend.apply(content), onResult);
-            open.add(request);
-            requests.add(request);
+        public String toString() {
+            return name + ", " + clients + " clients";
         }
     }
 }

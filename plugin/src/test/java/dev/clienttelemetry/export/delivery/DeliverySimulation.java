@@ -1,0 +1,185 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.export.delivery;
+
+import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.ExportResult.Outcome;
+import dev.clienttelemetry.export.ManualClock;
+import dev.clienttelemetry.export.Pushes;
+import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.export.queue.Batch;
+import dev.clienttelemetry.export.queue.OneExporter;
+import dev.clienttelemetry.metrics.TelemetryMetrics;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.slf4j.helpers.NOPLogger;
+
+/**
+ * Runs the delivery of one broker on a simulated clock. Each client pushes 10 KB a minute, and a round trip takes 150 to
+ * 300 ms. The simulation fails if a client's pushes arrive out of order or twice.
+ */
+final class DeliverySimulation {
+    static final int PUSH_BYTES = 10_000;
+    static final ExportResult ACCEPTED = ExportResult.accepted(0, "");
+    static final ExportResult TIMEOUT = ExportResult.of(Outcome.TIMEOUT, "timeout", "no response");
+
+    private static final int STEP_MS = 25;
+    private static final int MINUTE_MS = 60_000;
+
+    record Push(int client, long createdMs) {}
+
+    /** A request, with a random number from 0 to 1 for backends that fail by chance. */
+    record Request(List<Push> pushes, long sentMs, double chance) {
+        int bytes() {
+            return pushes.size() * PUSH_BYTES;
+        }
+    }
+
+    /** Decides the result of a request when it is sent. */
+    interface Backend extends Function<Request, ExportResult> {}
+
+    /** What was sent in a period, including the requests that failed. */
+    record Traffic(int requests, int pushes) {}
+
+    private record Response(Request request, long dueMs, ExportResult result, Consumer<ExportResult> onResult) {}
+
+    private final ManualClock clock = new ManualClock();
+    private final Pushes instances = new Pushes(clock);
+    private final OneExporter buffer;
+    private final List<Response> responses = new ArrayList<>();
+    private final List<Duration> delays = new ArrayList<>();
+    private final int clients;
+    private final int timeoutMs;
+    private final int[] delivered;
+    private final long[] latestCreatedMs;
+    private final Random random;
+    private final DeliveryLoop loop;
+
+    private Backend backend = request -> ACCEPTED;
+    private Traffic traffic = new Traffic(0, 0);
+    private long nowMs;
+    private long pushed;
+
+    DeliverySimulation(int clients, DeliverySettings settings, boolean batching, long seed) {
+        this.clients = clients;
+        // The topic's producer has a longer timeout, and takes a quarter of the buffer.
+        this.timeoutMs = batching ? 10_000 : 15_000;
+        this.buffer = new OneExporter((batching ? 64 : 48) << 20, new TelemetryMetrics(), clock);
+        this.delivered = new int[clients];
+        this.latestCreatedMs = new long[clients];
+        this.random = new Random(seed);
+        this.loop = new DeliveryLoop(
+                settings, buffer.queue, new Network(batching), clock, random::nextDouble, NOPLogger.NOP_LOGGER);
+        Arrays.fill(latestCreatedMs, -1);
+    }
+
+    /** Lets every client push once, and returns the traffic of that minute. */
+    Traffic runMinute(Backend current) {
+        backend = current;
+        traffic = new Traffic(0, 0);
+        for (long endMs = nowMs + MINUTE_MS; nowMs < endMs; step()) {
+            while (pushed * MINUTE_MS / clients < nowMs + STEP_MS) {
+                push((int) (pushed++ % clients));
+            }
+        }
+        return traffic;
+    }
+
+    /** Runs for a minute without new pushes. */
+    void drain() {
+        for (int i = 0; i < MINUTE_MS / STEP_MS; i++) {
+            step();
+        }
+    }
+
+    Duration oldestAge() {
+        return Duration.ofNanos(loop.oldestAgeNanos());
+    }
+
+    /** Returns the percentage of the given clients' pushes that the backend has not accepted. */
+    double missingPercent(IntPredicate selected) {
+        long each = pushed / clients;
+        return IntStream.range(0, clients)
+                .filter(selected)
+                .mapToDouble(client -> 100.0 * (each - delivered[client]) / each)
+                .average()
+                .orElseThrow();
+    }
+
+    /** Returns the time within which 99 % of the pushes that have been delivered so far arrived. */
+    Duration delayP99() {
+        return delays.stream().sorted().toList().get(delays.size() * 99 / 100);
+    }
+
+    private void push(int client) {
+        byte[] bytes =
+                ByteBuffer.allocate(PUSH_BYTES).putInt(client).putLong(nowMs).array();
+        buffer.memory.add(Pushes.of(instances.instance(client), bytes, 1, clock.getAsLong()), clock.getAsLong());
+    }
+
+    private void step() {
+        for (Response response : responses) {
+            if (response.dueMs() <= nowMs) {
+                if (response.result().equals(ACCEPTED)) {
+                    response.request().pushes().forEach(this::arrived);
+                }
+                response.onResult().accept(response.result());
+            }
+        }
+        responses.removeIf(response -> response.dueMs() <= nowMs);
+        loop.step();
+        clock.advanceMillis(STEP_MS);
+        nowMs += STEP_MS;
+    }
+
+    private void arrived(Push push) {
+        if (push.createdMs() <= latestCreatedMs[push.client()]) {
+            throw new AssertionError(push + " arrived out of order or twice");
+        }
+        latestCreatedMs[push.client()] = push.createdMs();
+        delivered[push.client()]++;
+        delays.add(Duration.ofMillis(nowMs - push.createdMs()));
+    }
+
+    private final class Network extends TestExporter {
+        Network(boolean batching) {
+            super(
+                    new Descriptor("otlp", "backend", null, batching, 0),
+                    new Reachability("backend", NOPLogger.NOP_LOGGER, clock));
+        }
+
+        @Override
+        public void export(Batch batch, Consumer<ExportResult> onResult) {
+            List<Push> content = new ArrayList<>();
+            try {
+                batch.writeTo(new ByteArrayOutputStream() {
+                    @Override
+                    public void write(byte[] item) {
+                        ByteBuffer bytes = ByteBuffer.wrap(item);
+                        content.add(new Push(bytes.getInt(), bytes.getLong()));
+                    }
+                });
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            Request request = new Request(content, nowMs, random.nextDouble());
+            ExportResult result = backend.apply(request);
+            long durationMs = result.equals(TIMEOUT) ? timeoutMs : random.nextInt(150, 301);
+            responses.add(new Response(request, nowMs + durationMs, result, onResult));
+            traffic = new Traffic(traffic.requests() + 1, traffic.pushes() + content.size());
+        }
+    }
+}
