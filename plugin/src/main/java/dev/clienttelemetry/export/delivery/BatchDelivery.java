@@ -6,7 +6,7 @@ package dev.clienttelemetry.export.delivery;
 
 import dev.clienttelemetry.export.queue.Batch;
 
-/** The delivery state of one batch across all its attempts. Not thread-safe. */
+/** The delivery state of one batch, until it is completed, split or returned to the queue. Not thread-safe. */
 final class BatchDelivery {
     final Batch batch;
     /** Whether the batch is retried as it is, instead of being merged with other items. */

@@ -13,8 +13,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * The content of one request, across all its attempts. The items of one source are adjacent and in order. The
- * {@link SendQueue} owns a batch while it waits for a retry, and may evict its items; otherwise the delivery owns it.
+ * The content of one request. The items of one source are adjacent and in order. The {@link SendQueue} owns a batch
+ * while it is parked for a retry, and may evict or replace its items; otherwise the delivery owns it.
  * Not thread-safe, but an exporter may read it on any thread until it reports the result.
  */
 public final class Batch {

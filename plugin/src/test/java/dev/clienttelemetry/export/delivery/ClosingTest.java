@@ -135,6 +135,21 @@ class ClosingTest extends DeliveryFixture {
                 .isEqualTo(3);
     }
 
+    @Test
+    void endingTheBackpressureReleasesAThreadThatWaitsForRoom() {
+        while (!buffer.memory.hasBacklog()) {
+            push("a1");
+        }
+        Thread timer = new Thread(() -> buffer.memory.awaitNoBacklog(System.nanoTime() + TimeUnit.DAYS.toNanos(1)));
+        timer.setDaemon(true);
+        timer.start();
+        await().until(() -> timer.getState() == Thread.State.TIMED_WAITING);
+
+        buffer.memory.endBackpressure();
+
+        await().until(() -> !timer.isAlive());
+    }
+
     private CompletableFuture<Void> closeWithin(Duration timeout) {
         return CompletableFuture.runAsync(() -> DeliveryLoop.close(List.of(exporter), timeout))
                 .orTimeout(60, TimeUnit.SECONDS);

@@ -526,6 +526,7 @@ class SendQueueTest {
                             Batch batch = kept.removeFirst();
                             if (any.queue.unpark(batch)) {
                                 any.queue.begin(batch, clock.getAsLong());
+                                begun.addAll(batch.entries);
                                 inFlight.add(batch);
                             }
                         }
