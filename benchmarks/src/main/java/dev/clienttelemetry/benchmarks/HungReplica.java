@@ -98,7 +98,9 @@ public final class HungReplica {
     private void count(ReceivedRequest request) {
         for (ReceivedPoint point : request.points()) {
             Map<String, String> labels = point.resource();
-            if (labels.containsKey("client_instance_id")
+            // A new counter also has a zero with an earlier time, so only the gauges identify a push.
+            if (point.name().endsWith(".rate")
+                    && labels.containsKey("client_instance_id")
                     && labels.get("client_id").startsWith("load-")) {
                 arrived.add(new Push(labels.get("broker_id"), labels.get("client_instance_id"), point.timeUnixNano()));
             }
