@@ -182,6 +182,15 @@ public final class Limits {
     /** A consumer is re-reading records if it consumes this many times more records than are produced. */
     public static final int REREAD_FACTOR = 3;
 
+    /** A request quota, or a quota that all clients share, explains lag only if its delay stays above this. */
+    public static final long SLOWING_THROTTLE_MS = 500;
+
+    /**
+     * A quota explains a stall only if its average delay is at least this. By default, Kafka caps the delay of a request quota at one
+     * second, and a lower average means that the client is within its quota at times.
+     */
+    public static final long STALLING_THROTTLE_MS = 950;
+
     /** A hot partition receives this many times the average of the topic's other partitions. */
     public static final int HOT_FACTOR = 3;
 

@@ -27,12 +27,17 @@ public record Broker(
         Map<Software, Integer> connections,
         Map<Quota, Series> throttles) {
     /**
-     * Identifies a byte rate quota. An empty user or client id means that all users or all client ids share the quota.
+     * Identifies a quota. An empty user or client id means that all users or all client ids share the quota.
      *
-     * @param request {@code Produce} or {@code Fetch}
+     * @param request {@code Produce} or {@code Fetch} for a byte rate quota, and {@code Request} for a request quota
      * @param user URL-encoded, and without the principal's type
      */
     public record Quota(String request, String user, String clientId) {
+        /** Returns whether all clients share this quota, as they do with Strimzi's quotas plugin. */
+        public boolean isSharedByAll() {
+            return user.isEmpty() && clientId.isEmpty();
+        }
+
         /** Returns all quotas that could apply to a client. */
         public static Stream<Quota> of(String request, String principal, String clientId) {
             String user = URLEncoder.encode(principal.substring(principal.indexOf(':') + 1), StandardCharsets.UTF_8)

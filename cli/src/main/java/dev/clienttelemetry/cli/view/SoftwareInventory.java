@@ -8,6 +8,7 @@ import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.VersionOrder;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.core.client.HarmfulVersions;
 import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
 import dev.clienttelemetry.core.client.Release;
@@ -26,6 +27,12 @@ final class SoftwareInventory {
     /** The plugin's name for the connections beyond its limit of names. */
     private static final String OVERFLOW = "_OTHER";
 
+    /** A console and one other command each have three clients, with up to two connections to a broker. */
+    private static final int COMMAND_CONNECTIONS = 12;
+
+    /** A broker connects to another one with the plugin's producer and Admin client, and to write transaction markers. */
+    private static final int PEER_CONNECTIONS = 3;
+
     private SoftwareInventory() {}
 
     static List<SoftwareRow> of(Snapshot snapshot) {
@@ -41,11 +48,22 @@ final class SoftwareInventory {
                 .map(software -> row(
                         software,
                         instances.getOrDefault(software, List.of()),
-                        connections.getOrDefault(software, noConnections)))
+                        connections.getOrDefault(software, noConnections),
+                        ownConnections(snapshot, software)))
                 .toList();
     }
 
-    private static SoftwareRow row(Software software, List<Instance> instances, double connections) {
+    /**
+     * Returns how many connections need no application to explain them. Brokers count connections only by software, so those of the
+     * command line cannot be told from others of the same version. Brokers of that version also connect to each other.
+     */
+    private static int ownConnections(Snapshot snapshot, Software software) {
+        int brokers = snapshot.brokers().size();
+        return software.equals(Connection.SOFTWARE) ? brokers * (COMMAND_CONNECTIONS + PEER_CONNECTIONS * brokers) : 0;
+    }
+
+    private static SoftwareRow row(
+            Software software, List<Instance> instances, double connections, int ownConnections) {
         int active = (int) instances.stream().filter(Instance::isActive).count();
         Stream<ClientKind> kinds = instances.isEmpty()
                 ? Stream.of(ClientKind.values())
@@ -75,7 +93,7 @@ final class SoftwareInventory {
                         .max(Long::compare)
                         .map(Instant::ofEpochMilli)
                         .orElse(null),
-                active == 0 && connections > 0 ? reason : null,
+                active == 0 && connections > ownConnections ? reason : null,
                 kinds.flatMap(kind -> HarmfulVersions.of(software, kind.toString()).stream())
                         .distinct()
                         .toList());

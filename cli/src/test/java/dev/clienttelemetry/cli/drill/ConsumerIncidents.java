@@ -55,7 +55,8 @@ final class ConsumerIncidents {
                 critical("hung-python", "consumer-hung", c -> c.input(10).python("hang", FOREVER)),
                 critical("long-batch", "poll-interval-exceeded", c -> longBatches(c, "group.protocol=classic")),
                 warning("long-batch-new-protocol", "poll-interval-exceeded", c -> longBatches(c, NEW_PROTOCOL)),
-                warning("long-batch-python", "poll-interval-exceeded", c -> c.input(10)
+                // It processes one record in 15 s, so it is ten minutes behind before the drill ends.
+                worsening("long-batch-python", "poll-interval-exceeded", c -> c.input(10)
                         .python("late", FOREVER)),
                 critical("failing-streams", "streams-thread-failed", ConsumerIncidents::failStreams),
                 critical("hung-streams", "consumer-hung", c -> c.input(10)

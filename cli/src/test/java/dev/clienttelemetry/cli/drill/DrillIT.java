@@ -54,7 +54,6 @@ class DrillIT {
     /** A consumer that hangs before its third commit pages only after ten minutes. */
     private static final Duration HISTORY = Duration.ofMinutes(12);
 
-    private static final int TOLERATED_MISTAKES = 2;
     private static final Duration FLEET_HISTORY = Duration.ofSeconds(120);
     /** The build redirects System.out to a file, but passes the process's standard error through. */
     private static final PrintStream TERMINAL =
@@ -122,15 +121,16 @@ class DrillIT {
                 String file = "drill-" + seconds + "s.recording";
 
                 Score single = new Score(scenarios, record(drill, file, HISTORY, () -> runDoctor(drill, "60s")));
-                ScoreHistory followed =
-                        new ScoreHistory(scenarios, 0).replay(Files.newInputStream(Path.of("target", file)));
+                ScoreHistory followed = new ScoreHistory(scenarios, 0)
+                        .tolerating(KnownMiss.ALL)
+                        .replay(Files.newInputStream(Path.of("target", file)));
 
                 TERMINAL.println("Push interval " + seconds + " s, a single doctor\n" + single);
                 TERMINAL.println("Push interval " + seconds + " s, a doctor that follows all samples\n" + followed);
                 assertThat(drill.failures()).isEmpty();
                 softly.assertThat(single.falseAlarms()).isEmpty();
                 softly.assertThat(followed.falseAlarms()).isEmpty();
-                softly.assertThat(followed.mistakes()).hasSizeLessThanOrEqualTo(TOLERATED_MISTAKES);
+                softly.assertThat(followed.mistakes()).isEmpty();
             }
         }
         softly.assertAll();
@@ -144,7 +144,7 @@ class DrillIT {
         Path recording = directory.resolve("console.recording");
         List<Framework> frameworks = Framework.installAll(directory);
         List<Scenario> scenarios = FrameworkCases.all();
-        ScoreHistory score = new ScoreHistory(scenarios, FrameworkCases.FAULT_SECOND);
+        ScoreHistory score = new ScoreHistory(scenarios, FrameworkCases.FAULT_SECOND).tolerating(KnownMiss.ALL);
         try (Drill drill = new Drill(1)) {
             drill.start(Duration.ofSeconds(60));
             LiveConsole console = new LiveConsole(drill, recording);

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -29,12 +30,18 @@ import java.util.stream.Stream;
 final class ScoreHistory {
     private final List<Scenario> scenarios;
     private final int faultSecond;
+    private List<KnownMiss> knownMisses = List.of();
     private final NavigableMap<Long, Score> scoresByTimeMs = new TreeMap<>();
 
     /** @param faultSecond how long all scenarios stay healthy after the first examination */
     ScoreHistory(List<Scenario> scenarios, int faultSecond) {
         this.scenarios = scenarios;
         this.faultSecond = faultSecond;
+    }
+
+    ScoreHistory tolerating(List<KnownMiss> misses) {
+        knownMisses = misses;
+        return this;
     }
 
     /** Adds the examinations of one doctor that follows a recording, and closes the stream. */
@@ -81,10 +88,37 @@ final class ScoreHistory {
                         .allMatch(score -> score.worst(scenario) == Severity.CRITICAL && expected == Severity.CRITICAL);
     }
 
-    /** Returns the rows of the misjudged scenarios, and the pages that concern no scenario. */
+    private Optional<KnownMiss> knownMiss(Scenario scenario) {
+        Score last = scoresByTimeMs.lastEntry().getValue();
+        List<String> worst = last.of(scenario)
+                .filter(finding -> finding.severity() == last.worst(scenario))
+                .map(finding -> finding.severity() + " " + finding.rule())
+                .toList();
+        return knownMisses.stream()
+                .filter(miss -> miss.scenario().equals(scenario.name()) && alerts(scenario) <= miss.maxAlerts())
+                .filter(miss -> worst.stream().anyMatch(finding -> finding.matches(miss.finding())))
+                .findFirst();
+    }
+
+    /** Returns how often a scenario has turned critical. */
+    private int alerts(Scenario scenario) {
+        int alerts = 0;
+        boolean wasCritical = false;
+        for (Score score : scoresByTimeMs.values()) {
+            boolean critical = score.worst(scenario) == Severity.CRITICAL;
+            alerts += critical && !wasCritical ? 1 : 0;
+            wasCritical = critical;
+        }
+        return alerts;
+    }
+
+    /** Returns the rows of the misjudged scenarios, except for known misses, and the alerts that concern no scenario. */
     List<String> mistakes() {
         return Stream.concat(
-                        scenarios.stream().filter(scenario -> !passes(scenario)).map(this::row),
+                        scenarios.stream()
+                                .filter(scenario ->
+                                        !passes(scenario) && knownMiss(scenario).isEmpty())
+                                .map(this::row),
                         distinct(score -> score.unrelated().filter(finding -> finding.severity() == Severity.CRITICAL)))
                 .toList();
     }
@@ -119,7 +153,11 @@ final class ScoreHistory {
     }
 
     private String row(Scenario scenario) {
-        return scenario.row(passes(scenario), changes(score -> score.of(scenario)));
+        String reason = knownMiss(scenario)
+                .filter(miss -> !passes(scenario))
+                .map(miss -> " Known miss: " + miss.reason())
+                .orElse("");
+        return scenario.row(passes(scenario), changes(score -> score.of(scenario)) + reason);
     }
 
     @Override

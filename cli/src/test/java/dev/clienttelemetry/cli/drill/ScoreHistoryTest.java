@@ -42,6 +42,26 @@ class ScoreHistoryTest {
         assertThat(score.mistakes()).hasSize(right ? 0 : 1);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "billing, advice critical warning, true",
+        "other, advice critical warning, false",
+        "billing, advice critical advice, false",
+        "billing, critical warning critical warning, false"
+    })
+    void aKnownMissExcusesOnlyTheOutcomeThatItDescribes(String scenario, String severities, boolean excused)
+            throws IOException {
+        ScoreHistory score = new ScoreHistory(List.of(Scenario.warning("billing", "lag-grows", c -> {})), 0)
+                .tolerating(List.of(new KnownMiss(scenario, "warning lag-grows", 1, "It may stall once.")));
+
+        String[] examinations = severities.split(" ");
+        for (int second = 0; second < examinations.length; second++) {
+            score.add(1000L * second, lagGrows("billing", examinations[second]));
+        }
+
+        assertThat(score.mistakes()).hasSize(excused ? 0 : 1);
+    }
+
     private static List<Finding> lagGrows(String clientId, String severity) throws IOException {
         return LiveConsole.findings(Json.mapper().readTree("""
                 {"findings": [{"rule": "lag-grows", "severity": "%s", "client_ids": ["%s"], "group_ids": []}]}

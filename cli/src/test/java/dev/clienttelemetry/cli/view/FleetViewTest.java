@@ -16,6 +16,7 @@ import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.history.Samples;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.view.TopicRow.Flow;
 import dev.clienttelemetry.core.label.Label;
 import java.io.IOException;
@@ -136,6 +137,26 @@ class FleetViewTest {
                     assertThat(row.notPushingReason()).startsWith(reason).contains(detail);
                     assertThat(row.defects().isEmpty()).isNotEqualTo(harmful);
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7, false", "40, true"})
+    void theCommandsOwnConnectionsAreNotReportedAsNotPushing(int connections, boolean reported) {
+        FleetHistory idle = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        PushBytes report = PushBytes.cumulative(1, T)
+                .gauge(
+                        "client_telemetry.broker.connections",
+                        connections,
+                        "client_software_name",
+                        "apache-kafka-java",
+                        "client_software_version",
+                        Connection.SOFTWARE.version());
+        idle.add(Records.ofBroker(1).at(T, report.bytes()));
+
+        SoftwareRow row = SoftwareInventory.of(idle.snapshot(T)).get(0);
+
+        assertThat(row.connections()).isEqualTo(connections);
+        assertThat(row.notPushingReason() != null).isEqualTo(reported);
     }
 
     @ParameterizedTest

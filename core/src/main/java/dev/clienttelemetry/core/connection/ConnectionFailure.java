@@ -9,6 +9,7 @@ import dev.clienttelemetry.core.connection.ListenerProbe.Listener;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.Secrets;
+import java.io.File;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -54,6 +55,7 @@ public final class ConnectionFailure {
     private final String permission;
     private final ListenerProbe probe;
     private final @Nullable Function<String, Optional<Exception>> kerberosProbe;
+    private final @Nullable File keytab;
 
     /**
      * Creates an instance that explains the failures of one client.
@@ -71,7 +73,7 @@ public final class ConnectionFailure {
             UnaryOperator<String> settingName,
             String permission,
             ListenerProbe probe) {
-        this(bootstrapServers, securityProtocol, settingName, permission, probe, null);
+        this(bootstrapServers, securityProtocol, settingName, permission, probe, null, null);
     }
 
     private ConnectionFailure(
@@ -80,13 +82,15 @@ public final class ConnectionFailure {
             UnaryOperator<String> settingName,
             String permission,
             ListenerProbe probe,
-            @Nullable Function<String, Optional<Exception>> kerberosProbe) {
+            @Nullable Function<String, Optional<Exception>> kerberosProbe,
+            @Nullable File keytab) {
         this.bootstrapServers = bootstrapServers;
         this.securityProtocol = securityProtocol == null ? "PLAINTEXT" : securityProtocol.toUpperCase(Locale.ROOT);
         this.settingName = settingName;
         this.permission = permission;
         this.probe = probe;
         this.kerberosProbe = kerberosProbe;
+        this.keytab = keytab;
     }
 
     /**
@@ -94,9 +98,11 @@ public final class ConnectionFailure {
      *
      * @param ticketProbe requests a ticket for the brokers' service on a host, and returns the failure if there is one.
      *     It must be thread-safe
+     * @param keytab the keytab that the settings name, if any
      */
-    public ConnectionFailure withKerberos(Function<String, Optional<Exception>> ticketProbe) {
-        return new ConnectionFailure(bootstrapServers, securityProtocol, settingName, permission, probe, ticketProbe);
+    public ConnectionFailure withKerberos(Function<String, Optional<Exception>> ticketProbe, @Nullable File keytab) {
+        return new ConnectionFailure(
+                bootstrapServers, securityProtocol, settingName, permission, probe, ticketProbe, keytab);
     }
 
     /** Returns the addresses that the client was given. */
@@ -158,12 +164,23 @@ public final class ConnectionFailure {
     private String kerberosLogin(Throwable failure) {
         String cause = ExceptionText.text(failure);
         String jaas = settingName.apply("sasl.jaas.config");
+        if (keytab != null && KERBEROS_PROMPT.matcher(cause).find()) {
+            return "Cannot log in with Kerberos: the keytab " + Quoted.line(keytab.getAbsolutePath()) + " "
+                    + problemOf(keytab) + ". Check keyTab and principal in " + jaas + ".";
+        }
         return "Cannot log in with Kerberos: "
                 + (KERBEROS_PROMPT.matcher(cause).find()
                         ? "there is no valid ticket in a ticket cache, and no key for the principal in a keytab. Run"
                                 + " kinit if the ticket has expired, or check " + jaas + "."
                         : cause + ". Check that the KDC in krb5.conf is reachable, and check the principal and the"
                                 + " keytab in " + jaas + ".");
+    }
+
+    private static String problemOf(File keytab) {
+        if (!keytab.exists()) {
+            return "does not exist";
+        }
+        return keytab.isFile() && keytab.canRead() ? "has no key for the principal" : "is not a readable file";
     }
 
     /** Explains a failed authentication, or a timeout that Kerberos has caused. */

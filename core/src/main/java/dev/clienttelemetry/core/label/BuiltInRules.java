@@ -39,6 +39,7 @@ final class BuiltInRules {
     private static final Pattern GENERIC_ID =
             Pattern.compile("|(?:producer|consumer(?:-null)?|adminclient)-\\d+|consumer-null-.+"
                     + "|rdkafka(?:#.+)?|kafkajs|kgo|sarama|ruby-kafka|karafka|waterdrop"
+                    + "|nestjs-consumer(?:-server|-client)?"
                     + "|(?:kafka-python|aiokafka|faststream)(?:-producer)?-[\\d.]+|KafkaSource--?\\d+-\\d+"
                     + "|" + UUID + "(?:-\\d+)?");
     private static final Pattern MIRROR_MAKER =

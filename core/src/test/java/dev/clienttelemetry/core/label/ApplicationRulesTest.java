@@ -41,6 +41,9 @@ class ApplicationRulesTest {
             adminclient-3                          |             | alice          | principal
             kafka-python-2.0.2                     | etl-2       | etl-2          | group
             kgo                                    | cache-UUID  | cache          | group
+            nestjs-consumer-server                 | mail-server | mail-server    | group
+            nestjs-consumer-client                 | shop-client | shop-client    | group
+            nestjs-consumer                        | mailer      | mailer         | group
             karafka                                | mailer      | mailer         | group
             waterdrop                              |             | alice          | principal
             faststream-0.5.33                      | scoring     | scoring        | group

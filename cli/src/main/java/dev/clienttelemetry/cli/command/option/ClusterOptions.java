@@ -176,7 +176,7 @@ public final class ClusterOptions {
             throw new ClusterException(failure.speaksTls(bootstrap.split(",")[0]), null);
         }
         return KerberosCredentials.of(effective.originals())
-                .map(credentials -> failure.withKerberos(credentials::probe))
+                .map(credentials -> failure.withKerberos(credentials::probe, credentials.keytab()))
                 .orElse(failure);
     }
 

@@ -36,8 +36,8 @@ public final class Causes {
             new NoAssignment(),
             new EndlessRebalance(),
             new StateRestoration(),
-            new FetchQuota(),
             new Rereading(),
+            new FetchQuota(),
             new NoCommits(),
             new StuckPartition(),
             new EndedPushes(),
@@ -161,6 +161,9 @@ public final class Causes {
         finding.application(consumer.application().name())
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
+        if (explanation.rule() == Rule.PARTITION_STUCK) {
+            place.flatMap(partition -> FetchQuota.hint(symptoms, partition)).ifPresent(finding::evidence);
+        }
         if (symptoms.is(Impact.STALLED) || affected.stream().anyMatch(ConsumedPartition::hasLag)) {
             finding.consequence(describe(affected));
             place.filter(each -> explanation.rule() != Rule.RETENTION_RISK)

@@ -30,6 +30,9 @@ final class ProduceQuotas implements Check {
     static final String REMEDY = "Raise producer_byte_rate or request_percentage for this user or client id"
             + " (kafka-configs.sh shows which is set), or send less: compression and larger batches help.";
 
+    private static final String SHARED_REMEDY = "All producers share this quota. Raise it in the settings of the"
+            + " brokers' quota plugin, and check whether that plugin is throttling because a disk is nearly full.";
+
     static String describe(double delayMs) {
         return "Brokers delay each produce request by " + HumanFormat.number(delayMs) + " ms on average.";
     }
@@ -56,6 +59,9 @@ final class ProduceQuotas implements Check {
     }
 
     private static String subject(Quota quota) {
+        if (quota.isSharedByAll()) {
+            return "all producers";
+        }
         String user = "user " + quota.user();
         return quota.clientId().isEmpty()
                 ? user
@@ -81,7 +87,7 @@ final class ProduceQuotas implements Check {
                         + " The producers' own metrics do not show this delay, possibly because a backlog"
                         + " of requests is blocking their pushes.")
                 .consequence("Records wait in the producer's buffer, and fail after delivery.timeout.ms.")
-                .remedy(REMEDY);
+                .remedy(quota.isSharedByAll() ? SHARED_REMEDY : REMEDY);
         producers.forEach(finding::affects);
         String id = quota.clientId();
         if (!id.isEmpty()) {

@@ -61,14 +61,17 @@ final class Baseline {
      * Recalculates, at most once an hour, what is usual over the last 24 hours. A signal that is rising or paging must not raise its own
      * limit, so the calculation waits until the signal is low, unless it has been constant.
      *
-     * @param incident a period that is not usual, unless the signal has been constant
+     * @param incident a period that is not usual, unless the signal has been constantly high
      */
     void learnLevel(long valueMs, long minimumMs, boolean critical, Interval incident) {
         if (levelHour == peaks.hour()) {
             return;
         }
-        boolean constant = isConstant(lastDay(Interval.NONE));
-        int[] day = lastDay(constant ? Interval.NONE : incident);
+        int[] allHours = lastDay(Interval.NONE);
+        boolean constant = isConstant(allHours);
+        // Among low peaks, a short outage is within the tolerance of a constant signal.
+        boolean alwaysHigh = Arrays.stream(allHours).allMatch(peak -> LIMIT_FACTOR * SECOND_MS * peak >= minimumMs);
+        int[] day = constant && alwaysHigh ? allHours : lastDay(incident);
         if (day.length == 0) {
             levelHour = peaks.hour();
             return;

@@ -69,8 +69,10 @@ final class LearnedLimits {
         timeLags.learnLevel(sample.timeLagMs(), minTimeLagMs, alert.isCritical(), incident);
 
         // The hourly peaks cannot show a cycle in the first hour, or during an alert.
+        // A stall that raised an alert may be an outage, so it counts only if it has been repeated.
         boolean firstHour = nowMs - firstMs < Limits.HOUR_MS;
-        long presumedMs = firstHour && endedMs > 0 ? endedMs : sample.cycleMs();
+        boolean endedWithoutAlert = endedMs > 0 && !alert.isCritical();
+        long presumedMs = firstHour && endedWithoutAlert ? endedMs : sample.cycleMs();
         stalls.presume(presumedMs);
         timeLags.presume(presumedMs);
         sampledMs = nowMs;

@@ -5,12 +5,17 @@
 package dev.clienttelemetry.cli.source.connection;
 
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.core.client.Software;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +39,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  * @param explanation turns a failure into a sentence for the operator
  */
 public record Connection(Map<String, ?> settings, Function<Throwable, String> explanation) {
+    /** The software that these clients report to the brokers. */
+    public static final Software SOFTWARE = new Software(Software.JAVA, kafkaVersion());
+
     private static final int FETCH_BYTES = 16 << 20;
     /** Small, because a push can have a megabyte after decompression. */
     private static final int POLL_RECORDS = 64;
@@ -51,6 +59,16 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
 
     /** Short enough that a request to an unresponsive broker can be retried on another broker. */
     private static final int REQUEST_TIMEOUT_MS = 10_000;
+
+    private static String kafkaVersion() {
+        try (InputStream in = Admin.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            Properties properties = new Properties();
+            properties.load(in);
+            return properties.getProperty("version", "unknown");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Returns how long a broker may take to answer. */
     public int requestTimeoutMs() {

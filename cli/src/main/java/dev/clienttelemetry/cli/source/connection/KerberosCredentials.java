@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.source.connection;
 
 import dev.clienttelemetry.core.connection.ConnectionFailure;
+import java.io.File;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.time.Instant;
@@ -67,6 +68,12 @@ public final class KerberosCredentials {
                         .toUpperCase(Locale.ROOT)
                         .contains("SASL_")
                 && (mechanism == null || mechanism.toString().trim().equals(GSSAPI));
+    }
+
+    /** Returns the keytab that the settings name, or null if they use none or the default one. */
+    public @Nullable File keytab() {
+        boolean used = Boolean.parseBoolean(String.valueOf(entry.getOptions().get("useKeyTab")));
+        return used && entry.getOptions().get("keyTab") instanceof String path ? new File(path) : null;
     }
 
     /** Returns when the ticket in the ticket cache expires, or nothing if no cache is used or it has no valid ticket. */

@@ -4,18 +4,24 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.core.label.Redaction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FetchQuotaTest {
     private final Story story = new Story();
@@ -68,5 +74,95 @@ class FetchQuotaTest {
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(now)).verdicts())
                 .isEqualTo(severity + " throttled-by-quota");
         assertThat(story.needsSamples()).isTrue();
+    }
+
+    /** Runs the story while a broker reports one delay a minute, and returns the finding of the group {@code billing}. */
+    private Finding afterReports(String type, String clientId, int... delaysMs) {
+        for (int minute = 0; minute < delaysMs.length; minute++) {
+            long second = 1080 + 60 * minute;
+            PushBytes report = PushBytes.cumulative(1, ms(second))
+                    .gauge(
+                            "client_telemetry.broker.throttle.time",
+                            delaysMs[minute],
+                            "client_telemetry.request",
+                            type,
+                            "client_id",
+                            clientId);
+            story.runUntil(ofSeconds(second))
+                    .add(Records.ofBroker(1).at(ms(second), report.bytes()))
+                    .runUntil(ofSeconds(second + 15));
+        }
+        return story.findings().stream()
+                .filter(finding -> "billing".equals(finding.groupId()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"990, 1000, throttled-by-quota", "20, 1000, partition-stuck", "880, 880, partition-stuck"})
+    void aRequestQuotaExplainsAStallIfItsDelayStaysNearTheMaximum(int firstMs, int secondMs, String rule) {
+        story.group("billing", steady().until(ofMinutes(15)));
+        story.group("unrelated", steady());
+
+        assertThat(afterReports("Request", "billing", firstMs, secondMs))
+                .extracting(Finding::severity, Finding::rule)
+                .containsExactly(Severity.CRITICAL, rule);
+    }
+
+    @Test
+    void oneReportOfARequestQuotaExplainsNothing() {
+        story.group("billing", steady().until(ofMinutes(15)));
+
+        assertThat(afterReports("Request", "billing", 1000).rule()).isEqualTo("partition-stuck");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Request, billing, 700, throttled-by-quota",
+        "Request, billing, 20, lag-grows",
+        "Fetch, '', 700, throttled-by-quota",
+        "Fetch, '', 20, lag-grows"
+    })
+    void onlyALongDelayOfARequestQuotaOrASharedQuotaExplainsGrowingLag(
+            String type, String clientId, int delayMs, String rule) {
+        story.group("billing", second -> 5 * second);
+
+        assertThat(afterReports(type, clientId, delayMs, delayMs).rule()).isEqualTo(rule);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Request, rdkafka", "Fetch, rdkafka", "Request, ''", "Fetch, ''"})
+    void aPoisonPillBesideAThrottledNeighbourKeepsItsFinding(String type, String clientId) {
+        story.group("billing", steady().until(ofMinutes(15))).clientId("rdkafka");
+        story.group("neighbour", second -> 5 * second).members(member("other")).clientId("rdkafka");
+
+        Finding finding = afterReports(type, clientId, 1000, 1000);
+
+        assertThat(story.verdicts()).isEqualTo("critical partition-stuck, warning throttled-by-quota");
+        assertThat(finding.evidence()).contains("also throttling");
+    }
+
+    @Test
+    void aQuotaOfAllClientsDoesNotExplainAStallBecauseTheNeighbourMayHaveNoGroup() {
+        story.group("billing", steady().until(ofMinutes(15)));
+
+        assertThat(afterReports("Fetch", "", 5000, 5000).rule()).isEqualTo("partition-stuck");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {Double.NaN, 1000})
+    void aQuotaDoesNotStopOnlyOnePartitionOfAMember(double pushedMs) {
+        story.group("billing", steady().until(ofMinutes(15))).commits("orders", 1, steady());
+        story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> pushedMs);
+
+        assertThat(afterReports("Request", "billing", 1000, 1000).rule()).isEqualTo("partition-stuck");
+    }
+
+    @Test
+    void aDelayFromBeforeTheConsumerStoppedFetchingExplainsNothing() {
+        story.group("billing", steady().until(ofSeconds(900)));
+        story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> second < 900 ? 2000 : Double.NaN);
+
+        assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical partition-stuck");
     }
 }

@@ -91,4 +91,14 @@ class ProduceQuotasTest {
         assertThat(finding.evidence()).contains("by 3,000 ms", "do not show this delay");
         assertThat(finding.remedy()).contains("producer_byte_rate");
     }
+
+    @Test
+    void aQuotaWithoutUserAndClientIdConcernsAllProducers() {
+        delay("Produce", "2000 3000", "user", "", "client_id", "");
+
+        Finding finding = scene.only(60);
+
+        assertThat(finding.subject()).isEqualTo("all producers");
+        assertThat(finding.remedy()).contains("quota plugin");
+    }
 }

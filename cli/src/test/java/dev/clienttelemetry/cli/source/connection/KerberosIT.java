@@ -307,6 +307,20 @@ class KerberosIT {
                 .doesNotContain("security.protocol");
     }
 
+    @ParameterizedTest
+    @CsvSource({"missing.keytab, does not exist", "all.keytab, has no key for the principal"})
+    void anUnusableKeytabIsNamed(String name, String problem) throws Exception {
+        Path file = directory.resolve(name);
+        String[] options =
+                options("sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true"
+                        + " keyTab=\"" + file + "\" principal=nobody;");
+
+        CommandRun run = CommandRun.of(with(options, "export"));
+
+        assertThat(run.exitCode()).isEqualTo(3);
+        assertThat(run.err()).contains(file.toString(), problem).doesNotContain("kinit");
+    }
+
     @Test
     void thePluginsClientsInheritTheServiceNameOfTheBroker() throws Exception {
         TopicPartition written = new TopicPartition("client-telemetry", 0);

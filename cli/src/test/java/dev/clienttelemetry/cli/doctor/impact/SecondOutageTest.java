@@ -1,0 +1,63 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.doctor.impact;
+
+import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Offsets;
+import dev.clienttelemetry.cli.doctor.Story;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests that one outage does not raise the limits of a console that has little history. */
+class SecondOutageTest {
+    private static final Duration PROMPTLY = ofSeconds(200);
+
+    private static void assertBothOutagesAlert(Duration start, Duration outage, Duration healthy, boolean leaves) {
+        Duration first = start.plusMinutes(12);
+        Duration repaired = first.plus(outage);
+        Duration second = repaired.plus(healthy);
+        Offsets offsets = steady().stalledBetween(first, repaired).until(second);
+        Story story = new Story().startAt(start);
+        story.group("billing", offsets)
+                .members(now -> leaves && offsets.applyAsLong(now) < steady().applyAsLong(now)
+                        ? List.of()
+                        : List.of(member("worker")));
+        String description = "start at %s, outage of %s, healthy for %s".formatted(start, outage, healthy);
+
+        assertThat(story.runUntil(first.plus(PROMPTLY)).verdicts())
+                .as(description)
+                .startsWith("critical");
+        assertThat(story.runUntil(second).verdicts()).as(description).isEmpty();
+        assertThat(story.runUntil(second.plus(PROMPTLY)).verdicts())
+                .as(description)
+                .startsWith("critical");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14, 20", "14, 60", "4, 20", "4, 130"})
+    void theSecondOutageAlertsAsPromptlyAsTheFirst(int outageMinutes, int healthyMinutes) {
+        assertBothOutagesAlert(Duration.ZERO, ofMinutes(outageMinutes), ofMinutes(healthyMinutes), false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, false", "9, true", "14, false", "14, true", "40, false"})
+    @Tag("extended")
+    void itDoesNotMatterWhenTheHoursBeginOrWhetherTheMemberLeaves(int outageMinutes, boolean leaves) {
+        for (int startMinute : new int[] {0, 35, 41, 47, 55}) {
+            for (int healthyMinutes : new int[] {5, 60, 130}) {
+                assertBothOutagesAlert(
+                        ofMinutes(startMinute), ofMinutes(outageMinutes), ofMinutes(healthyMinutes), leaves);
+            }
+        }
+    }
+}

@@ -1,0 +1,41 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.drill;
+
+import java.util.List;
+
+/**
+ * Describes one way in which the verdict on an incident may differ from the expected one, depending on the timing of a live run. Any
+ * other mistake fails the drill, even if it concerns the same incident.
+ *
+ * @param finding a regular expression for the severity and the rule with which the incident must end instead
+ * @param maxAlerts how often the incident may turn critical
+ */
+record KnownMiss(String scenario, String finding, int maxAlerts, String reason) {
+    static final List<KnownMiss> ALL = List.of(
+            new KnownMiss(
+                    "crashing-long-session",
+                    "(warning|critical) crash-loop",
+                    2,
+                    "Crashed members can hold one partition for more than two minutes. That stall deserves its alert,"
+                            + " which ends when a running member gets the partition."),
+            new KnownMiss(
+                    "dead-streams",
+                    "critical streams-thread-failed",
+                    1,
+                    "If the application pushes its failed thread before it exits, the alert names the more exact cause."),
+            new KnownMiss(
+                    "flink-back-pressure",
+                    "critical consumer-hung",
+                    1,
+                    "The job is more than ten minutes behind, so the alert is right. Under this much back pressure, it"
+                            + " neither polls nor commits for minutes, which looks like a hang."),
+            new KnownMiss(
+                    "shared-id",
+                    "advice producer-fenced",
+                    0,
+                    "A producer that is fenced while it has no record in flight pushes no error, so it looks like a"
+                            + " standby. An alert would be right, but there is no evidence for it."));
+}
