@@ -27,6 +27,7 @@ work=$(cd "$work" && pwd)
 number=0
 while read -r hex; do
     number=$((number + 1))
+    # shellcheck disable=SC2001 # Bash can refer to the match only since version 5.2.
     printf '%b' "$(sed 's/../\\x&/g' <<<"$hex")" >"$work/kept/$number"
 done <"$kept"
 
@@ -36,7 +37,6 @@ jazzer=(java -Xmx2g -cp "plugin/target/test-classes:plugin/target/classes:$(cat 
     com.code_intelligence.jazzer.Jazzer
     "--target_class=dev.clienttelemetry.convert.$target"
     "--instrumentation_includes=dev.clienttelemetry.convert.**:dev.clienttelemetry.core.otlp.**"
-    "--instrumentation_excludes=dev.clienttelemetry.convert.WireRules**:dev.clienttelemetry.convert.DecodedPoints**"
     "--custom_hook_includes=dev.clienttelemetry.convert.**:dev.clienttelemetry.core.otlp.**"
     "--reproducer_path=$work"
     "-artifact_prefix=$work/")

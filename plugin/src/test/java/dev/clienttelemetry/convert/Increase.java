@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.convert;
 
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;

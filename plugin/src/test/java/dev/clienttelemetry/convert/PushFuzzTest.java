@@ -6,6 +6,7 @@ package dev.clienttelemetry.convert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.otlp.WireRules;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;

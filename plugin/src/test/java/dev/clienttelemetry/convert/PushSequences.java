@@ -5,6 +5,7 @@
 package dev.clienttelemetry.convert;
 
 import dev.clienttelemetry.testing.junit.Generator;
+import dev.clienttelemetry.testing.otlp.RandomPushes;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;

@@ -8,6 +8,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import dev.clienttelemetry.metrics.PointDropReason;
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import dev.clienttelemetry.testing.receiver.StrictBackend;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
@@ -65,7 +66,7 @@ final class ReferenceAllowList {
                     Metric metric = scope.getMetrics(i);
                     List<Message> allowed = new ArrayList<>();
                     for (Message point : DecodedPoints.points(metric)) {
-                        boolean read = isRead(metric) && DecodedPoints.time(point) != 0;
+                        boolean read = DecodedPoints.isRead(metric) && DecodedPoints.time(point) != 0;
                         PointDropReason reason = read ? reasonToDrop(validKeys, metric, point) : null;
                         if (reason == null) {
                             allowed.add(point);
@@ -78,14 +79,6 @@ final class ReferenceAllowList {
             }
         }
         return result.build();
-    }
-
-    /** Returns whether a metric has a name and, if its kind has one, a temporality. */
-    static boolean isRead(Metric metric) {
-        AggregationTemporality temporality = StrictBackend.temporality(metric);
-        return !metric.getName().isEmpty()
-                && temporality != AggregationTemporality.AGGREGATION_TEMPORALITY_UNSPECIFIED
-                && temporality != AggregationTemporality.UNRECOGNIZED;
     }
 
     static boolean isDelta(Metric metric) {

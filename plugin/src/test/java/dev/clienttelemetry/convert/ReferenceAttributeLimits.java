@@ -6,6 +6,7 @@ package dev.clienttelemetry.convert;
 
 import com.google.protobuf.Message;
 import dev.clienttelemetry.metrics.PointDropReason;
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -33,7 +34,7 @@ final class ReferenceAttributeLimits {
                     Metric metric = scope.getMetrics(i);
                     List<Message> kept = new ArrayList<>();
                     for (Message point : DecodedPoints.points(metric)) {
-                        boolean read = ReferenceAllowList.isRead(metric) && DecodedPoints.time(point) != 0;
+                        boolean read = DecodedPoints.isRead(metric) && DecodedPoints.time(point) != 0;
                         if (read && (inContainer || hasDuplicate(DecodedPoints.attributes(point)))) {
                             dropped.accept(PointDropReason.DUPLICATE_KEY);
                         } else {

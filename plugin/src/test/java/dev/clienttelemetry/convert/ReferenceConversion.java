@@ -14,6 +14,7 @@ import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.SequenceRestart;
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
@@ -198,7 +199,7 @@ final class ReferenceConversion {
 
     /** Returns the metrics whose points are read. */
     private static Stream<Metric> readable(MetricsData push) {
-        return ConverterFixture.metrics(push).stream().filter(ReferenceAllowList::isRead);
+        return ConverterFixture.metrics(push).stream().filter(DecodedPoints::isRead);
     }
 
     private static Stream<BigInteger> times(MetricsData push) {
@@ -259,7 +260,7 @@ final class ReferenceConversion {
         if (DecodedPoints.dataField(metric) == null) {
             ofMetric.add(PointDropReason.NO_DATA);
             dropped.add(ofMetric);
-        } else if (!ReferenceAllowList.isRead(metric)) {
+        } else if (!DecodedPoints.isRead(metric)) {
             ofMetric.add(PointDropReason.UNSPECIFIED_TEMPORALITY);
         }
         List<Message> points = new ArrayList<>();

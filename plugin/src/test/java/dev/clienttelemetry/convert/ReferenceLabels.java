@@ -7,6 +7,7 @@ package dev.clienttelemetry.convert;
 import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.Metric;

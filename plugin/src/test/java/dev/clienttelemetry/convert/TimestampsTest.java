@@ -16,6 +16,7 @@ import static io.opentelemetry.proto.metrics.v1.AggregationTemporality.AGGREGATI
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.metrics.PointDropReason;
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import dev.clienttelemetry.testing.receiver.StrictBackend;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;

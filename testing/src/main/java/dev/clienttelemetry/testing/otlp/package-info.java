@@ -1,2 +1,2 @@
-/** Recorded and generated OTLP payloads, in legal and in malformed encodings. */
+/** Recorded and generated OTLP payloads, in legal and in malformed encodings, and reference decoders for them. */
 package dev.clienttelemetry.testing.otlp;

@@ -2,13 +2,12 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.testing.otlp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
-import dev.clienttelemetry.core.otlp.RejectionReason;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import java.util.HashSet;
 import java.util.Optional;
@@ -19,7 +18,7 @@ import java.util.Set;
  * no code with the implementation under test. Numbers that overflow (a tag over 32 bits, any varint over 64) are faults
  * too. Protobuf's Java parser truncates them, but other parsers reject them.
  */
-final class WireRules {
+public final class WireRules {
     private static final int MAX_DEPTH = 32;
 
     private final byte[] bytes;
@@ -29,8 +28,8 @@ final class WireRules {
         this.bytes = bytes;
     }
 
-    /** Returns the first fault in the order of the bytes, or nothing if the bytes are valid. */
-    static Optional<RejectionReason> fault(byte[] bytes) {
+    /** Returns the name of the first fault's {@code RejectionReason}, or nothing if the bytes are valid. */
+    public static Optional<String> fault(byte[] bytes) {
         try {
             new WireRules(bytes).message(MetricsData.getDescriptor(), bytes.length, 1);
             return Optional.empty();
@@ -41,7 +40,7 @@ final class WireRules {
 
     private void message(Descriptor descriptor, int end, int depth) throws Fault {
         if (depth > MAX_DEPTH) {
-            throw new Fault(RejectionReason.TOO_DEEP);
+            throw new Fault("TOO_DEEP");
         }
         Set<Integer> singularSeen = new HashSet<>();
         Set<OneofDescriptor> oneofSeen = new HashSet<>();
@@ -49,15 +48,15 @@ final class WireRules {
             long longTag = varint(end);
             int tag = (int) longTag;
             if (longTag >>> 32 != 0) {
-                throw new Fault(RejectionReason.INVALID_TAG);
+                throw new Fault("INVALID_TAG");
             }
             int number = tag >>> 3;
             int wireType = tag & 7;
             if (number == 0 || wireType > 5) {
-                throw new Fault(RejectionReason.INVALID_TAG);
+                throw new Fault("INVALID_TAG");
             }
             if (wireType == WireMessage.START_GROUP || wireType == WireMessage.END_GROUP) {
-                throw new Fault(RejectionReason.GROUP);
+                throw new Fault("GROUP");
             }
             FieldDescriptor field = descriptor.findFieldByNumber(number);
             if (field == null) {
@@ -66,13 +65,13 @@ final class WireRules {
             }
             boolean packed = field.isPackable() && wireType == WireMessage.LENGTH_DELIMITED;
             if (!packed && wireType != WireMessage.wireType(field)) {
-                throw new Fault(RejectionReason.WRONG_WIRE_TYPE);
+                throw new Fault("WRONG_WIRE_TYPE");
             }
             if (!field.isRepeated() && !singularSeen.add(number)) {
-                throw new Fault(RejectionReason.REPEATED_SINGULAR);
+                throw new Fault("REPEATED_SINGULAR");
             }
             if (field.getRealContainingOneof() != null && !oneofSeen.add(field.getRealContainingOneof())) {
-                throw new Fault(RejectionReason.ONEOF_CONFLICT);
+                throw new Fault("ONEOF_CONFLICT");
             }
             if (packed) {
                 int packedEnd = length(end);
@@ -86,7 +85,7 @@ final class WireRules {
                 int start = position;
                 position = stringEnd;
                 if (!ByteString.copyFrom(bytes, start, stringEnd - start).isValidUtf8()) {
-                    throw new Fault(RejectionReason.INVALID_UTF8);
+                    throw new Fault("INVALID_UTF8");
                 }
             } else {
                 skip(wireType, end);
@@ -106,14 +105,14 @@ final class WireRules {
     private int length(int end) throws Fault {
         long length = varint(end);
         if (length < 0 || length > end - position) {
-            throw new Fault(RejectionReason.TRUNCATED);
+            throw new Fault("TRUNCATED");
         }
         return position + (int) length;
     }
 
     private void advance(int count, int end) throws Fault {
         if (end - position < count) {
-            throw new Fault(RejectionReason.TRUNCATED);
+            throw new Fault("TRUNCATED");
         }
         position += count;
     }
@@ -131,13 +130,13 @@ final class WireRules {
                 return value;
             }
         }
-        throw new Fault(RejectionReason.INVALID_VARINT);
+        throw new Fault("INVALID_VARINT");
     }
 
     private static final class Fault extends Exception {
-        private final transient RejectionReason reason;
+        private final String reason;
 
-        Fault(RejectionReason reason) {
+        Fault(String reason) {
             this.reason = reason;
         }
     }

@@ -2,20 +2,19 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.core.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.sun.management.ThreadMXBean;
-import dev.clienttelemetry.core.otlp.AttributeReader;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
-import dev.clienttelemetry.core.otlp.PushReader;
-import dev.clienttelemetry.core.otlp.PushedMetric;
-import dev.clienttelemetry.core.otlp.PushedPoint;
 import dev.clienttelemetry.testing.junit.Generator;
 import dev.clienttelemetry.testing.junit.Property;
+import dev.clienttelemetry.testing.otlp.DecodedPoints;
 import dev.clienttelemetry.testing.otlp.Payloads;
+import dev.clienttelemetry.testing.otlp.RandomPushes;
+import dev.clienttelemetry.testing.otlp.WireMessage;
+import dev.clienttelemetry.testing.otlp.WireRules;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
@@ -141,7 +140,7 @@ class PushReaderTest {
                                     metric.getExponentialHistogram().getAggregationTemporalityValue();
                                 default -> 0;
                             };
-                    if (!ReferenceAllowList.isRead(metric)) {
+                    if (!DecodedPoints.isRead(metric)) {
                         continue;
                     }
                     List<Object> head = List.of(

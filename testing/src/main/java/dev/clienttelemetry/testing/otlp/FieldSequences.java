@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.testing.otlp;
 
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -15,7 +15,7 @@ import java.util.Set;
  * validated and read on fast paths that look for fields at fixed offsets. Bugs in those paths depend on single bytes,
  * which random data seldom hits.
  */
-enum FieldSequences {
+public enum FieldSequences {
     RESOURCE_METRICS(
             3, "0a00", "0a021001", "0a090a070a016b12021801", "1200", "12021200", "1a0175", "1a00", "7800", "788000"),
     RESOURCE(3, "0a070a016b12021801", "0a00", "1001", "108100", "1000", "1a030a0174", "7800", "788000"),
@@ -152,7 +152,7 @@ enum FieldSequences {
     }
 
     /** Returns a push for each sequence. */
-    List<byte[]> pushes() {
+    public List<byte[]> pushes() {
         return pushes(longest, 1);
     }
 
@@ -162,7 +162,7 @@ enum FieldSequences {
      * @param most the maximum number of fields in a sequence
      * @param times how often the message occurs in the push, or its parent if the message may occur only once
      */
-    List<byte[]> pushes(int most, int times) {
+    public List<byte[]> pushes(int most, int times) {
         List<byte[]> pushes = new ArrayList<>();
         long nanos = Fields.START_NANOS;
         for (String sequence : sequences(most)) {
@@ -176,7 +176,7 @@ enum FieldSequences {
     }
 
     /** Returns a push for each sequence of at most two fields, truncated to each possible length. */
-    List<byte[]> cutPushes() {
+    public List<byte[]> cutPushes() {
         Set<String> cut = new LinkedHashSet<>();
         for (String sequence : sequences(2)) {
             for (int end = 0; end < sequence.length(); end += 2) {

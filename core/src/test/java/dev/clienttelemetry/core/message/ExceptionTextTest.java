@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CausesTest {
+class ExceptionTextTest {
     @Test
     void joinsMessagesAndOmitsGenericWrappers() {
         assertThat(ExceptionText.text(new KafkaException(

@@ -2,13 +2,15 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.testing.otlp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dev.clienttelemetry.testing.receiver.StrictBackend;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
@@ -22,11 +24,19 @@ import java.util.List;
 import java.util.Map;
 
 /** The points of a push, independent of their encoding and grouping. */
-final class DecodedPoints {
+public final class DecodedPoints {
     private DecodedPoints() {}
 
+    /** Returns whether a metric has a name and, if its kind has one, a temporality. */
+    public static boolean isRead(Metric metric) {
+        AggregationTemporality temporality = StrictBackend.temporality(metric);
+        return !metric.getName().isEmpty()
+                && temporality != AggregationTemporality.AGGREGATION_TEMPORALITY_UNSPECIFIED
+                && temporality != AggregationTemporality.UNRECOGNIZED;
+    }
+
     /** The identity of a metric, which is everything except its points. The attributes are sorted. */
-    record MetricIdentity(ByteString resource, ByteString scope, ByteString metric, List<Message> shown) {
+    public record MetricIdentity(ByteString resource, ByteString scope, ByteString metric, List<Message> shown) {
         @Override
         public boolean equals(Object other) {
             return other instanceof MetricIdentity that
@@ -47,13 +57,13 @@ final class DecodedPoints {
     }
 
     /** The sorted attributes of a point. */
-    record Attributes(List<KeyValue> sorted) {
-        static Attributes of(Message point) {
+    public record Attributes(List<KeyValue> sorted) {
+        public static Attributes of(Message point) {
             return new Attributes(DecodedPoints.sorted(DecodedPoints.attributes(point)));
         }
     }
 
-    static Map<MetricIdentity, Map<Attributes, List<Message>>> of(MetricsData data) {
+    public static Map<MetricIdentity, Map<Attributes, List<Message>>> of(MetricsData data) {
         Map<MetricIdentity, Map<Attributes, List<Message>>> all = new LinkedHashMap<>();
         for (ResourceMetrics resource : data.getResourceMetricsList()) {
             for (ScopeMetrics scope : resource.getScopeMetricsList()) {
@@ -70,7 +80,7 @@ final class DecodedPoints {
     }
 
     /** The identity of a series. It ignores descriptions and schema URLs; an empty scope equals an absent one. */
-    record Series(
+    public record Series(
             ByteString resource,
             ByteString scope,
             String name,
@@ -83,7 +93,7 @@ final class DecodedPoints {
      * Returns the points of each series in order, wherever they are in the push, together with their enclosing
      * messages.
      */
-    static Map<Series, List<Map.Entry<MetricIdentity, Message>>> bySeries(MetricsData data) {
+    public static Map<Series, List<Map.Entry<MetricIdentity, Message>>> bySeries(MetricsData data) {
         Map<Series, List<Map.Entry<MetricIdentity, Message>>> all = new LinkedHashMap<>();
         for (ResourceMetrics resource : data.getResourceMetricsList()) {
             ByteString ofResource = canonical(resource.getResource()).toByteString();
@@ -110,53 +120,53 @@ final class DecodedPoints {
         return all;
     }
 
-    static MetricIdentity identity(ResourceMetrics resource, ScopeMetrics scope, Metric metric) {
+    public static MetricIdentity identity(ResourceMetrics resource, ScopeMetrics scope, Metric metric) {
         ResourceMetrics r = identity(resource);
         ScopeMetrics s = identity(scope);
         Metric m = withPoints(metric, List.of());
         return new MetricIdentity(r.toByteString(), s.toByteString(), m.toByteString(), List.of(r, s, m));
     }
 
-    static ResourceMetrics identity(ResourceMetrics resource) {
+    public static ResourceMetrics identity(ResourceMetrics resource) {
         return resource.toBuilder()
                 .clearScopeMetrics()
                 .setResource(canonical(resource.getResource()))
                 .build();
     }
 
-    static ScopeMetrics identity(ScopeMetrics scope) {
+    public static ScopeMetrics identity(ScopeMetrics scope) {
         return scope.toBuilder()
                 .clearMetrics()
                 .setScope(canonical(scope.getScope()))
                 .build();
     }
 
-    static Resource canonical(Resource resource) {
+    public static Resource canonical(Resource resource) {
         return resource.toBuilder()
                 .clearAttributes()
                 .addAllAttributes(sorted(resource.getAttributesList()))
                 .build();
     }
 
-    static InstrumentationScope canonical(InstrumentationScope scope) {
+    public static InstrumentationScope canonical(InstrumentationScope scope) {
         return scope.toBuilder()
                 .clearAttributes()
                 .addAllAttributes(sorted(scope.getAttributesList()))
                 .build();
     }
 
-    static List<KeyValue> sorted(List<KeyValue> attributes) {
+    public static List<KeyValue> sorted(List<KeyValue> attributes) {
         return attributes.stream()
                 .sorted(Comparator.comparing(KeyValue::toByteString, ByteString.unsignedLexicographicalComparator()))
                 .toList();
     }
 
-    static FieldDescriptor dataField(Metric metric) {
+    public static FieldDescriptor dataField(Metric metric) {
         return metric.getOneofFieldDescriptor(Metric.getDescriptor().getOneofs().get(0));
     }
 
     /** Returns the points of a metric of any type. */
-    static List<Message> points(Metric metric) {
+    public static List<Message> points(Metric metric) {
         FieldDescriptor field = dataField(metric);
         if (field == null) {
             return List.of();
@@ -170,7 +180,7 @@ final class DecodedPoints {
     }
 
     /** Returns a metric of any type with other points. */
-    static Metric withPoints(Metric metric, List<Message> points) {
+    public static Metric withPoints(Metric metric, List<Message> points) {
         FieldDescriptor field = dataField(metric);
         if (field == null) {
             return metric;
@@ -181,7 +191,7 @@ final class DecodedPoints {
         return metric.toBuilder().setField(field, builder.build()).build();
     }
 
-    static List<KeyValue> attributes(Message point) {
+    public static List<KeyValue> attributes(Message point) {
         List<KeyValue> attributes = new ArrayList<>();
         for (Object attribute : (List<?>) point.getField(named(point, "attributes"))) {
             attributes.add((KeyValue) attribute);
@@ -189,21 +199,21 @@ final class DecodedPoints {
         return attributes;
     }
 
-    static Message withAttributes(Message point, List<KeyValue> attributes) {
+    public static Message withAttributes(Message point, List<KeyValue> attributes) {
         return point.toBuilder()
                 .setField(named(point, "attributes"), attributes)
                 .build();
     }
 
-    static long time(Message point) {
+    public static long time(Message point) {
         return (long) point.getField(named(point, "time_unix_nano"));
     }
 
-    static long startTime(Message point) {
+    public static long startTime(Message point) {
         return (long) point.getField(named(point, "start_time_unix_nano"));
     }
 
-    static Message withTimes(Message point, long start, long time) {
+    public static Message withTimes(Message point, long start, long time) {
         return point.toBuilder()
                 .setField(named(point, "start_time_unix_nano"), start)
                 .setField(named(point, "time_unix_nano"), time)
@@ -211,7 +221,7 @@ final class DecodedPoints {
     }
 
     /** Returns the value of a number, and the sum of any other point. */
-    static double value(Message point) {
+    public static double value(Message point) {
         if (point instanceof NumberDataPoint number) {
             return number.hasAsInt() ? number.getAsInt() : number.getAsDouble();
         }
@@ -222,7 +232,7 @@ final class DecodedPoints {
         return message.getDescriptorForType().findFieldByName(name);
     }
 
-    static int count(MetricsData data) {
+    public static int count(MetricsData data) {
         int count = 0;
         for (ResourceMetrics resource : data.getResourceMetricsList()) {
             for (ScopeMetrics scope : resource.getScopeMetricsList()) {

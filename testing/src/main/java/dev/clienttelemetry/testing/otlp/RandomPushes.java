@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.testing.otlp;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -24,22 +24,22 @@ import java.util.List;
  * Generates arbitrary {@code MetricsData}. A push is assembled from a few resources, scopes, metrics and attribute sets
  * that occur repeatedly, because repetition is what exercises coalescing and series state.
  */
-final class RandomPushes {
+public final class RandomPushes {
     /** A time in the past as clients send it, in nanoseconds since 1970. */
-    static final long EPOCH = 1_780_000_000_000_000_000L;
+    public static final long EPOCH = 1_780_000_000_000_000_000L;
 
-    static final long SECOND = 1_000_000_000L;
+    public static final long SECOND = 1_000_000_000L;
 
     private final Generator random;
     private final RandomPoints points;
 
-    RandomPushes(Generator random) {
+    public RandomPushes(Generator random) {
         this.random = random;
         this.points = new RandomPoints(random);
     }
 
     /** Returns a push that may contain anything that the schema allows. */
-    MetricsData any() {
+    public MetricsData any() {
         Parts parts = new Parts(
                 random.list(1, 3, this::resource),
                 random.list(1, 2, this::scope),
@@ -54,7 +54,7 @@ final class RandomPushes {
      * Returns a push with few series whose points repeat at increasing times. They alternate between variants that
      * differ only in fields outside the identity of a series.
      */
-    MetricsData alternatingSeries() {
+    public MetricsData alternatingSeries() {
         Parts parts = new Parts(
                 random.list(1, 2, this::plainResource),
                 random.list(1, 2, this::plainScope),
@@ -283,7 +283,10 @@ final class RandomPushes {
     }
 
     private KeyValue plainAttribute(String key) {
-        return ConverterFixture.attribute(key, random.oneOf("1", "2"));
+        return KeyValue.newBuilder()
+                .setKey(key)
+                .setValue(AnyValue.newBuilder().setStringValue(random.oneOf("1", "2")))
+                .build();
     }
 
     private Metric metric(String... names) {

@@ -2,7 +2,7 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.testing.otlp;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -21,12 +21,12 @@ import java.util.function.Predicate;
  * Represents a message as its list of fields on the wire. Official serializers write only one of many legal encodings.
  * This class can write the others, and illegal ones too.
  */
-final class WireMessage {
-    static final int VARINT = 0;
+public final class WireMessage {
+    public static final int VARINT = 0;
     static final int FIXED64 = 1;
-    static final int LENGTH_DELIMITED = 2;
-    static final int START_GROUP = 3;
-    static final int END_GROUP = 4;
+    public static final int LENGTH_DELIMITED = 2;
+    public static final int START_GROUP = 3;
+    public static final int END_GROUP = 4;
     static final int FIXED32 = 5;
 
     private final Descriptor descriptor;
@@ -36,7 +36,7 @@ final class WireMessage {
         this.descriptor = descriptor;
     }
 
-    static WireMessage of(Message message) {
+    public static WireMessage of(Message message) {
         WireMessage wire = new WireMessage(message.getDescriptorForType());
         for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
             FieldDescriptor schema = entry.getKey();
@@ -58,16 +58,16 @@ final class WireMessage {
         return wire;
     }
 
-    Descriptor descriptor() {
+    public Descriptor descriptor() {
         return descriptor;
     }
 
-    List<Field> fields() {
+    public List<Field> fields() {
         return fields;
     }
 
     /** Returns this message and all its descendants. */
-    List<WireMessage> all() {
+    public List<WireMessage> all() {
         List<WireMessage> all = new ArrayList<>();
         collect(all);
         return all;
@@ -88,7 +88,7 @@ final class WireMessage {
      * may be overlong, a negative int32 may take five or ten bytes, and zero scalars may be written explicitly. Equal
      * messages can get different encodings.
      */
-    WireMessage rewritten(Random random) {
+    public WireMessage rewritten(Random random) {
         WireMessage form = new WireMessage(descriptor);
         List<List<Field>> runs = new ArrayList<>();
         for (Field field : fields) {
@@ -158,7 +158,7 @@ final class WireMessage {
         }
     }
 
-    byte[] toBytes() {
+    public byte[] toBytes() {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (Field field : fields) {
             field.writeTo(out);
@@ -166,7 +166,7 @@ final class WireMessage {
         return out.toByteArray();
     }
 
-    Field find(Predicate<Field> wanted, Random random) {
+    public Field find(Predicate<Field> wanted, Random random) {
         List<Field> found = fields.stream().filter(wanted).toList();
         return found.isEmpty() ? null : found.get(random.nextInt(found.size()));
     }
@@ -185,18 +185,18 @@ final class WireMessage {
         }
     }
 
-    static Field lengthDelimited(FieldDescriptor schema, int number, byte[] bytes) {
+    public static Field lengthDelimited(FieldDescriptor schema, int number, byte[] bytes) {
         Field field = new Field(schema, number, LENGTH_DELIMITED, 0);
         field.bytes = bytes;
         return field;
     }
 
-    static Field scalar(FieldDescriptor schema, int number, int wireType, long bits) {
+    public static Field scalar(FieldDescriptor schema, int number, int wireType, long bits) {
         return new Field(schema, number, wireType, bits);
     }
 
     /** Bytes that are put between the fields as they are. */
-    static Field raw(byte... bytes) {
+    public static Field raw(byte... bytes) {
         Field field = new Field(null, 0, -1, 0);
         field.bytes = bytes;
         return field;
@@ -225,7 +225,7 @@ final class WireMessage {
         return new Field(schema, schema.getNumber(), wireType(schema), bits(schema, value));
     }
 
-    static int wireType(FieldDescriptor schema) {
+    public static int wireType(FieldDescriptor schema) {
         return schema.getLiteType().getWireType();
     }
 
@@ -263,13 +263,13 @@ final class WireMessage {
     }
 
     /** One field on the wire. */
-    static final class Field {
-        final FieldDescriptor schema;
-        int number;
-        int wireType;
+    public static final class Field {
+        public final FieldDescriptor schema;
+        public int number;
+        public int wireType;
         long bits;
         int padding;
-        byte[] bytes;
+        public byte[] bytes;
         WireMessage message;
         List<Field> scalars;
 
@@ -280,7 +280,7 @@ final class WireMessage {
             this.bits = bits;
         }
 
-        Field copy() {
+        public Field copy() {
             Field copy = new Field(schema, number, wireType, bits);
             copy.padding = padding;
             copy.bytes = bytes;

@@ -2,10 +2,10 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.testing.otlp;
 
-import static dev.clienttelemetry.convert.RandomPushes.EPOCH;
-import static dev.clienttelemetry.convert.RandomPushes.SECOND;
+import static dev.clienttelemetry.testing.otlp.RandomPushes.EPOCH;
+import static dev.clienttelemetry.testing.otlp.RandomPushes.SECOND;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;

@@ -2,10 +2,10 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.core.otlp;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import dev.clienttelemetry.core.otlp.RejectionReason;
+import dev.clienttelemetry.testing.otlp.WireMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -2,17 +2,18 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package dev.clienttelemetry.convert;
+package dev.clienttelemetry.core.otlp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.clienttelemetry.core.otlp.MalformedPushException;
-import dev.clienttelemetry.core.otlp.PushCheck;
-import dev.clienttelemetry.core.otlp.RejectionReason;
 import dev.clienttelemetry.testing.junit.Generator;
 import dev.clienttelemetry.testing.junit.Property;
+import dev.clienttelemetry.testing.otlp.FieldSequences;
+import dev.clienttelemetry.testing.otlp.RandomPushes;
+import dev.clienttelemetry.testing.otlp.WireMessage;
+import dev.clienttelemetry.testing.otlp.WireRules;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.ArrayValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -223,7 +224,7 @@ class PushCheckPropertyTest {
     }
 
     private static void assertJudgedRightly(byte[] bytes) {
-        Optional<RejectionReason> fault = WireRules.fault(bytes);
+        Optional<RejectionReason> fault = WireRules.fault(bytes).map(RejectionReason::valueOf);
         boolean parsed;
         try {
             MetricsData.parseFrom(bytes);
