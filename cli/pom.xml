@@ -254,6 +254,26 @@
                 <artifactId>cyclonedx-maven-plugin</artifactId>
             </plugin>
             <plugin>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- JLine's POM links to BSD-3-Clause but calls it "The BSD License", which CycloneDX takes for BSD-4-Clause. -->
+                        <id>jline-licence</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <replaceregexp match='("group" : "org.jline".*?"id" : ")BSD-[34]-Clause' replace="\1BSD-3-Clause" flags="gs" encoding="UTF-8">
+                                    <fileset dir="${project.build.directory}" includes="*-bom.json"/>
+                                </replaceregexp>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <configuration>
                     <!-- The jar's manifest would put its libraries on the class path a second time. -->

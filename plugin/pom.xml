@@ -17,11 +17,10 @@
     <properties>
         <!-- Many of its unit tests wait for timeouts. -->
         <test.forks>4</test.forks>
-        <test.order>reversealphabetical</test.order>
     </properties>
 
     <dependencies>
-        <!-- Bundled and relocated. Our own senders take the place of OpenTelemetry's. -->
+        <!-- Bundled and relocated. Decision 023 explains why the plugin does not use OpenTelemetry's senders. -->
         <dependency>
             <groupId>io.opentelemetry</groupId>
             <artifactId>opentelemetry-exporter-otlp</artifactId>
@@ -192,7 +191,7 @@
                         <configuration>
                             <createDependencyReducedPom>true</createDependencyReducedPom>
                             <shadedArtifactAttached>false</shadedArtifactAttached>
-                            <!-- What services files name is kept; the integration tests run on this jar. -->
+                            <!-- PackagedJarIT checks that no referenced class is missing. -->
                             <minimizeJar>true</minimizeJar>
                             <relocations>
                                 <relocation>
@@ -246,6 +245,7 @@
                                     </includes>
                                 </filter>
                                 <filter>
+                                    <!-- The variant for Java 9 is relocated to this name. -->
                                     <artifact>io.opentelemetry:opentelemetry-exporter-common</artifact>
                                     <excludes>
                                         <exclude>io/opentelemetry/exporter/internal/marshal/VarHandleStringEncoder.class</exclude>
@@ -256,42 +256,19 @@
                                     <excludes>
                                         <!-- The plugin uses its parser of settings, but none of its exporters. -->
                                         <exclude>META-INF/services/**</exclude>
-                                        <exclude>io/opentelemetry/exporter/otlp/internal/*Provider*.class</exclude>
                                     </excludes>
                                 </filter>
                                 <filter>
-                                    <!-- Classes for traces and logs, and the one that holds all three kinds. -->
-                                    <artifact>io.opentelemetry:opentelemetry-sdk*</artifact>
-                                    <excludes>
-                                        <exclude>io/opentelemetry/sdk/OpenTelemetrySdk*</exclude>
-                                        <exclude>io/opentelemetry/sdk/internal/ExtendedOpenTelemetrySdk*</exclude>
-                                        <exclude>io/opentelemetry/sdk/logs/**</exclude>
-                                        <exclude>io/opentelemetry/sdk/trace/**</exclude>
-                                    </excludes>
+                                    <!-- All of it, because minimizeJar misses the references of classes with names such as "-Buffer". -->
+                                    <artifact>com.squareup.okio:okio-jvm</artifact>
+                                    <includes>
+                                        <include>okio/**</include>
+                                    </includes>
                                 </filter>
                                 <filter>
-                                    <!-- What Protocol Buffers have beyond writing messages; PrometheusIT scrapes all formats. -->
-                                    <artifact>io.prometheus:prometheus-metrics-exposition-formats</artifact>
-                                    <excludes>
-                                        <exclude>%regex[io.prometheus.metrics.shaded.com_google_protobuf_[0-9_]+.(ArrayDecoders|Coded[A-Za-z]+(Reader|Writer)|DescriptorProtos|Descriptors.(Enum|File|Method|Service)|DynamicMessage|Field(Info|Type)|GeneratedMessage.(Extendable|FieldAccessorTable)|GeneratedMessageLite|InternalLazyField|JavaFeaturesProto|Lazy|MapField[$]|MessageLiteToString|RepeatedFieldBuilder|RopeByteString|[A-Za-z]*Schema|SmallSortedMap|TextFormatParse|UnknownFieldSetLite|UnsafeUtil).*]</exclude>
-                                    </excludes>
-                                </filter>
-                                <filter>
-                                    <!-- Only Okio's file systems, shuffling and the text of unsigned arrays need these. -->
-                                    <artifact>org.jetbrains.kotlin:kotlin-stdlib</artifact>
-                                    <excludes>
-                                        <exclude>kotlin/collections/unsigned/**</exclude>
-                                        <exclude>kotlin/io/path/**</exclude>
-                                        <exclude>kotlin/random/**</exclude>
-                                    </excludes>
-                                </filter>
-                                <filter>
+                                    <!-- This data is under the MPL, and OkHttp reads it only for cookies, which the plugin does not use. -->
                                     <artifact>com.squareup.okhttp3:okhttp-jvm</artifact>
                                     <excludes>
-                                        <exclude>okhttp3/internal/cache/DiskLruCache*</exclude>
-                                        <exclude>okhttp3/internal/ws/**</exclude>
-                                        <exclude>okhttp3/internal/graal/**</exclude>
-                                        <!-- For cookies, of which there are none; under a licence of its own. -->
                                         <exclude>okhttp3/internal/publicsuffix/PublicSuffixDatabase.list</exclude>
                                     </excludes>
                                 </filter>

@@ -13,9 +13,11 @@
             <outputDirectory>/</outputDirectory>
             <includes>
                 <include>.ci/**</include>
+                <include>.editorconfig</include>
                 <include>.gitattributes</include>
                 <include>.github/**</include>
                 <include>.gitignore</include>
+                <include>.grype.yaml</include>
                 <include>.mvn/**</include>
                 <include>*.md</include>
                 <include>LICENSE</include>

@@ -216,14 +216,19 @@ class DistributionIT {
                 .isEmpty();
     }
 
-    @Test
-    void bothReadmesHaveTheSameInstructions() throws IOException {
-        String readme = Files.readString(README);
+    @ParameterizedTest
+    @ValueSource(strings = {"plugin", "gateway", "cli"})
+    void anArchivesReadmeHasTheMarkedPartsOfTheMainReadme(String archive) throws IOException {
+        Pattern marked =
+                Pattern.compile("<!-- copied to distribution/src/readme: (.+) -->((?s:.+?))<!-- end of copy -->");
+        List<String> parts = marked.matcher(Files.readString(README))
+                .results()
+                .filter(part -> part.group(1).contains(archive))
+                .map(part -> part.group(2).strip())
+                .toList();
 
-        assertThat(Files.readString(Path.of("src/readme/plugin.md")))
-                .contains(readme.substring(readme.indexOf("> **Check"), readme.indexOf("1. On each broker")))
-                .contains(
-                        readme.substring(readme.indexOf("2. Add three"), readme.indexOf("The plugin logs a warning")));
+        assertThat(parts).isNotEmpty();
+        assertThat(Files.readString(Path.of("src/readme", archive + ".md"))).contains(parts);
     }
 
     @Test

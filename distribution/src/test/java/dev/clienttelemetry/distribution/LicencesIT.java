@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,7 +40,15 @@ class LicencesIT {
     @TempDir
     private static Path unpacked;
 
-    private record Library(String group, String jar, List<String> licences) {}
+    private record Library(String group, String name, String version, List<String> licences) {
+        String jar() {
+            return name + "-" + version + ".jar";
+        }
+
+        Path inLocalRepository() {
+            return Path.of(System.getProperty("maven.repo.local"), group.replace('.', '/'), name, version, jar());
+        }
+    }
 
     @BeforeAll
     static void unpack() throws Exception {
@@ -55,7 +65,9 @@ class LicencesIT {
                 .isNotEmpty()
                 .allSatisfy(library -> assertThat(entry(archive, library)).isNotEmpty())
                 .filteredOn(library -> !library.licences().contains("Apache-2.0"))
-                .allSatisfy(library -> assertThat(entry(archive, library)).containsPattern(TEXT));
+                .allSatisfy(library -> assertThat(entry(archive, library))
+                        .containsPattern(TEXT)
+                        .contains(library.licences()));
     }
 
     @ParameterizedTest
@@ -108,6 +120,24 @@ class LicencesIT {
                 .hasSameElementsAs(texts);
     }
 
+    /** Shading keeps only our own NOTICE, so that file must repeat the libraries' notices (Apache License, section 4d). */
+    @ParameterizedTest
+    @ValueSource(strings = {PLUGIN, GATEWAY})
+    void noticeRepeatsTheNoticesOfRelocatedLibraries(String archive) throws IOException {
+        for (Library library : libraries(archive)) {
+            try (ZipFile jar = new ZipFile(library.inLocalRepository().toFile())) {
+                for (ZipEntry file : Collections.list(jar.entries())) {
+                    if (file.getName().contains("NOTICE")) {
+                        String notice = new String(jar.getInputStream(file).readAllBytes(), StandardCharsets.UTF_8);
+                        assertThat(entry(archive, library))
+                                .as(library.jar())
+                                .containsIgnoringWhitespaces(notice.split("\\R+"));
+                    }
+                }
+            }
+        }
+    }
+
     /** Returns the libraries of other projects in an archive's bill of materials. */
     private static List<Library> libraries(String archive) throws IOException {
         JsonNode bill = new ObjectMapper()
@@ -116,8 +146,8 @@ class LicencesIT {
                 .valueStream()
                 .map(component -> new Library(
                         component.get("group").asText(),
-                        component.get("name").asText() + "-"
-                                + component.get("version").asText() + ".jar",
+                        component.get("name").asText(),
+                        component.get("version").asText(),
                         component.path("licenses").findValuesAsText("id")))
                 .filter(library -> !library.group().equals("dev.clienttelemetry"))
                 .toList();

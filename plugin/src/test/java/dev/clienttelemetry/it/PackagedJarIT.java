@@ -12,6 +12,8 @@ import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -25,12 +27,25 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class PackagedJarIT {
     private static final String SHADED = "dev.clienttelemetry.shaded.";
+
+    /** The bundled libraries refer to these packages, but work without them. */
+    private static final List<String> OPTIONAL_PACKAGES = List.of(
+            // The JVM ignores missing annotations.
+            "com.google.auto.value.",
+            "javax.annotation.",
+            // OkHttp uses one of these only if it is the JVM's first security provider.
+            "org.bouncycastle.jsse.",
+            "org.conscrypt.",
+            "org.openjsse.",
+            // The SDK checks whether this API is present.
+            SHADED + "io.opentelemetry.api.incubator.");
 
     private static JarFile jar;
 
@@ -139,6 +154,29 @@ class PackagedJarIT {
                 assertThat(loader.loadClass(reporter).getDeclaredConstructor().newInstance())
                         .isNotNull();
             }
+        }
+    }
+
+    /** The JVM resolves classes lazily, so a missing class would otherwise fail only when a rare path runs in a broker. */
+    @Test
+    void everyReferencedClassIsBundledProvidedOrOptional() throws Exception {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int exitCode = ToolProvider.findFirst("jdeps")
+                .orElseThrow()
+                .run(writer, writer, "-verbose:class", "-filter:none", jar.getName());
+        assertThat(exitCode).as("%s", output).isZero();
+
+        try (URLClassLoader loader = brokerLoader()) {
+            assertThat(Pattern.compile("(?m)^ +\\S+ +-> (\\S+)")
+                            .matcher(output.toString())
+                            .results()
+                            .map(reference -> reference.group(1))
+                            .distinct())
+                    .isNotEmpty()
+                    .filteredOn(name -> loader.getResource(name.replace('.', '/') + ".class") == null)
+                    .filteredOn(name -> OPTIONAL_PACKAGES.stream().noneMatch(name::startsWith))
+                    .isEmpty();
         }
     }
 
