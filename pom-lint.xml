@@ -23,17 +23,6 @@
         <gpg.skip>true</gpg.skip>
     </properties>
 
-    <dependencies>
-        <!-- Only for the build order: the checks then run while the plugin compiles, which leaves a core idle. -->
-        <dependency>
-            <groupId>dev.clienttelemetry</groupId>
-            <artifactId>kafka-client-telemetry-examples</artifactId>
-            <version>${project.version}</version>
-            <type>pom</type>
-            <scope>test</scope>
-        </dependency>
-    </dependencies>
-
     <build>
         <directory>target/lint</directory>
         <plugins>

@@ -59,13 +59,8 @@
         <!-- Test classes that run at a time: many mostly wait, for brokers, clients and timeouts. 1 is for measuring. -->
         <test.forks>2</test.forks>
         <it.forks>4</it.forks>
-        <!-- For JVMs that live for minutes, starting fast matters more than running fast. JavaProcess explains the
-             options. Brokers still verify the packaged classes. The key stores of tests need no slow encryption. -->
-        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=128m
-            -XX:-UsePerfData -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
-            -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-            -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1
-            -Dkeystore.pkcs12.macIterationCount=1</argLine>
+        <!-- These save CPU time in a short-lived JVM. CONTRIBUTING.md has the measurements. -->
+        <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
         <!-- Modules that count their memory are tested with Kafka's default collector, and with the region size of its
              default heap of 1 GiB. Without the last option, a full collection leaves some garbage in place. -->
         <test.g1>-XX:-UseSerialGC -XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MarkSweepDeadRatio=0</test.g1>
@@ -75,8 +70,6 @@
         <matrix.clients>3.9.1,4.4.0</matrix.clients>
         <matrix.page/>
         <matrix.full>false</matrix.full>
-        <!-- The longest integration tests shall not come last. -->
-        <test.order>alphabetical</test.order>
 
         <!-- -Dtest names a test of one module. The summary at the end of the build fails if no module has it. -->
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -116,7 +109,7 @@
         <picocli.version>4.7.7</picocli.version>
         <slf4j2.version>2.0.20</slf4j2.version>
         <snappy-java.version>1.1.10.12</snappy-java.version>
-        <!-- The newest one as a webjar. Assets has the version in a path. -->
+        <!-- Assets has the version in a path. With 1.6.31 or later, remove uPlot from .grype.yaml and SECURITY.md. -->
         <uplot.version>1.6.30</uplot.version>
         <zstd-jni.version>1.6.0-2</zstd-jni.version>
 
@@ -350,8 +343,7 @@
                     <configuration>
                         <forkCount>${test.forks}</forkCount>
                         <skipTests>${unit.tests.skip}</skipTests>
-                        <!-- The classes that wait for timeouts come early, while others keep the cores busy. -->
-                        <runOrder>reversealphabetical</runOrder>
+                        <runOrder>alphabetical</runOrder>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -361,7 +353,7 @@
                         <forkCount>${it.forks}</forkCount>
                         <!-- The output has its own file. The summary parses the XML reports. -->
                         <enableOutErrElements>false</enableOutErrElements>
-                        <runOrder>${test.order}</runOrder>
+                        <runOrder>alphabetical</runOrder>
                         <systemPropertyVariables>
                             <!-- The tests fetch Kafka with Maven: from where this build fetches what it needs. Alone,
                                  the first would be a File, which is refused here. -->
@@ -597,11 +589,8 @@
             </properties>
         </profile>
         <profile>
-            <!-- mvn test -Pcoverage writes target/site/jacoco in each module. -->
+            <!-- mvn verify -Pcoverage writes distribution/target/site/jacoco-aggregate. -->
             <id>coverage</id>
-            <properties>
-                <excludedGroups/>
-            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -612,19 +601,15 @@
                             <includes>
                                 <include>dev/clienttelemetry/**</include>
                             </includes>
+                            <excludes>
+                                <exclude>dev/clienttelemetry/shaded/**</exclude>
+                            </excludes>
                         </configuration>
                         <executions>
                             <execution>
                                 <id>agent</id>
                                 <goals>
                                     <goal>prepare-agent</goal>
-                                </goals>
-                            </execution>
-                            <execution>
-                                <id>report</id>
-                                <phase>test</phase>
-                                <goals>
-                                    <goal>report</goal>
                                 </goals>
                             </execution>
                         </executions>

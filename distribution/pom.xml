@@ -22,9 +22,8 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- FleetIT takes longest, so it starts early. The other classes run one after the other beside it. -->
+        <!-- FleetIT takes longest. The other classes run one after the other beside it. -->
         <it.forks>2</it.forks>
-        <test.order>reversealphabetical</test.order>
         <archive.plugin>kafka-client-telemetry-${project.version}</archive.plugin>
         <archive.gateway>kafka-client-telemetry-gateway-${project.version}</archive.gateway>
         <archive.cli>client-metrics-${project.version}</archive.cli>
@@ -303,4 +302,39 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>coverage</id>
+            <dependencies>
+                <!-- The report covers the direct dependencies that are not in the test scope. -->
+                <dependency>
+                    <groupId>dev.clienttelemetry</groupId>
+                    <artifactId>kafka-client-telemetry-core</artifactId>
+                    <version>${project.version}</version>
+                    <scope>provided</scope>
+                </dependency>
+            </dependencies>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.jacoco</groupId>
+                        <artifactId>jacoco-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>report</id>
+                                <phase>verify</phase>
+                                <goals>
+                                    <goal>report-aggregate</goal>
+                                </goals>
+                                <configuration>
+                                    <title>Kafka Client Telemetry</title>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

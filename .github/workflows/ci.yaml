@@ -18,7 +18,7 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git maven openjdk-17-jdk-headless procps xz-utils
+          apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git maven npm openjdk-17-jdk-headless procps xz-utils
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
@@ -26,12 +26,42 @@ jobs:
         with:
           path: /root/.m2/repository
           key: maven-${{ hashFiles('**/pom.xml') }}
+      - uses: ./.github/actions/otelcol
       - run: .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-reports
           path: "*/target/*-reports"
+
+  jdk-25:
+    name: JDK 25 and coverage
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: mvn -B -ntp verify -Pcoverage
+      - uses: actions/upload-artifact@v7
+        with:
+          name: coverage
+          path: distribution/target/site/jacoco-aggregate
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: test-reports-jdk-25
+          path: "*/target/*-reports"
+
+  shellcheck:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v7
+      - run: src/build/check-scripts.sh
 
   compose:
     runs-on: ubuntu-latest

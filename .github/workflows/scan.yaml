@@ -5,7 +5,7 @@ on:
   push:
     branches: [main]
   pull_request:
-    paths: ["**/pom.xml"]
+    paths: ["**/pom.xml", .grype.yaml]
   schedule:
     - cron: "17 5 * * 1"
   workflow_dispatch:
@@ -34,6 +34,7 @@ jobs:
         run: |
           mvn -B -ntp package -Dmaven.test.skip -pl "$MODULE" -am
           cp "$MODULE"/target/*-bom.json bom.json
+      # Grype reads the exceptions in .grype.yaml.
       - uses: anchore/scan-action@v7
         with:
           sbom: bom.json

@@ -41,6 +41,7 @@ find_tools() {
 
 newest_jar() {
     # shellcheck disable=SC2012 # the names are our own build's
+    # shellcheck disable=SC2010 # A glob cannot sort by time.
     ls -t "$1"/target/"$2"-[0-9]*.jar 2>/dev/null | grep -v -e '-sources' -e '-javadoc' -e '-tests' | head -n 1 || true
 }
 

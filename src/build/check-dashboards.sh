@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks the dashboards in examples/grafana against Grafana's types from grafana-foundation-sdk: each dashboard, its panels
-# with their options, and the queries. It needs Node.js and the npm registry, so it is not part of the build.
+# with their options, and the queries. It needs Node.js and the npm registry.
 #
 # usage: check-dashboards.sh [WORK_DIRECTORY]
 set -euo pipefail

@@ -18,7 +18,7 @@
         <module name="UnusedImports"/>
         <module name="RedundantImport"/>
         <module name="IllegalImport">
-            <property name="illegalPkgs" value="sun, org.junit.jupiter.api.Assertions"/>
+            <property name="illegalPkgs" value="sun"/>
         </module>
         <module name="EmptyCatchBlock"/>
         <module name="EmptyStatement"/>

@@ -17,6 +17,7 @@ fi
 
 # Finds the mirror of the installed release. Third-party sources have other suites or components.
 release=$(. /etc/os-release && echo "${ID:-unknown} ${VERSION_CODENAME:-unknown}")
+# shellcheck disable=SC2016 # apt expands these fields.
 mirror=$(apt-get indextargets --no-release-info --format '$(REPO_URI) debian $(RELEASE) $(COMPONENT)' |
     awk -v main="$release main" '$2 " " $3 " " $4 == main { print $1; exit }')
 if [ -z "$mirror" ]; then
@@ -43,4 +44,4 @@ options=(-q
         dpkg-deb -x "$package" "$directory/root"
     done
 } >&2
-rm -rf "$directory"/{lists,cache,etc,packages}
+rm -rf "${directory:?}"/{lists,cache,etc,packages}

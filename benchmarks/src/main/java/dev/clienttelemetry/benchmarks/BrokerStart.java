@@ -68,8 +68,6 @@ public final class BrokerStart {
                 "-XX:-UseSerialGC",
                 "-XX:+UseG1GC",
                 "-XX:TieredStopAtLevel=4",
-                "-XX:+UsePerfData",
-                "-XX:-UseTransparentHugePages",
                 "-XX:SharedArchiveFile=" + Path.of(System.getProperty("java.home"), "lib", "server", "classes.jsa"));
         if (plugin.length > 0) {
             builder.property(

@@ -161,7 +161,6 @@ class ClientVersionsIT {
                 name,
                 JavaProcess.shortLived(
                         "-Xmx128m",
-                        JavaProcess.VERIFY_CLASSES,
                         "-Djava.io.tmpdir="
                                 + (condition == Condition.NO_TEMPORARY_DIRECTORY
                                         ? directory.resolve("missing")

@@ -59,8 +59,8 @@ class ClientsThroughTheGatewayIT {
         KafkaCluster upstream = SharedUpstreams.of(upstreamVersion);
         try (RunningGateway gateway = RunningGateway.startWithTopic(directory, upstream, "headerRule: " + headerRule)) {
 
-            TrafficResult result = gateway.traffic(
-                    clientVersion, app, app, Duration.ZERO, PAUSE_MICROS, () -> awaitMetrics(gateway, app));
+            TrafficResult result =
+                    gateway.traffic(clientVersion, app, app, PAUSE_MICROS, () -> awaitMetrics(gateway, app));
 
             assertThat(result.produceErrors()).as(result.output()).isZero();
             assertThat(result.consumeErrors()).as(result.output()).isZero();
@@ -106,8 +106,7 @@ class ClientsThroughTheGatewayIT {
         try (RunningGateway gateway = RunningGateway.startWithTopic(directory, upstream, "")) {
             gateway.clientsTemporaryDirectory = directory.resolve("missing");
 
-            TrafficResult result =
-                    gateway.traffic("3.9.1", app, app, Duration.ZERO, PAUSE_MICROS, () -> awaitMetrics(gateway, app));
+            TrafficResult result = gateway.traffic("3.9.1", app, app, PAUSE_MICROS, () -> awaitMetrics(gateway, app));
 
             assertThat(result.produceErrors()).as(result.output()).isZero();
             assertThat(result.consumeErrors()).as(result.output()).isZero();
@@ -124,7 +123,7 @@ class ClientsThroughTheGatewayIT {
         try (RunningGateway gateway =
                 RunningGateway.startWithTopic(directory, upstream, "", "-Djava.io.tmpdir=" + impossible)) {
 
-            gateway.traffic("4.4.0", app, app, Duration.ZERO, PAUSE_MICROS, () -> {
+            gateway.traffic("4.4.0", app, app, PAUSE_MICROS, () -> {
                 assertThat(gateway.proxy.log()).containsOnlyOnce("zstd cannot be loaded");
                 awaitMetrics(gateway, app);
             });

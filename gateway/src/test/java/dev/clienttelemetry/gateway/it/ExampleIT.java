@@ -24,7 +24,7 @@ class ExampleIT {
     @Test
     void theExampleReceivesTheMetricsOfAllClients(@TempDir Path directory) throws Exception {
         Path examples = Path.of("..", "examples").toAbsolutePath();
-        List<String> command = JavaProcess.shortLived("-Xmx256m", JavaProcess.VERIFY_CLASSES);
+        List<String> command = JavaProcess.shortLived("-Xmx256m");
         String distributions = System.getProperty(KafkaDistribution.DIRECTORY_PROPERTY);
         if (distributions != null) {
             command.add("-D" + KafkaDistribution.DIRECTORY_PROPERTY + "=" + distributions);

@@ -48,7 +48,6 @@ final class RunningGateway implements AutoCloseable {
             Path directory,
             KafkaCluster upstream,
             String target,
-            boolean filter,
             String exporterConfig,
             String settings,
             List<String> jvm)
@@ -86,9 +85,8 @@ final class RunningGateway implements AutoCloseable {
                         start: 1
                         end: 1
                 """.formatted(managementPort, target.indent(4).stripTrailing(), port, nodePort);
-        if (filter) {
-            configuration +=
-                    """
+        configuration +=
+                """
                     filterDefinitions:
                     - name: telemetry
                       type: ClientTelemetryGateway
@@ -109,11 +107,9 @@ final class RunningGateway implements AutoCloseable {
                     defaultFilters:
                     - telemetry
                     """.formatted(receiver.grpcEndpoint(), exporterConfig.indent(6), subscriptions, settings.indent(4));
-        }
         boolean started = false;
         try {
-            this.proxy = KroxyliciousProxy.start(
-                    directory, configuration, filter ? List.of(JAR) : List.of(), jvm, artifact -> {});
+            this.proxy = KroxyliciousProxy.start(directory, configuration, List.of(JAR), jvm, artifact -> {});
             started = true;
         } finally {
             if (!started) {
@@ -124,7 +120,7 @@ final class RunningGateway implements AutoCloseable {
 
     static RunningGateway start(Path directory, KafkaCluster upstream, String settings, String... jvm)
             throws IOException {
-        return new RunningGateway(directory, upstream, target(upstream), true, "", settings, List.of(jvm));
+        return new RunningGateway(directory, upstream, target(upstream), "", settings, List.of(jvm));
     }
 
     /** Changes the token that the gateway sends to the receiver. */
@@ -143,28 +139,24 @@ final class RunningGateway implements AutoCloseable {
                 client.telemetry.producer.bootstrap.servers: %s
                 client.telemetry.producer.security.protocol: PLAINTEXT
                 """.formatted(upstream.bootstrapServers());
-        return new RunningGateway(directory, upstream, target(upstream), true, exporterConfig, settings, List.of(jvm));
+        return new RunningGateway(directory, upstream, target(upstream), exporterConfig, settings, List.of(jvm));
     }
 
     /** Starts a gateway in front of a listener of the upstream. {@code target} is the proxy's {@code targetCluster}. */
     static RunningGateway before(Path directory, KafkaCluster upstream, String target, String settings)
             throws IOException {
-        return new RunningGateway(directory, upstream, target, true, "", settings, List.of());
+        return new RunningGateway(directory, upstream, target, "", settings, List.of());
     }
 
     /** Starts a gateway with a larger buffer than its heap would give it. */
     static RunningGateway startWithBuffer(
             Path directory, KafkaCluster upstream, int bufferBytes, String settings, String... jvm) throws IOException {
         String exporterConfig = "client.telemetry.buffer.max.bytes: " + bufferBytes;
-        return new RunningGateway(directory, upstream, target(upstream), true, exporterConfig, settings, List.of(jvm));
+        return new RunningGateway(directory, upstream, target(upstream), exporterConfig, settings, List.of(jvm));
     }
 
     private static String target(KafkaCluster upstream) {
         return "bootstrapServers: " + upstream.bootstrapServers();
-    }
-
-    static RunningGateway startWithoutFilter(Path directory, KafkaCluster upstream, String... jvm) throws IOException {
-        return new RunningGateway(directory, upstream, target(upstream), false, "", "", List.of(jvm));
     }
 
     /** Replaces all subscriptions with a single one. */
@@ -209,24 +201,10 @@ final class RunningGateway implements AutoCloseable {
     }
 
     /** The result of running {@link Traffic}. */
-    record TrafficResult(
-            long produced,
-            long produceErrors,
-            long consumed,
-            long consumeErrors,
-            long p50Micros,
-            long p99Micros,
-            String output) {}
+    record TrafficResult(long produced, long produceErrors, long consumed, long consumeErrors, String output) {}
 
-    /** Runs {@link Traffic} with the clients of a released Kafka. */
-    TrafficResult traffic(String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros)
-            throws IOException, InterruptedException {
-        return traffic(kafkaVersion, topic, prefix, duration, pauseMicros, () -> {});
-    }
-
-    /** Runs {@link Traffic} for at least the duration, and until {@code meanwhile} has returned. */
-    TrafficResult traffic(
-            String kafkaVersion, String topic, String prefix, Duration duration, long pauseMicros, Runnable meanwhile)
+    /** Runs {@link Traffic} with the clients of a released Kafka, until {@code meanwhile} has returned. */
+    TrafficResult traffic(String kafkaVersion, String topic, String prefix, long pauseMicros, Runnable meanwhile)
             throws IOException, InterruptedException {
         Path hold = Files.createTempFile(directory, prefix, ".hold").toAbsolutePath();
         String classPath = KafkaDistribution.of(kafkaVersion).libs().resolve("*") + File.pathSeparator + testClasses();
@@ -242,16 +220,15 @@ final class RunningGateway implements AutoCloseable {
                         bootstrap(),
                         topic,
                         prefix,
-                        Long.toString(duration.toMillis()),
                         Long.toString(pauseMicros),
                         hold.toString()),
                 Map.of());
         try {
             meanwhile.run();
             Files.delete(hold);
-            Pattern line = Pattern.compile("traffic produced=(\\d+) produceErrors=(\\d+) consumed=(\\d+)"
-                    + " consumeErrors=(\\d+) p50Micros=(-?\\d+) p99Micros=(-?\\d+)");
-            process.awaitOutput("p99Micros=", duration.plusMinutes(4));
+            Pattern line = Pattern.compile(
+                    "traffic produced=(\\d+) produceErrors=(\\d+) consumed=(\\d+)" + " consumeErrors=(\\d+)");
+            process.awaitOutput("consumeErrors=", Duration.ofMinutes(4));
             Matcher matcher = line.matcher(process.out());
             if (!matcher.find()) {
                 throw new IOException("no result:\n" + process.out() + process.err());
@@ -261,8 +238,6 @@ final class RunningGateway implements AutoCloseable {
                     Long.parseLong(matcher.group(2)),
                     Long.parseLong(matcher.group(3)),
                     Long.parseLong(matcher.group(4)),
-                    Long.parseLong(matcher.group(5)),
-                    Long.parseLong(matcher.group(6)),
                     process.out() + process.err());
         } finally {
             process.kill();

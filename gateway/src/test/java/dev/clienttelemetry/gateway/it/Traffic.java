@@ -6,7 +6,6 @@ package dev.clienttelemetry.gateway.it;
 
 import java.io.File;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ public final class Traffic {
     private final AtomicLong produceErrors = new AtomicLong();
     private final AtomicLong consumed = new AtomicLong();
     private final AtomicLong consumeErrors = new AtomicLong();
-    private long[] latencies = new long[1 << 20];
 
     private final File hold;
 
@@ -43,52 +41,33 @@ public final class Traffic {
     /**
      * Runs the traffic.
      *
-     * @param arguments bootstrap servers, topic, prefix of the client ids, milliseconds to produce for, microseconds
-     *     between records, a file that prolongs the traffic as long as it exists
+     * @param arguments bootstrap servers, topic, prefix of the client ids, microseconds
+     *     between records, a file that keeps the traffic running as long as it exists
      */
     public static void main(String[] arguments) throws InterruptedException {
-        new Traffic(new File(arguments[5]))
-                .run(
-                        arguments[0],
-                        arguments[1],
-                        arguments[2],
-                        Long.parseLong(arguments[3]),
-                        Long.parseLong(arguments[4]));
+        new Traffic(new File(arguments[4])).run(arguments[0], arguments[1], arguments[2], Long.parseLong(arguments[3]));
     }
 
-    private void run(String bootstrap, String topic, String prefix, long millis, long pauseMicros)
-            throws InterruptedException {
+    private void run(String bootstrap, String topic, String prefix, long pauseMicros) throws InterruptedException {
         Thread consumer = new Thread(() -> consume(bootstrap, topic, prefix), "consumer");
         consumer.start();
-        produce(bootstrap, topic, prefix, millis, pauseMicros);
+        produce(bootstrap, topic, prefix, pauseMicros);
         producing.set(false);
         consumer.join();
-        int count = (int) Math.min(produced.get(), latencies.length);
-        latencies = Arrays.copyOf(latencies, count);
-        Arrays.sort(latencies);
         System.out.println("traffic produced=" + produced + " produceErrors=" + produceErrors + " consumed=" + consumed
-                + " consumeErrors=" + consumeErrors + " p50Micros=" + micros(0.5) + " p99Micros=" + micros(0.99));
+                + " consumeErrors=" + consumeErrors);
     }
 
-    private long micros(double quantile) {
-        return latencies.length == 0 ? -1 : latencies[(int) (quantile * (latencies.length - 1))] / 1000;
-    }
-
-    private void produce(String bootstrap, String topic, String prefix, long millis, long pauseMicros) {
+    private void produce(String bootstrap, String topic, String prefix, long pauseMicros) {
         Map<String, Object> config = common(bootstrap, prefix + "-producer");
         config.put("linger.ms", 0);
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(config, new ByteArraySerializer(), new ByteArraySerializer())) {
-            long end = System.nanoTime() + Duration.ofMillis(millis).toNanos();
             long next = System.nanoTime();
-            while (System.nanoTime() - end < 0 || hold.exists()) {
-                long start = System.nanoTime();
+            while (hold.exists()) {
                 producer.send(new ProducerRecord<>(topic, new byte[RECORD_BYTES]), (metadata, error) -> {
                     if (error == null) {
-                        int index = (int) produced.getAndIncrement();
-                        if (index < latencies.length) {
-                            latencies[index] = System.nanoTime() - start;
-                        }
+                        produced.incrementAndGet();
                     } else {
                         error.printStackTrace();
                         produceErrors.incrementAndGet();

@@ -16,23 +16,8 @@ import java.util.stream.Stream;
 
 /** A separate JVM. Its standard output and standard error go to files, which are overwritten at each start. */
 public final class JavaProcess {
-    /** Makes a short-lived JVM verify classes. Our relocated jars need that, and so do incomplete class paths. */
-    public static final String VERIFY_CLASSES = "-XX:+BytecodeVerificationRemote";
-
-    /**
-     * A larger metaspace avoids full collections while classes load, and without performance counters they load faster.
-     * Huge pages save page faults. Only Linux has them, and other systems must start without an error or a warning.
-     */
-    static final List<String> QUICK_START = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:MetaspaceSize=128m",
-            "-XX:-UsePerfData",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UseTransparentHugePages",
-            "-Xlog:pagesize=off",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote");
+    /** These save CPU time in a short-lived JVM. CONTRIBUTING.md has the measurements. */
+    static final List<String> QUICK_START = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private static final long POLL_MILLIS = 50;
     private static final Duration RUN_TIMEOUT = Duration.ofMinutes(5);
@@ -82,7 +67,6 @@ public final class JavaProcess {
     public static String run(Path directory, List<Path> classPath, Class<?> main, String... options)
             throws IOException, InterruptedException {
         List<String> command = shortLived(options);
-        command.add(VERIFY_CLASSES);
         List<String> entries = classPath.stream().map(Path::toString).toList();
         command.addAll(List.of("-cp", String.join(File.pathSeparator, entries), main.getName()));
         JavaProcess java = start(directory, main.getSimpleName(), command, Map.of());

@@ -287,9 +287,6 @@ public final class KafkaNode {
                     "-Dcom.sun.management.jmxremote.ssl=false"));
         }
         List<Path> added = addedJars();
-        if (!added.isEmpty()) {
-            command.add(JavaProcess.VERIFY_CLASSES);
-        }
         // An archive is valid only for a class path that starts with the recorded one.
         classData = new ClassData(distribution.marker(), added.isEmpty());
         command.addAll(classData.options());

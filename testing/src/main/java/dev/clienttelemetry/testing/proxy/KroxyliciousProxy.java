@@ -71,8 +71,7 @@ public final class KroxyliciousProxy implements AutoCloseable {
         filters.forEach(filter -> classPath.add(filter.toString()));
         classPath.add(libs.resolve("*").toString());
         classPath.add(launcher());
-        List<String> command =
-                JavaProcess.shortLived(JavaProcess.VERIFY_CLASSES, "-Dlog4j2.configurationFile=" + logging.toUri());
+        List<String> command = JavaProcess.shortLived("-Dlog4j2.configurationFile=" + logging.toUri());
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), ProxyMain.class.getName()));
         command.add(file.toString());

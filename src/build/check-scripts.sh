@@ -1,0 +1,6 @@
+#!/usr/bin/env bash
+# Runs ShellCheck on every shell script in the repository.
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+
+git ls-files -z '*.sh' .ci cli/src/main/dist/bin | xargs -0 shellcheck --external-sources --source-path=SCRIPTDIR
