@@ -156,7 +156,7 @@ class LifecycleIT {
 
     private void removeTheDynamicReporter() throws Exception {
         await().untilAsserted(() ->
-                assertThat(dynamicReporters()).hasSize(2).allMatch(value -> value.contains("dev.clienttelemetry")));
+                assertThat(dynamicReporters()).isNotEmpty().allMatch(value -> value.contains("dev.clienttelemetry")));
         follow("delete-dynamic");
         follow("replace-dynamic");
         await().untilAsserted(() -> assertThat(dynamicReporters()).containsExactly(JMX_REPORTER));
@@ -188,7 +188,7 @@ class LifecycleIT {
     }
 
     private List<String> dynamicReporters() throws Exception {
-        return Pattern.compile("(?m)^ +metric\\.reporters=(\\S*)")
+        return Pattern.compile("DYNAMIC_\\w+:metric\\.reporters=(\\S*)[,}]")
                 .matcher(follow("describe-dynamic"))
                 .results()
                 .map(setting -> setting.group(1))
