@@ -31,11 +31,17 @@ final class BackOff {
     /** The number of failures after the bucket has run empty from which the backend counts as down. */
     private static final int DOWN_FAILURES = 2;
 
+    /** Limits {@link #usualFailures}, which also delays the search for sources that always fail. */
+    private static final int MAX_USUAL_FAILURES = 5;
+
     private final DoubleSupplier random;
 
     /** Negative while failures continue with an empty bucket. */
     private int tokens = MAX_TOKENS;
 
+    private int failuresInARow;
+    private int failuresBeforeLastSuccess;
+    private int usualFailures;
     private long sentNanos;
     private long intervalNanos;
     private long requestedResumeNanos;
@@ -51,9 +57,17 @@ final class BackOff {
         return Math.max(0, Math.max(paced, requestedResumeNanos - now));
     }
 
-    /** Returns whether even requests at the longest interval keep failing. */
+    /** Returns whether even requests at the longest interval keep failing, for longer than is usual. */
     boolean isBackendDown() {
-        return tokens == -DOWN_FAILURES;
+        return tokens == -DOWN_FAILURES && failuresInARow > 2 * usualFailures;
+    }
+
+    /**
+     * Returns how many failures preceded each of the last two successes. A tight rate limit fails this many requests
+     * whatever they contain, so only further failures say something about a batch or the backend.
+     */
+    int usualFailures() {
+        return usualFailures;
     }
 
     void sent(long now) {
@@ -63,11 +77,15 @@ final class BackOff {
 
     /** Records an answer that is not retried. */
     void succeeded() {
+        usualFailures = Math.min(MAX_USUAL_FAILURES, Math.min(failuresInARow, failuresBeforeLastSuccess));
+        failuresBeforeLastSuccess = failuresInARow;
+        failuresInARow = 0;
         tokens = Math.min(MAX_TOKENS, Math.max(0, tokens) + TOKENS_PER_SUCCESS);
     }
 
     /** Records a retryable failure, and the delay that the backend has requested, if any. */
     void failed(long requestedNanos, long now) {
+        failuresInARow++;
         tokens = Math.max(-DOWN_FAILURES, tokens - 1);
         requestedResumeNanos = now + Math.max(requestedResumeNanos - now, requestedNanos);
     }

@@ -180,7 +180,8 @@ final class ResultPolicy {
         batchSize.failed(batch.size(), now);
         int failures = batch.countRetry();
         long due = now + backOff.retryDelayNanos(failures);
-        boolean keepsFailing = failures >= (delivery.separate ? SPLIT_AGAIN_FAILURES : SPLIT_FAILURES);
+        boolean keepsFailing =
+                failures - backOff.usualFailures() >= (delivery.separate ? SPLIT_AGAIN_FAILURES : SPLIT_FAILURES);
         boolean single = batch.itemCount() == 1;
         String item = batch.first().describe();
         // A failed probe must make way for another source. The topic's records cannot be merged.

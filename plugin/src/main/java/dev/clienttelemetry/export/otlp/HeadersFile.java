@@ -31,8 +31,11 @@ final class HeadersFile {
     private static final int MAX_BYTES = 64 * 1024;
     private static final String INVALID = "is invalid: it must have one line of " + OtlpSettings.HEADERS_FORMAT;
 
-    /** Finds a header without a value, which the parser would skip, or a bare Base64 token with its padding. */
-    private static final Pattern NO_VALUE = Pattern.compile("(^|,)[^=,]*+=[=\\s]*+(,|$)");
+    /**
+     * Finds mistakes that the parser accepts, and after which the backend would reject every push: a header without a
+     * value, a bare Base64 token with its padding, {@code Bearer%20} without a token, or a header that is commented out.
+     */
+    private static final Pattern MISTAKE = Pattern.compile("(^|,)[^=,]*+=[=\\s]*+(,|$)|%20\\s*+(,|$)|(^|,)\\s*+#");
 
     private final Path path;
     private final StateLog stateLog = new StateLog(LOG, System::nanoTime);
@@ -104,7 +107,7 @@ final class HeadersFile {
         }
         try {
             OtelProperties.Setting setting = new OtelProperties.Setting(KEY, text, path.toString());
-            setting.require(!text.equals(lastInvalid) && !NO_VALUE.matcher(text).find());
+            setting.require(!text.equals(lastInvalid) && !MISTAKE.matcher(text).find());
             Headers headers = OtlpSettings.parseHeaders(setting).build();
             setting.require(headers.size() > 0);
             return headers;

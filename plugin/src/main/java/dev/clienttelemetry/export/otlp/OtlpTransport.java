@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.SSLException;
 import okhttp3.Call;
@@ -42,6 +43,11 @@ import org.jspecify.annotations.Nullable;
 abstract class OtlpTransport implements AutoCloseable {
     /** The maximum length of a response that is read. */
     static final int MAX_RESPONSE_BYTES = 256 * 1024;
+
+    /** Shorter words in a header, such as {@code Bearer}, are not treated as secrets. */
+    private static final int MIN_SECRET_LENGTH = 8;
+
+    private static final String HIDDEN = "[hidden]";
 
     private final OtlpSettings settings;
     private final Reachability reachability;
@@ -164,13 +170,14 @@ abstract class OtlpTransport implements AutoCloseable {
         long processedBefore = reachability.processed();
         ExportResult result;
         try {
+            Headers sent = currentHeaders();
             Request.Builder request = new Request.Builder()
                     .url(settings.url())
-                    .headers(currentHeaders())
+                    .headers(sent)
                     .tag(CallTrace.class, trace)
                     .post(body(settings.gzip() ? gzip(message) : message));
             prepare(request);
-            result = exchange(request.build(), trace);
+            result = withoutSecrets(exchange(request.build(), trace), sent);
             if (result.outcome() != ExportResult.Outcome.ACCEPTED) {
                 result = trace.withProxyDetail(result, settings);
             }
@@ -210,6 +217,23 @@ abstract class OtlpTransport implements AutoCloseable {
             calls.remove(call);
             connections.release(client);
         }
+    }
+
+    /**
+     * Hides the values of headers that the backend has quoted in its response. A value is recognized by its beginning,
+     * because a long response has been truncated.
+     */
+    private static ExportResult withoutSecrets(ExportResult result, Headers sent) {
+        String detail = result.detail();
+        for (int i = 0; i < sent.size() && !detail.isEmpty(); i++) {
+            for (String word : sent.value(i).split(" ")) {
+                if (word.length() >= MIN_SECRET_LENGTH && !sent.name(i).equalsIgnoreCase("User-Agent")) {
+                    detail = detail.replace(word, HIDDEN)
+                            .replaceAll(Pattern.quote(word.substring(0, MIN_SECRET_LENGTH)) + "\\S*", HIDDEN);
+                }
+            }
+        }
+        return result.withDetail(detail);
     }
 
     /** Adds the URL and headers that the protocol requires. */

@@ -86,6 +86,11 @@ class StrugglingBackendTest {
                 new Case("one request in 10 s, with 503", 300, admitsRequests(1, 10, HTTP_503)),
                 new Case("one request in 10 s after an outage", 300, admitsRequests(1, 10, retryAfter(10)))
                         .afterOutageMinutes(10),
+                new Case("one request in 10 s, with 503", 600, admitsRequests(1, 10, HTTP_503)),
+                new Case("one request in 15 s, with 503", 300, admitsRequests(1, 15, HTTP_503)),
+                new Case("one request in 20 s, with 503", 300, admitsRequests(1, 20, HTTP_503)),
+                new Case("one request in 20 s after an outage", 300, admitsRequests(1, 20, retryAfter(20)))
+                        .afterOutageMinutes(2),
                 new Case("one request in 20 s", 300, admitsRequests(1, 20, retryAfter(20))),
                 new Case("one request in 3 s", 300, admitsRequests(1, 3, HTTP_504))
                         .afterOutageMinutes(3)
@@ -127,8 +132,8 @@ class StrugglingBackendTest {
                         .behind(admitsRequests(1, 1, HTTP_504)),
                 Case.failsClients("400 for one client, and 503 for 50 %", 1200, 1200, Statuses.result("HTTP 400"))
                         .behind(fails(0.5, HTTP_503)),
-                Case.failsClients("503 for 30 clients", 300, 10, HTTP_503),
-                Case.failsClients("503 for 10 clients", 3000, 300, HTTP_503),
+                Case.failsClients("503 for 30 clients", 300, 10, HTTP_503).losesAtMostPercent(2),
+                Case.failsClients("503 for 10 clients", 3000, 300, HTTP_503).losesAtMostPercent(2),
                 Case.failsClients("one of six partitions lacks replicas", 3000, 6, NOT_ENOUGH_REPLICAS)
                         .topic(),
                 Case.failsClients("one of six partitions offline", 3000, 6, TIMEOUT)

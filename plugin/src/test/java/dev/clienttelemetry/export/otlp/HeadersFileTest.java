@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.export.ExportResult.Outcome;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import dev.clienttelemetry.testing.junit.ConfigMapMount;
+import dev.clienttelemetry.testing.receiver.Answer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -87,7 +88,10 @@ class HeadersFileTest extends OtlpTransportFixture {
                                 "a=s3cret\nb=c",
                                 "a=s3cret%",
                                 "a=s3cret%0A",
-                                "a=s3cret,b=")
+                                "a=s3cret,b=",
+                                "a=Bearer%20",
+                                "a=%20,b=s3cret",
+                                "#a=s3cret")
                         .map(text -> Arguments.of(text, "is invalid")));
     }
 
@@ -129,6 +133,19 @@ class HeadersFileTest extends OtlpTransportFixture {
             send(exporter, payload());
 
             assertThat(log.lines("the protocol sets it")).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 500})
+    void aTokenThatTheBackendQuotesIsHiddenEvenIfTheResponseIsTruncated(int repetitions) throws IOException {
+        write("authorization=Bearer%20" + "s3cret+/".repeat(repetitions));
+        receiver.answerWith(request ->
+                new Answer.Http(401, Map.of(), "invalid: " + request.headers().get("authorization")));
+        try (OtlpExporter exporter = open(OtlpProtocol.HTTP_PROTOBUF)) {
+            assertThat(send(exporter, payload()).detail())
+                    .contains("invalid: Bearer [hidden]")
+                    .doesNotContain("s3cret");
         }
     }
 
