@@ -35,12 +35,16 @@ configMapGenerator:
     files:
       - client-metrics.yaml
   # Grafana's sidecar writes the keys of all ConfigMaps into one directory, so the keys have a prefix.
-  - name: client-telemetry-dashboards
-    options:
-      labels:
-        grafana_dashboard: "1"
-    files:
-      - client-telemetry-overview.json=grafana/prometheus/overview.json
-      - client-telemetry-plugin.json=grafana/prometheus/plugin.json
-      # This dashboard has data only if the plugin sends OTLP.
-      #- client-telemetry-instances.json=grafana/prometheus/instances.json
+  # Each dashboard has its own ConfigMap, because kubectl apply limits a resource to 256 KiB.
+  - name: client-telemetry-dashboard-overview
+    options: {labels: {grafana_dashboard: "1"}}
+    files: [client-telemetry-overview.json=grafana/prometheus/overview.json]
+  - name: client-telemetry-dashboard-application
+    options: {labels: {grafana_dashboard: "1"}}
+    files: [client-telemetry-application.json=grafana/prometheus/application.json]
+  - name: client-telemetry-dashboard-plugin
+    options: {labels: {grafana_dashboard: "1"}}
+    files: [client-telemetry-plugin.json=grafana/prometheus/plugin.json]
+  - name: client-telemetry-dashboard-instances
+    options: {labels: {grafana_dashboard: "1"}}
+    files: [client-telemetry-instances.json=grafana/prometheus/instances.json]

@@ -94,8 +94,10 @@ services:
       - console
       - --bootstrap-server=kafka:19092
       - --interval=5s
+      - --partition-lag
       - --bind=0.0.0.0
       - --port=8080
+      - --external-url=http://localhost:8080
       # This disables authentication. Use --basic-auth-file instead if you publish the port on another address.
       - --behind-proxy
 
@@ -120,4 +122,5 @@ services:
       - ../grafana/prometheus:/etc/grafana/dashboards:ro
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
-      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/overview.json
+      # The overview, with this stack's push interval and a time range that fills quickly.
+      GF_USERS_HOME_PAGE: /d/client-telemetry-overview?from=now-5m&to=now&refresh=10s&var-push_interval=5s

@@ -13,7 +13,7 @@ groups:
           sum by (kafka\.cluster\.id) ({"client_telemetry.active_instances"}) / (sum by (kafka\.cluster\.id) ({"client_telemetry.instances"}) > 0)
       - record: client_telemetry:application:active
         expr: |-
-          group by (cluster_id, principal, client_application) (increase({"kafka.application.org.apache.kafka.producer.record.send.total"}[10m]) > 0 or increase({"kafka.application.org.apache.kafka.consumer.fetch.manager.records.consumed.total"}[10m]) > 0)
+          group by (cluster_id, principal, client_application) (increase({"kafka.application.org.apache.kafka.producer.record.send.total"}[10m]) > 0 or increase({"kafka.application.org.apache.kafka.consumer.fetch.manager.records.consumed.total"}[10m]) > 0 or increase({"kafka.application.org.apache.kafka.consumer.share.fetch.manager.records.consumed.total"}[10m]) > 0)
   - name: client_telemetry_plugin
     rules:
       - alert: ClientTelemetryPushesDropped
@@ -137,7 +137,7 @@ groups:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
       - alert: KafkaClientThrottled
         expr: |-
-          max by (cluster_id, principal, client_application) (max_over_time({"kafka.application.org.apache.kafka.producer.produce.throttle.time.avg.max"}[3m]) > 0 or max_over_time({"kafka.application.org.apache.kafka.consumer.fetch.manager.fetch.throttle.time.avg.max"}[3m]) > 0)
+          max by (cluster_id, principal, client_application) (max_over_time({"kafka.application.org.apache.kafka.producer.produce.throttle.time.avg.max"}[3m]) > 0 or max_over_time({"kafka.application.org.apache.kafka.consumer.fetch.manager.fetch.throttle.time.avg.max"}[3m]) > 0 or max_over_time({"kafka.application.org.apache.kafka.consumer.share.fetch.manager.fetch.throttle.time.avg.max"}[3m]) > 0)
         for: 10m
         labels:
           severity: warning
@@ -146,7 +146,7 @@ groups:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
       - alert: KafkaConsumerRebalanceStorm
         expr: |-
-          sum by (cluster_id, principal, client_application, group_id) (increase({"kafka.application.org.apache.kafka.consumer.coordinator.rebalance.total"}[10m])) > 0
+          group by (cluster_id, principal, client_application, group_id) (increase({"kafka.application.org.apache.kafka.consumer.coordinator.rebalance.total"}[10m]) > 0 or increase({"kafka.application.org.apache.kafka.consumer.coordinator.rebalance.latency.total"}[10m]) > 0 or increase({"kafka.application.org.apache.kafka.consumer.share.coordinator.rebalance.total"}[10m]) > 0)
         for: 45m
         labels:
           severity: warning

@@ -15,7 +15,7 @@ spec:
             sum by (kafka_cluster_id) (client_telemetry_active_instances) / (sum by (kafka_cluster_id) (client_telemetry_instances) > 0)
         - record: client_telemetry:application:active
           expr: |-
-            group by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_record_send_total[10m]) > 0 or increase(kafka_application_org_apache_kafka_consumer_fetch_manager_records_consumed_total[10m]) > 0)
+            group by (cluster_id, principal, client_application) (increase(kafka_application_org_apache_kafka_producer_record_send_total[10m]) > 0 or increase(kafka_application_org_apache_kafka_consumer_fetch_manager_records_consumed_total[10m]) > 0 or increase(kafka_application_org_apache_kafka_consumer_share_fetch_manager_records_consumed_total[10m]) > 0)
     - name: client_telemetry_plugin
       rules:
         - alert: ClientTelemetryPushesDropped
@@ -139,7 +139,7 @@ spec:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaproducerrecorderrors
         - alert: KafkaClientThrottled
           expr: |-
-            max by (cluster_id, principal, client_application) (max_over_time(kafka_application_org_apache_kafka_producer_produce_throttle_time_avg_max[3m]) > 0 or max_over_time(kafka_application_org_apache_kafka_consumer_fetch_manager_fetch_throttle_time_avg_max[3m]) > 0)
+            max by (cluster_id, principal, client_application) (max_over_time(kafka_application_org_apache_kafka_producer_produce_throttle_time_avg_max[3m]) > 0 or max_over_time(kafka_application_org_apache_kafka_consumer_fetch_manager_fetch_throttle_time_avg_max[3m]) > 0 or max_over_time(kafka_application_org_apache_kafka_consumer_share_fetch_manager_fetch_throttle_time_avg_max[3m]) > 0)
           for: 10m
           labels:
             severity: warning
@@ -148,7 +148,7 @@ spec:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#kafkaclientthrottled
         - alert: KafkaConsumerRebalanceStorm
           expr: |-
-            sum by (cluster_id, principal, client_application, group_id) (increase(kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total[10m])) > 0
+            group by (cluster_id, principal, client_application, group_id) (increase(kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total[10m]) > 0 or increase(kafka_application_org_apache_kafka_consumer_coordinator_rebalance_latency_total[10m]) > 0 or increase(kafka_application_org_apache_kafka_consumer_share_coordinator_rebalance_total[10m]) > 0)
           for: 45m
           labels:
             severity: warning

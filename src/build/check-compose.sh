@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks the running stack of examples/compose. It reads the dashboards from Grafana, and waits until Grafana returns data for each
-# query of the overview and of the instances. It needs curl and jq.
+# query of the three dashboards of clients. It needs curl and jq.
 #
 # usage: check-compose.sh [GRAFANA_URL]
 set -euo pipefail
@@ -24,12 +24,12 @@ await() {
     printf '%s\n' "$output"
 }
 
-# Prints the queries of a dashboard with every variable set to "All". The stack has neither Kafka Streams nor zones.
+# Prints the queries of a dashboard with every variable set to "All". Like ComposeIT, it keeps zeros and omits what the stack lacks.
 queries() {
     request "/api/dashboards/uid/client-telemetry-$1" | jq --exit-status --raw-output '
         .dashboard.panels[].targets[]?.expr
-        | select(test("kafka_stream_|zone!=") | not)
-        | gsub("[$]window"; "5m") | gsub("\"[$][a-z]+\""; "\".*\"")'
+        | select(test("kafka_stream_|zone!=|broker_throttle|acknowledgements|records_lag.* unless") | not)
+        | gsub("[$]__(range|rate_interval)"; "5m") | gsub("[$]__interval"; "5s") | gsub("[$][a-z]+"; ".*") | gsub("[)] > 0"; ") >= 0")'
 }
 
 has_data() {
@@ -39,7 +39,7 @@ has_data() {
         | jq --exit-status '[.results.A.frames[].data.values[1][]?] | length > 0'
 }
 
-for dashboard in overview instances; do
+for dashboard in overview application instances; do
     expressions=$(await queries "$dashboard")
     while read -r expression; do
         await has_data "$expression" >/dev/null

@@ -29,7 +29,7 @@ for (const naming of readdirSync(dashboards)) {
   for (const file of readdirSync(join(dashboards, naming))) {
     const dashboard = JSON.parse(readFileSync(join(dashboards, naming, file), 'utf8'));
     const lines = [head];
-    for (const panel of dashboard.panels.filter(panel => panel.type !== 'row')) {
+    for (const panel of dashboard.panels.flatMap(panel => panel.panels ?? [panel])) {
       lines.push(`export const options${panel.id}: Json<Partial<${panel.type}>> = ${JSON.stringify(panel.options)};`);
       if (panel.type === 'timeseries') {
         lines.push(`export const custom${panel.id}: Json<Partial<FieldConfig>> = `

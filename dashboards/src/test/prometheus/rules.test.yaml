@@ -431,6 +431,41 @@ tests:
           - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'restless', group_id: 'restless'}
             exp_annotations:
               summary: 'Group restless has rebalanced repeatedly for 45 minutes'
+  - name: Share consumers and librdkafka
+    interval: 1m
+    input_series:
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_latency_total{cluster_id="c",principal="User:a",client_application="python",group_id="python",broker_id="1"}'
+        values: '0+12x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_latency_total{cluster_id="c",principal="User:a",client_application="stable",group_id="stable",broker_id="1"}'
+        values: '3017x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_share_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="queue",group_id="queue",broker_id="1"}'
+        values: '0+1x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_share_fetch_manager_fetch_throttle_time_avg_max{cluster_id="c",principal="User:a",client_application="queue",group_id="queue",broker_id="1"}'
+        values: '300x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_share_fetch_manager_records_consumed_total{cluster_id="c",principal="User:a",client_application="my-spark-job",group_id="my-spark-job",broker_id="1"}'
+        values: '0+100x30 3000x30'
+    alert_rule_test:
+      - eval_time: 50m
+        alertname: KafkaConsumerRebalanceStorm
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'python', group_id: 'python'}
+            exp_annotations:
+              summary: 'Group python has rebalanced repeatedly for 45 minutes'
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'queue', group_id: 'queue'}
+            exp_annotations:
+              summary: 'Group queue has rebalanced repeatedly for 45 minutes'
+      - eval_time: 50m
+        alertname: KafkaClientThrottled
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'queue'}
+            exp_annotations:
+              summary: 'Quotas are throttling queue of User:a by 300 ms'
+      - eval_time: 50m
+        alertname: KafkaApplicationStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'my-spark-job'}
+            exp_annotations:
+              summary: 'my-spark-job of User:a has not produced or consumed a record for 10 minutes'
   - name: KafkaClientHarmfulVersion
     interval: 1m
     input_series:

@@ -5,42 +5,52 @@
 package dev.clienttelemetry.dashboards;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A dashboard.
+ * A dashboard, independent of the names in a backend.
  *
  * @param name the name of its file, and the end of its uid
- * @param description what question it answers
- * @param variables its variables, after the data source
- * @param rows its rows, in the order of triage
+ * @param description the question that it answers
+ * @param filters its filters. Each offers the values that match the filters before it
+ * @param firstScreen the rows that answer the question without scrolling
+ * @param sections the details below them
  */
-record Dashboard(String name, String title, String description, List<Variable> variables, List<Row> rows) {
-    /**
-     * A variable.
-     *
-     * @param name its name in queries
-     * @param label its name on the screen
-     * @param expression a query whose results have one label, whose values are those of the variable, see {@link Naming}
-     */
-    record Variable(String name, String label, String expression) {}
+record Dashboard(
+        String name,
+        String title,
+        String description,
+        List<Filter> filters,
+        List<Row> firstScreen,
+        List<Section> sections) {
+    /** Panels of equal width, side by side. The height is in Grafana's grid units of 38 pixels. */
+    record Row(int height, List<Panel> panels) {}
 
-    /** A row of panels. */
-    record Row(String title, List<Panel> panels) {}
+    /** Rows under a heading. Grafana runs no queries for a collapsed section. */
+    record Section(String title, boolean collapsed, List<Row> rows) {}
 
-    static Row row(String title, Panel... panels) {
-        return new Row(title, List.of(panels));
+    static Row row(int height, Panel... panels) {
+        return new Row(height, List.of(panels));
+    }
+
+    static Section section(String title, Row... rows) {
+        return new Section(title, false, List.of(rows));
+    }
+
+    static Section collapsed(String title, Row... rows) {
+        return new Section(title, true, List.of(rows));
     }
 
     /** Returns the queries of all panels. */
     List<String> expressions() {
-        return rows.stream()
+        return Stream.concat(firstScreen.stream(), sections.stream().flatMap(section -> section.rows().stream()))
                 .flatMap(row -> row.panels().stream())
-                .flatMap(panel -> panel.targets().stream())
-                .map(Panel.Target::expression)
+                .flatMap(panel -> panel.queries().stream())
+                .map(query -> Filter.apply(filters, query.expression()))
                 .toList();
     }
 
-    /** Returns Grafana's uid, which is the same for all namings: links go from one dashboard to another. */
+    /** Returns Grafana's uid, which is the same for all namings, so that links work between them. */
     static String uid(String name) {
         return "client-telemetry-" + name;
     }

@@ -42,6 +42,7 @@ public final class GeneratedFiles {
     static List<Dashboard> dashboards() {
         return List.of(
                 OverviewDashboard.dashboard(),
+                ApplicationDashboard.dashboard(),
                 InstancesDashboard.dashboard(),
                 PluginDashboard.dashboard(),
                 GatewayDashboard.dashboard());

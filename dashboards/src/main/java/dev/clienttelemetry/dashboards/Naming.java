@@ -63,9 +63,12 @@ enum Naming {
 
     private static final Pattern TEMPLATE_LABEL = Pattern.compile("\\$labels[.]([a-z_.]+)");
 
-    /** Suffixes of the plugin's metrics for their units; clients send no units. */
+    /** Suffixes for the units of the plugin and the console; clients send no units. */
     private static final Map<String, String> UNITS = Map.ofEntries(
+            Map.entry("kafka.consumer_group.lag", "_ratio"),
+            Map.entry("kafka.partition.current_offset", "_ratio"),
             Map.entry("client_telemetry.backend.reachable", "_ratio"),
+            Map.entry("client_telemetry.broker.throttle.time", "_milliseconds"),
             Map.entry("client_telemetry.buffer.limit", "_bytes"),
             Map.entry("client_telemetry.buffer.usage", "_bytes"),
             Map.entry("client_telemetry.oldest_push.age", "_seconds"),

@@ -4,247 +4,222 @@
  */
 package dev.clienttelemetry.dashboards;
 
+import static dev.clienttelemetry.dashboards.ClientMetric.BYTES_CONSUMED;
+import static dev.clienttelemetry.dashboards.ClientMetric.BYTES_SENT;
+import static dev.clienttelemetry.dashboards.ClientMetric.CONNECTIONS;
+import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED;
+import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED_BY_TOPIC;
+import static dev.clienttelemetry.dashboards.ClientMetric.DROPPED_BY_STREAMS;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_AUTHENTICATIONS;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_THREADS;
+import static dev.clienttelemetry.dashboards.ClientMetric.LAST_POLL;
+import static dev.clienttelemetry.dashboards.ClientMetric.QUEUE_TIME;
+import static dev.clienttelemetry.dashboards.ClientMetric.REBALANCE_TIME;
+import static dev.clienttelemetry.dashboards.ClientMetric.REPORTED_LAG;
+import static dev.clienttelemetry.dashboards.ClientMetric.REQUEST_LATENCY;
+import static dev.clienttelemetry.dashboards.ClientMetric.SENT;
+import static dev.clienttelemetry.dashboards.ClientMetric.SENT_BY_TOPIC;
+import static dev.clienttelemetry.dashboards.ClientMetric.THROTTLING;
+import static dev.clienttelemetry.dashboards.Dashboard.collapsed;
 import static dev.clienttelemetry.dashboards.Dashboard.row;
-import static dev.clienttelemetry.dashboards.Panel.graph;
-import static dev.clienttelemetry.dashboards.Panel.stat;
-import static dev.clienttelemetry.dashboards.Panel.table;
+import static dev.clienttelemetry.dashboards.Dashboard.section;
+import static dev.clienttelemetry.dashboards.Format.BYTES_PER_SECOND;
+import static dev.clienttelemetry.dashboards.Format.COUNT;
+import static dev.clienttelemetry.dashboards.Format.ERROR_COUNT;
+import static dev.clienttelemetry.dashboards.Format.MILLISECONDS;
+import static dev.clienttelemetry.dashboards.Format.PER_MINUTE;
+import static dev.clienttelemetry.dashboards.Format.PER_SECOND;
+import static dev.clienttelemetry.dashboards.Format.SECONDS;
+import static dev.clienttelemetry.dashboards.Format.STATUS;
+import static dev.clienttelemetry.dashboards.Format.THROTTLE_TIME;
+import static dev.clienttelemetry.dashboards.Format.TIME_SINCE_POLL;
+import static dev.clienttelemetry.dashboards.Format.WARNING_COUNT;
+import static dev.clienttelemetry.dashboards.Graph.graph;
+import static dev.clienttelemetry.dashboards.Promql.firstOf;
+import static dev.clienttelemetry.dashboards.Promql.highest;
+import static dev.clienttelemetry.dashboards.Promql.peak;
+import static dev.clienttelemetry.dashboards.Promql.perMinute;
+import static dev.clienttelemetry.dashboards.Promql.rate;
+import static dev.clienttelemetry.dashboards.Promql.total;
+import static dev.clienttelemetry.dashboards.Stat.stat;
+import static dev.clienttelemetry.dashboards.Table.table;
 
 import java.util.List;
 
-/**
- * Shows all applications. Reads only application metrics and those of the console, so it works with OTLP, scrapes and
- * the gateway.
- */
+/** Shows which application needs attention. It reads no series of instances, so it also works with scrapes. */
 final class OverviewDashboard {
+    private static final String KEY = Applications.KEY;
+    private static final String NAME = "{{client_application}}";
+
     private OverviewDashboard() {}
 
     static Dashboard dashboard() {
         return new Dashboard(
                 "overview",
                 "Kafka clients: overview",
-                "Shows which applications have problems and which put the most load on the cluster. Click an"
-                        + " application to see its instances.",
-                Variables.APPLICATIONS,
-                List.of(
-                        summary(),
-                        console(),
-                        consumers(),
-                        producers(),
-                        throughput(),
-                        connections(),
-                        streams(),
-                        inventory()));
+                "Shows which application needs attention. Click an application to see why.",
+                List.of(Filter.CLUSTER, Filter.PRINCIPAL, Filter.APPLICATION),
+                List.of(summary(), row(7, findings()), row(11, applications())),
+                List.of(consumers(), errors(), throughput(), inventory(), producers(), streams()));
     }
 
     private static Dashboard.Row summary() {
         return row(
-                "Summary",
-                stat("Applications", "none", "Applications with at least one client instance that is pushing metrics.")
-                        .query(
-                                "applications",
-                                "count(sum by (cluster_id, client_application, principal)"
-                                        + " (@application.instances{APPLICATION}) > 0)"),
-                stat(
-                                "Client instances",
-                                "none",
-                                "An instance that has stopped is still counted for up to three push intervals. An"
-                                        + " instance that moves to another broker is counted twice during that time.")
-                        .query("instances", "sum(@application.instances{APPLICATION})"),
-                stat("Failed records", "none", "Records that Java producers failed to send within the window.")
-                        .query(
-                                "records",
-                                "sum(increase(@application.producer.record.error.total{APPLICATION}[$window]))"),
-                stat(
-                                "Highest reported partition lag",
-                                "none",
-                                "The lag in records, as Java consumers report it. For the total lag, use client-metrics console.")
-                        .query("records", "max(@application.consumer.fetch.manager.records.lag.max{APPLICATION})"));
+                2,
+                stat("Need attention", WARNING_COUNT)
+                        .about("Applications whose status is red or orange.")
+                        .value("count((%s) >= %s) or 0 * group(%s)"
+                                .formatted(
+                                        Applications.status(), Status.FALLING_BEHIND.rank(), Console.SEES_EVERYTHING))
+                        .ifEmpty("Unknown"),
+                stat("Critical findings", ERROR_COUNT)
+                        .about("Data is being lost, or processing has stopped or has fallen far behind.")
+                        .value(Console.count(Status.CRITICAL))
+                        .ifEmpty("Unknown"),
+                stat("Warnings", WARNING_COUNT)
+                        .about("A problem is getting worse, or it is too early to be sure.")
+                        .value(Console.count(Status.WARNING))
+                        .ifEmpty("Unknown"),
+                stat("Failed records in range", ERROR_COUNT)
+                        .about(FAILED.description() + " This is an estimate for the whole time range.")
+                        .value(total("", FAILED.ofApplications())),
+                stat("Throttled quotas", WARNING_COUNT)
+                        .about("Quotas that are delaying requests in the whole cluster, as the brokers measure it.")
+                        .value(
+                                "count(%s > 0) or 0 * group(@client_telemetry.broker.connections{kafka.cluster.id=~\"$cluster|\"})"
+                                        .formatted(highest(Applications.QUOTA, Applications.BROKER_THROTTLING))),
+                stat("Applications", COUNT)
+                        .about("Applications that have pushed within the time range, or whose lag the console reads.")
+                        .value("count(group by (%s) %s)".formatted(KEY, Applications.KNOWN)));
     }
 
-    private static Dashboard.Row console() {
-        return row(
-                "Findings, committed offset lag and traffic, from client-metrics console",
-                table(
-                                "Open findings",
-                                "none",
-                                "Warnings and critical findings. The console shows the evidence and the remedy for each.")
-                        .query(
-                                "findings",
-                                "max by (severity, rule, subject, client_application)"
-                                        + " (@client_metrics.findings{CONSOLE,severity!=\"advice\"})"),
-                graph("Lag in records", "none", "Records between the committed offsets and the end offsets.")
-                        .query("{{client_application}} {{group_id}}", lag("records")),
-                graph("Lag in seconds", "s", "The estimated age of the oldest record that a group has not committed.")
-                        .query("{{client_application}} {{group_id}}", lag("seconds")),
-                graph(
-                                "Share of the limit",
-                                "percentunit",
-                                "How close a group is to a page. It pages above 100% if it makes no progress, or if its lag is still growing.")
-                        .query("{{client_application}} {{group_id}} time lag", shareOfLimit("lag"))
-                        .query("{{client_application}} {{group_id}} without progress", shareOfLimit("stall")),
-                graph(
-                                "Cross-zone traffic",
-                                "Bps",
-                                "Bytes per second between Java clients and brokers in other zones, without replication."
-                                        + " Traffic without a known zone is shown separately.")
-                        .query("{{client_application}} {{direction}}", crossZoneTraffic())
-                        .query("unknown zone", """
-                                sum(rate(@client_metrics.traffic.bytes{CONSOLE,client_zone="unknown"}[$window])
-                                or rate(@client_metrics.traffic.bytes{CONSOLE,broker_zone="unknown"}[$window]))
-                                """));
+    private static Table findings() {
+        // A console that has never been ready may not know its cluster, so it counts only while it is running.
+        String clusters =
+                firstOf(Applications.KNOWN, Console.READY, "max_over_time(" + Console.READY + "[$__range]) == 1");
+        return Console.findings("cluster_id", clusters, Link.FINDINGS_OF_SUBJECT, Status.CRITICAL, Status.WARNING);
     }
 
-    /** PromQL cannot compare two labels, so the query builds the pairs of equal zones and removes them. */
-    private static String crossZoneTraffic() {
-        return """
-                topk(10, sum by (client_application, direction)
-                (rate(@client_metrics.traffic.bytes{CONSOLE,client_zone!="unknown",broker_zone!="unknown"}[$window])
-                unless on (client_zone, broker_zone)
-                label_replace(count by (client_zone) (last_over_time(@client_metrics.traffic.bytes{CONSOLE}[$window])),
-                "broker_zone", "$1", "client_zone", "(.+)")))
-                """;
+    private static Table applications() {
+        String lag = "sum by (%s) (%s)".formatted(KEY, highest(Console.GROUP, Console.LAG));
+        return table("Applications, worst first")
+                .about(Applications.STATUS_DESCRIPTION + " Failed records cover the whole time range, and the other"
+                        + " columns show its end. Incoming is the rate at which Java clients produce to the"
+                        + " consumed topics. A dash means that a value is unknown or does not apply. "
+                        + REPORTED_LAG.description())
+                .value("Status", STATUS, Applications.status())
+                .width(120)
+                .label("Application", "client_application")
+                .width(190)
+                .link(Link.APPLICATION_OF_ROW)
+                .value("Instances", COUNT, Applications.instances())
+                .value("Produced", PER_SECOND, rate(KEY, SENT.ofApplications()))
+                .value("Incoming", PER_SECOND, Applications.incoming())
+                .value("Consumed", PER_SECOND, rate(KEY, CONSUMED.ofApplications()))
+                .value("Failed records", ERROR_COUNT, total(KEY, FAILED.ofApplications()))
+                .width(120)
+                .value("Committed lag", COUNT, lag)
+                .width(120)
+                .value("Time lag", SECONDS, highest(KEY, Console.TIME_LAG))
+                .value("Reported lag", COUNT, highest(KEY, REPORTED_LAG.ofApplications()) + " > 0 unless " + lag)
+                .width(125)
+                .value("Last poll", TIME_SINCE_POLL, highest(KEY, LAST_POLL.ofApplications()) + " >= 0")
+                .value("Throttling", THROTTLE_TIME, highest(KEY, THROTTLING.ofApplications()))
+                .label("Cluster", "cluster_id")
+                .width(70)
+                .sortedBy("Status", "Time lag", "Reported lag");
     }
 
-    private static String lag(String unit) {
-        return "topk(10, max by (cluster_id, client_application, group_id) (@client_metrics.group.lag." + unit
-                + "{CONSOLE}))";
+    private static Dashboard.Section consumers() {
+        Graph timeLag = trend(
+                        "Time lag", SECONDS, "The estimated age of the oldest record that a group has not committed.")
+                .top("{{group_id}}", peak(Console.GROUP, Console.TIME_LAG))
+                .ifEmpty(Console.NO_LAG);
+        return section(
+                "Consumers: the top 10 of the time range",
+                row(9, Applications.lag().legendAtRight().link(Link.APPLICATION_OF_SERIES), timeLag),
+                row(
+                        9,
+                        peaks("Time since the last poll", SECONDS, LAST_POLL),
+                        events("Rebalancing time per minute", MILLISECONDS, REBALANCE_TIME)));
     }
 
-    private static String shareOfLimit(String signal) {
-        return """
-                topk(10, max by (cluster_id, client_application, group_id) (@client_metrics.group.%s.seconds{CONSOLE})
-                / max by (cluster_id, client_application, group_id) (@client_metrics.group.%<s.limit.seconds{CONSOLE}))
-                """.formatted(signal);
+    private static Dashboard.Section errors() {
+        Graph throttling = trend("Throttling", MILLISECONDS, THROTTLING.description())
+                .nonZero(NAME, peak(KEY, THROTTLING.ofApplications()));
+        return section(
+                "Errors and quotas",
+                row(
+                        9,
+                        events("Failed records", PER_MINUTE, FAILED).shades("red"),
+                        events("Failed authentications", PER_MINUTE, FAILED_AUTHENTICATIONS)
+                                .shades("red")),
+                row(9, throttling, Applications.throttledQuotas().legendAtRight()));
     }
 
-    private static Dashboard.Row consumers() {
-        return row(
-                "Consumers",
-                graph(
-                                "Highest reported partition lag",
-                                "none",
-                                "The lag in records. A stuck consumer keeps reporting its last value, and librdkafka does"
-                                        + " not report lag. For the total lag, use client-metrics console.")
-                        .query(
-                                "{{client_application}} {{group_id}} {{topic}}",
-                                "topk(10, max by (client_application, principal, group_id, topic)"
-                                        + " (@application.consumer.fetch.manager.records.lag.max{APPLICATION}))"),
-                graph(
-                                "Idle time of the busiest consumer",
-                                "percentunit",
-                                "The fraction of time spent in poll(). A value near 0 means that processing is the bottleneck.")
-                        .query("{{client_application}}", lowest("consumer.poll.idle.ratio.avg")),
-                graph(
-                                "Longest time between polls",
-                                "ms",
-                                "A member that exceeds max.poll.interval.ms is removed from its group.")
-                        .query("{{client_application}}", highest("consumer.time.between.poll.max")),
-                graph("Rebalances", "none", "Rebalances within the window, summed over the members.")
-                        .query(
-                                "{{client_application}} {{group_id}}",
-                                "topk(10, sum by (client_application, principal, group_id)"
-                                        + " (increase(@application.consumer.coordinator.rebalance.total{APPLICATION}[$window])))"));
+    private static Dashboard.Section throughput() {
+        Graph crossZone = trend(
+                        "Cross-zone traffic",
+                        BYTES_PER_SECOND,
+                        "The bytes between Java clients and brokers in other zones, as the console counts them.")
+                .top(NAME + " {{direction}}", Console.crossZoneTraffic())
+                .reference("unknown zone", Console.trafficWithoutZone());
+        return section(
+                "Load: the top 10 of the time range",
+                row(9, rates("Records produced", PER_SECOND, SENT), rates("Records consumed", PER_SECOND, CONSUMED)),
+                row(
+                        9,
+                        rates("Bytes produced", BYTES_PER_SECOND, BYTES_SENT),
+                        rates("Bytes consumed", BYTES_PER_SECOND, BYTES_CONSUMED)),
+                row(9, crossZone, events("New connections", PER_MINUTE, CONNECTIONS)));
     }
 
-    private static Dashboard.Row producers() {
-        return row(
-                "Producers",
-                graph(
-                                "Failed and retried records",
-                                "ops",
-                                "A failed record is lost unless the application sends it again.")
-                        .query("{{client_application}} failed", rate("producer.record.error.total"))
-                        .query("{{client_application}} retried", rate("producer.record.retry.total")),
-                graph(
-                                "Request latency of the slowest producer",
-                                "ms",
-                                "The average time from a produce request to its response.")
-                        .query("{{client_application}}", highest("producer.request.latency.avg")),
-                graph(
-                                "Queue time of the slowest producer",
-                                "ms",
-                                "The average time that a batch waits in the producer, including linger.ms.")
-                        .query("{{client_application}}", highest("producer.record.queue.time.avg")),
-                graph(
-                                "Lowest free buffer",
-                                "bytes",
-                                "The unused part of buffer.memory. When it reaches 0, send() blocks.")
-                        .query("{{client_application}}", lowest("producer.buffer.available.bytes")));
+    private static Dashboard.Section inventory() {
+        String topic = "cluster_id, topic";
+        Table topics = table("Topics")
+                .about("The traffic of Java clients. Each group counts separately. Share consumers report no topic.")
+                .label("Topic", "topic")
+                .value("Produced", PER_SECOND, rate(topic, SENT_BY_TOPIC.ofApplications()))
+                .value("Consumed", PER_SECOND, rate(topic, CONSUMED_BY_TOPIC.ofApplications()))
+                .value("Bytes produced", BYTES_PER_SECOND, rate(topic, BYTES_SENT.ofApplications()))
+                .value("Bytes consumed", BYTES_PER_SECOND, rate(topic, BYTES_CONSUMED.ofApplications()))
+                .label("Cluster", "cluster_id")
+                .sortedBy("Bytes produced");
+        return section("Topics and client versions", row(9, topics), row(9, Applications.versions()));
     }
 
-    private static Dashboard.Row throughput() {
-        return row(
-                "Throughput of Java clients",
-                graph("Records sent", "ops", "Records per second, including retries.")
-                        .query("{{client_application}}", rate("producer.record.send.total")),
-                graph("Bytes sent", "Bps", "Bytes per second, after compression.")
-                        .query("{{client_application}}", rate("producer.topic.byte.total")),
-                graph("Records consumed", "ops", "Records per second, over all topics.")
-                        .query("{{client_application}}", rate("consumer.fetch.manager.records.consumed.total")),
-                graph("Bytes consumed", "Bps", "Bytes per second, over all topics.")
-                        .query("{{client_application}}", rate("consumer.fetch.manager.bytes.consumed.total")));
+    private static Dashboard.Section producers() {
+        return collapsed(
+                "Producers: the slowest instance of each application",
+                row(
+                        9,
+                        peaks("Request latency", MILLISECONDS, REQUEST_LATENCY),
+                        peaks("Queue time", MILLISECONDS, QUEUE_TIME)));
     }
 
-    private static Dashboard.Row connections() {
-        return row(
-                "Quotas and connections",
-                graph("Throttling", "ms", "The average delay that quotas impose on the most throttled instance.")
-                        .query("{{client_application}} produce", highest("producer.produce.throttle.time.avg"))
-                        .query(
-                                "{{client_application}} fetch",
-                                highest("consumer.fetch.manager.fetch.throttle.time.avg")),
-                graph("New connections", "ops", "A healthy client keeps its connections open.")
-                        .query("{{client_application}} producers", rate("producer.connection.creation.total"))
-                        .query("{{client_application}} consumers", rate("consumer.connection.creation.total")),
-                graph("Failed authentications", "ops", "Check the credentials and their expiry.")
-                        .query("{{client_application}} producers", rate("producer.failed.authentication.total"))
-                        .query("{{client_application}} consumers", rate("consumer.failed.authentication.total")));
-    }
-
-    private static Dashboard.Row streams() {
-        return row(
+    private static Dashboard.Section streams() {
+        return collapsed(
                 "Kafka Streams 4.0 and later",
-                graph(
-                                "Dropped records",
-                                "ops",
-                                "Late records, records without a key, and records that cannot be deserialized.")
-                        .query("{{client_application}}", rate("stream.task.dropped.records.total")),
-                graph(
-                                "Processing time of the busiest thread",
-                                "percentunit",
-                                "If this is near 100%, add threads or instances.")
-                        .query("{{client_application}}", highest("stream.thread.process.ratio")),
-                graph("Failed threads", "none", "Stream threads that failed within the window.")
-                        .query(
-                                "{{client_application}}",
-                                "topk(10, sum by (client_application, principal)"
-                                        + " (increase(@application.stream.failed.stream.threads.total{APPLICATION}[$window])))"));
+                row(
+                        9,
+                        events("Dropped records", PER_MINUTE, DROPPED_BY_STREAMS),
+                        events("Failed threads", PER_MINUTE, FAILED_THREADS).shades("red")));
     }
 
-    private static Dashboard.Row inventory() {
-        return row(
-                "Inventory",
-                table(
-                                "Applications",
-                                "none",
-                                "Client instances by application and software. client-metrics clients also lists software"
-                                        + " that does not push.")
-                        .query(
-                                "instances",
-                                "sum by (client_application, principal, client_software_name, client_software_version)"
-                                        + " (@application.instances{APPLICATION}) > 0"));
+    private static Graph rates(String title, Format format, ClientMetric counter) {
+        return trend(title, format, counter.description()).top(NAME, rate(KEY, counter.ofApplications()));
     }
 
-    private static String rate(String metric) {
-        return "topk(10, sum by (client_application, principal) (rate(@application." + metric
-                + "{APPLICATION}[$window])))";
+    private static Graph events(String title, Format format, ClientMetric counter) {
+        return trend(title, format, counter.description()).nonZero(NAME, perMinute(KEY, counter.ofApplications()));
     }
 
-    private static String highest(String metric) {
-        return "topk(10, max by (client_application, principal) (@application." + metric + ".max{APPLICATION}))";
+    private static Graph peaks(String title, Format format, ClientMetric gauge) {
+        return trend(title, format, gauge.description()).top(NAME, peak(KEY, gauge.ofApplications()));
     }
 
-    private static String lowest(String metric) {
-        return "bottomk(10, min by (client_application, principal) (@application." + metric + ".min{APPLICATION}))";
+    private static Graph trend(String title, Format format, String description) {
+        return graph(title, format).about(description).legendAtRight().link(Link.APPLICATION_OF_SERIES);
     }
 }

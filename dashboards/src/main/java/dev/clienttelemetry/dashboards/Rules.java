@@ -39,7 +39,8 @@ final class Rules {
                     "client_telemetry:application:active",
                     "group by (cluster_id, principal, client_application)"
                             + " (increase(@application.producer.record.send.total[10m]) > 0"
-                            + " or increase(@application.consumer.fetch.manager.records.consumed.total[10m]) > 0)"));
+                            + " or increase(@application.consumer.fetch.manager.records.consumed.total[10m]) > 0"
+                            + " or increase(@application.consumer.share.fetch.manager.records.consumed.total[10m]) > 0)"));
 
     /** Alerts on the delivery of telemetry. */
     static final List<Rule> PLUGIN = List.of(
@@ -164,14 +165,18 @@ final class Rules {
                             + " humanize }} ms",
                     "max by (cluster_id, principal, client_application)"
                             + " (max_over_time(@application.producer.produce.throttle.time.avg.max[3m]) > 0 or"
-                            + " max_over_time(@application.consumer.fetch.manager.fetch.throttle.time.avg.max[3m]) > 0)"),
+                            + " max_over_time(@application.consumer.fetch.manager.fetch.throttle.time.avg.max[3m]) > 0 or"
+                            + " max_over_time(@application.consumer.share.fetch.manager.fetch.throttle.time.avg.max[3m]) > 0)"),
             Rule.alert(
                     "KafkaConsumerRebalanceStorm",
                     "warning",
                     "45m",
                     "Group {{ $labels.group_id }} has rebalanced repeatedly for 45 minutes",
-                    "sum by (cluster_id, principal, client_application, group_id)"
-                            + " (increase(@application.consumer.coordinator.rebalance.total[10m])) > 0"),
+                    // librdkafka does not count its rebalances, but reports their total duration.
+                    "group by (cluster_id, principal, client_application, group_id)"
+                            + " (increase(@application.consumer.coordinator.rebalance.total[10m]) > 0"
+                            + " or increase(@application.consumer.coordinator.rebalance.latency.total[10m]) > 0"
+                            + " or increase(@application.consumer.share.coordinator.rebalance.total[10m]) > 0)"),
             Rule.alert(
                     "KafkaProducerBufferExhausted",
                     "warning",

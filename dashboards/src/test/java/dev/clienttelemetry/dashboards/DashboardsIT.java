@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.clienttelemetry.testing.backend.GrafanaDashboard;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
@@ -20,8 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.awaitility.core.ThrowingRunnable;
@@ -37,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DashboardsIT {
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("patience.seconds", 300));
     private static final byte GZIP = 1;
+    private static final String ERRORS = "Delivery and authentication errors";
 
     private interface QueryApi {
         Map<Map<String, String>, Double> query(String promql) throws Exception;
@@ -48,15 +52,33 @@ class DashboardsIT {
                     .values());
         }
 
-        /** Evaluates an expression with every variable set to "All". */
         Map<Map<String, String>, Double> query(String expression) throws Exception {
-            return api.query(
-                    naming.translate(expression).replace("$window", "5m").replaceAll("\"[$][a-z]+\"", "\".+\""));
+            return api.query(naming.translate(expression));
+        }
+
+        GrafanaDashboard dashboard(String name) throws IOException {
+            return GrafanaDashboard.example(naming.directory(), name)
+                    .set("__range", "1h")
+                    .set("__rate_interval", "1h");
+        }
+
+        /** Returns a column of the overview's table by application. */
+        Map<String, Double> column(String heading) throws Exception {
+            return api.query(dashboard("overview").query("Applications, worst first", heading)).entrySet().stream()
+                    .collect(Collectors.toMap(row -> row.getKey().get("client_application"), Map.Entry::getValue));
+        }
+
+        /** Returns the values of a query on the dashboard of one application. */
+        Collection<Double> panel(String application, String title, String legend) throws Exception {
+            return api.query(dashboard("application")
+                            .set("application", application)
+                            .query(title, legend))
+                    .values();
         }
     }
 
     @Test
-    void everyQueryFindsDataAndAlertsNameTheFaultyApplications(@TempDir Path directory) throws Exception {
+    void theDashboardsAndAlertsShowTheFaultyApplications(@TempDir Path directory) throws Exception {
         Path victoria = VictoriaMetrics.binary();
         assumeTrue(
                 victoria != null && Prometheus.binaries() != null,
@@ -81,12 +103,20 @@ class DashboardsIT {
             pushTooMuch(broker);
             Files.writeString(subscriptions, "invalid\n");
 
-            for (Backend backend : List.of(
+            List<Backend> backends = List.of(
                     Backend.of(dots, Naming.VICTORIAMETRICS),
                     Backend.of(underscores, Naming.PROMETHEUS),
-                    new Backend("scrape", Naming.PROMETHEUS, false, prometheus::query))) {
+                    new Backend("scrape", Naming.PROMETHEUS, false, prometheus::query));
+            for (Backend backend : backends) {
+                eventually(() -> assertThat(backend.column("Failed records")).containsEntry("oversized-writer", 0.0));
+            }
+            clients.sendOversizedRecords();
+            for (Backend backend : backends) {
                 assertEveryQueryFindsData(backend);
                 eventually(() -> assertAlerts(backend));
+                eventually(() -> assertOverview(backend));
+                eventually(() -> assertOversizedRecords(backend));
+                assertHungConsumer(backend, clients);
             }
             assertThat(broker.node().log()).contains("raise telemetry.max.bytes");
         }
@@ -100,6 +130,9 @@ class DashboardsIT {
                 .property("client.telemetry.prometheus.port", Integer.toString(scrapePort))
                 .property("otel.metric.export.interval", "2000")
                 .property("client.telemetry.applications.interval.ms", "2000")
+                .property("share.coordinator.state.topic.replication.factor", "1")
+                .property("share.coordinator.state.topic.min.isr", "1")
+                .property("share.coordinator.state.topic.num.partitions", "1")
                 .property("config.providers", "telemetry")
                 .property(
                         "config.providers.telemetry.class",
@@ -133,26 +166,61 @@ class DashboardsIT {
         }
     }
 
-    private static void assertEveryQueryFindsData(Backend backend) {
-        List<Dashboard> dashboards =
-                new ArrayList<>(List.of(OverviewDashboard.dashboard(), PluginDashboard.dashboard()));
+    private static void assertOverview(Backend backend) throws Exception {
+        assertThat(backend.column("Status"))
+                .as(backend.name())
+                .containsEntry("oversized-writer", (double) Status.SEND_ERRORS.rank())
+                .containsEntry("throttled-writer", (double) Status.THROTTLED.rank())
+                .containsEntry("orders-reader", (double) Status.UNKNOWN.rank())
+                .doesNotContainValue((double) Status.NO_FINDINGS.rank());
+        assertThat(backend.column("Instances")).containsEntry("old-writer", 2.0).containsEntry("share-reader", 1.0);
+        assertThat(backend.column("Throttling")).containsEntry("orders-writer", 0.0);
+        assertThat(backend.column("Consumed").get("share-reader")).isPositive();
+    }
+
+    private static void assertOversizedRecords(Backend backend) throws Exception {
+        double sent = FaultyClients.OVERSIZED_RECORDS;
+        assertThat(backend.column("Failed records")).containsEntry("orders-writer", 0.0);
+        // Prometheus extrapolates an increase.
+        assertThat(backend.column("Failed records").get("oversized-writer")).isBetween(sent, 1.5 * sent);
+        assertThat(backend.panel("oversized-writer", ERRORS, "too large")).hasSize(1);
+        assertThat(backend.panel("oversized-writer", ERRORS, "{{topic}}")).isEmpty();
+        assertThat(backend.panel("failing-writer", ERRORS, "{{topic}}")).hasSize(1);
+        assertThat(backend.panel("orders-writer", ERRORS, "too large")).isEmpty();
+    }
+
+    private static void assertHungConsumer(Backend backend, FaultyClients clients) {
+        double before = clients.secondsSinceLastPoll();
+        eventually(() -> {
+            assertThat(backend.column("Last poll").get("hung-reader"))
+                    .isBetween(before, clients.secondsSinceLastPoll());
+            assertThat(backend.panel("hung-reader", "Time since last poll", ""))
+                    .singleElement()
+                    .matches(seconds -> seconds >= before);
+        });
+    }
+
+    private static void assertEveryQueryFindsData(Backend backend) throws IOException {
+        List<Dashboard> dashboards = new ArrayList<>(
+                List.of(OverviewDashboard.dashboard(), ApplicationDashboard.dashboard(), PluginDashboard.dashboard()));
         if (backend.hasInstances()) {
             dashboards.add(InstancesDashboard.dashboard());
         }
         List<String> empty = new ArrayList<>();
         for (Dashboard dashboard : dashboards) {
-            empty.addAll(dashboard.expressions());
-            dashboard.variables().forEach(variable -> empty.add(variable.expression()));
+            GrafanaDashboard file = backend.dashboard(dashboard.name());
+            empty.addAll(file.queriesWithZeros());
+            dashboard.filters().forEach(filter -> empty.add(file.values(filter.name())));
         }
-        // The command line's ExportIT runs the queries of the console's metrics.
-        empty.removeIf(expression -> expression.contains("@client_metrics."));
-        Rules.RECORDED.forEach(rule -> empty.add(rule.expression()));
+        // ComposeIT and ExportIT run the queries that read only the console's metrics.
+        empty.removeIf(query -> !query.matches(".*(kafka.application|org.apache|client_telemetry).*"));
+        Rules.RECORDED.forEach(rule -> empty.add(backend.naming().translate(rule.expression())));
         // An alert is empty while all is well, but its inputs must exist.
         alerts().flatMap(alert -> Naming.METRIC.matcher(alert.expression()).results())
-                .forEach(metric -> empty.add("@" + metric.group(1)));
+                .forEach(metric -> empty.add(backend.naming().translate("@" + metric.group(1))));
         eventually(() -> {
             for (String expression : List.copyOf(empty)) {
-                if (!backend.query(expression).isEmpty()) {
+                if (!backend.api().query(expression).isEmpty()) {
                     empty.remove(expression);
                 }
             }
@@ -162,7 +230,13 @@ class DashboardsIT {
 
     private static void assertAlerts(Backend backend) throws Exception {
         String node = backend.naming().legend("kafka.node.id");
-        assertAlert(backend, "KafkaProducerRecordErrors", "client_application", "failing-writer", "full-writer");
+        assertAlert(
+                backend,
+                "KafkaProducerRecordErrors",
+                "client_application",
+                "failing-writer",
+                "full-writer",
+                "oversized-writer");
         assertAlert(backend, "KafkaProducerBufferExhausted", "client_application", "full-writer");
         assertAlert(backend, "KafkaClientThrottled", "client_application", "throttled-writer");
         assertAlert(backend, "KafkaClientHarmfulVersion", "client_software_version", "4.0.1", "2.6.1");

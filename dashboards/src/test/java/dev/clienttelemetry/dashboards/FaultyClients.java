@@ -21,19 +21,24 @@ import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.Serdes;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 
 /**
- * Clients of one cluster: a producer, a consumer and a Streams application without faults, and producers that
- * fail, are throttled or run out of buffer. Versions and libraries that cannot run here are simulated by recorded pushes.
+ * Clients of one cluster: a producer, a consumer, a share consumer and a Streams application without faults, a consumer that
+ * hangs, and producers that fail, are throttled or run out of buffer. Versions and libraries that cannot run here are simulated by
+ * recorded pushes.
  */
 final class FaultyClients implements AutoCloseable {
+    static final int OVERSIZED_RECORDS = 25;
+
     private static final String ORDERS = "orders";
     private static final String SMALL_RECORDS = "small-records";
     private static final int PERIOD_MILLIS = 100;
@@ -44,6 +49,8 @@ final class FaultyClients implements AutoCloseable {
     private final BrokerWithPlugin broker;
     private final ClientThreads threads = new ClientThreads();
     private final Deque<Closeable> clients = new ArrayDeque<>();
+    private KafkaConsumer<String, String> hung;
+    private KafkaProducer<String, String> oversized;
 
     FaultyClients(BrokerWithPlugin broker) {
         this.broker = broker;
@@ -75,6 +82,8 @@ final class FaultyClients implements AutoCloseable {
     }
 
     private void startProducers() {
+        oversized = broker.producer("oversized-writer", Map.of("max.request.size", 1000));
+        clients.push(oversized);
         sends("orders-writer", Map.of(), ORDERS, 50, "an order");
         sends("failing-writer", Map.of(), SMALL_RECORDS, 1, LARGE);
         sends("throttled-writer", Map.of(), ORDERS, 22, LARGE, BURST_PERIOD_MILLIS);
@@ -85,6 +94,38 @@ final class FaultyClients implements AutoCloseable {
     private void startConsumers() {
         KafkaConsumer<String, String> reader = reads("orders-reader", Map.of());
         threads.repeat(1, () -> reader.poll(POLL));
+        // With this protocol, a background thread keeps the consumer in its group and pushes its metrics.
+        hung = reads("hung-reader", Map.of("group.protocol", "consumer", "max.poll.interval.ms", 3_600_000));
+        hung.poll(POLL);
+        KafkaShareConsumer<String, String> sharing = new KafkaShareConsumer<>(
+                Map.of(
+                        "bootstrap.servers",
+                        broker.cluster().bootstrapServers(),
+                        "client.id",
+                        "share-reader",
+                        "group.id",
+                        "share-reader"),
+                new StringDeserializer(),
+                new StringDeserializer());
+        clients.push(sharing);
+        sharing.subscribe(List.of(ORDERS));
+        threads.repeat(1, () -> sharing.poll(POLL));
+    }
+
+    /** Returns the time since the hung consumer's only poll, as the consumer itself measures it. */
+    double secondsSinceLastPoll() {
+        return hung.metrics().values().stream()
+                .filter(metric -> metric.metricName().name().equals("last-poll-seconds-ago"))
+                .mapToDouble(metric -> (double) metric.metricValue())
+                .findAny()
+                .orElseThrow();
+    }
+
+    /** Sends records that exceed {@code max.request.size}, and therefore fail in {@code send()}. */
+    void sendOversizedRecords() {
+        for (int i = 0; i < OVERSIZED_RECORDS; i++) {
+            oversized.send(new ProducerRecord<>(ORDERS, LARGE));
+        }
     }
 
     private void startStreams(Path directory) {

@@ -10,8 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.clienttelemetry.testing.backend.GrafanaDashboard;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
@@ -19,14 +18,19 @@ import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests as much of {@code examples/compose} as is possible without a container engine. */
 class ComposeIT {
     private static final Path PAGES = Path.of("../src/site/markdown");
+    private static final String APPLICATIONS = "Applications, worst first";
     private static final String ENDPOINT = "KAFKA_OTEL_EXPORTER_OTLP_METRICS_ENDPOINT";
 
     private final List<JavaProcess> processes = new ArrayList<>();
@@ -90,7 +95,7 @@ class ComposeIT {
         });
     }
 
-    /** Debian's Prometheus has no OTLP receiver, so it only scrapes the console, and VictoriaMetrics receives OTLP. */
+    /** Debian's Prometheus has no OTLP receiver, so VictoriaMetrics receives OTLP and everything that Prometheus scrapes. */
     @Test
     @Tag("extended")
     void theServicesFillTheDashboardsAndTheShopCanRestart() throws Exception {
@@ -102,19 +107,18 @@ class ComposeIT {
         try (VictoriaMetrics otlp = VictoriaMetrics.start(
                         VictoriaMetrics.binary(), directory, "-opentelemetry.usePrometheusNaming");
                 Prometheus prometheus = Prometheus.startWith(
-                        Prometheus.binaries(), directory, compose.translate("prometheus", Files.readString(scrapes)))) {
+                        Prometheus.binaries(),
+                        directory,
+                        compose.translate("prometheus", Files.readString(scrapes)) + remoteWrite(otlp))) {
             // Compose does not wait for the broker either.
             JavaProcess shop = start("shop", compose.command("shop"), Map.of());
-            start("console", compose.command("console"), Map.of());
+            start("console", withShortLimits(compose.command("console")), Map.of());
             JavaProcess broker = startBroker(compose, otlp.otlpEndpoint() + "/v1/metrics");
 
             List<String> empty = queries(compose);
             await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
                 for (String query : List.copyOf(empty)) {
-                    Map<?, ?> series = query.contains("client_metrics_")
-                            ? prometheus.query(query)
-                            : PromqlAnswer.of(otlp.query(query)).values();
-                    if (!series.isEmpty()) {
+                    if (!PromqlAnswer.of(otlp.query(query)).values().isEmpty()) {
                         empty.remove(query);
                     }
                 }
@@ -130,12 +134,106 @@ class ComposeIT {
                     .contains("the cluster has no authorizer")
                     .doesNotContain("see SECURITY.md");
 
+            await().atMost(Duration.ofMinutes(6))
+                    .pollInterval(Duration.ofSeconds(2))
+                    .untilAsserted(() -> assertTheFaultsAreShown(otlp));
+
             shop.kill();
+            assertTheLagIsTheClusters(otlp, compose.translate("shop", "kafka:19092"));
             JavaProcess restarted = start("restarted-shop", compose.command("shop"), Map.of());
             assertThat(restarted.awaitOutput("The applications are running", Duration.ofMinutes(2)))
                     .as(restarted.err())
                     .isTrue();
         }
+    }
+
+    /** With the default limits, the console would take over two minutes to report both faults. */
+    private List<String> withShortLimits(List<String> console) throws IOException {
+        Path rules = Files.writeString(directory.resolve("rules.yaml"), """
+                rules:
+                  lag-grows: {lag-seconds: 10}
+                overrides:
+                  - {group: invoicing, max-lag: 30s}
+                """);
+        List<String> command = new ArrayList<>(console);
+        command.add("--rules=" + rules);
+        return command;
+    }
+
+    private static String remoteWrite(VictoriaMetrics backend) {
+        return "remote_write: [{url: '%s', queue_config: {batch_send_deadline: 1s}}]%n"
+                .formatted(URI.create(backend.otlpEndpoint()).resolve("/api/v1/write"));
+    }
+
+    private static void assertTheFaultsAreShown(VictoriaMetrics backend) throws Exception {
+
+        GrafanaDashboard application = GrafanaDashboard.example("prometheus", "application");
+        Map<String, Double> status = shown(
+                backend,
+                GrafanaDashboard.example("prometheus", "overview").query(APPLICATIONS, "Status"),
+                "client_application");
+
+        assertThat(status)
+                .containsOnlyKeys("storefront", "billing", "shipping", "reporting", "invoicing", "notifications");
+        assertThat(application.statusText(status.get("invoicing"))).isIn("Warning", "Critical");
+        assertThat(application.statusText(status.get("notifications"))).isIn("Warning", "Critical");
+        assertThat(application.statusText(status.get("billing"))).isEqualTo("No findings");
+        assertThat(shown(backend, application.set("application", "invoicing").query("Open findings"), "rule"))
+                .containsKey("partition-stuck");
+        assertThat(shown(
+                        backend, application.set("application", "notifications").query("Open findings"), "rule"))
+                .containsKey("hot-partition");
+    }
+
+    /** The offsets stand still once the shop has been killed, so all three dashboards must show the exact lag. */
+    private static void assertTheLagIsTheClusters(VictoriaMetrics backend, String broker) {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker))) {
+            for (String group : List.of("invoicing", "notifications", "reporting")) {
+                await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+                    Map<String, Double> partitions = lagByPartition(admin, group);
+                    double lag = partitions.values().stream().reduce(0.0, Double::sum);
+
+                    assertThat(shown(backend, lagQuery("overview", APPLICATIONS, group), ""))
+                            .containsValue(lag);
+                    assertThat(shown(backend, lagQuery("application", "Committed lag", group), ""))
+                            .containsValue(lag);
+                    assertThat(shown(backend, lagQuery("instances", "Partitions", group), "partition"))
+                            .isEqualTo(partitions);
+                });
+            }
+        }
+    }
+
+    private static String lagQuery(String dashboard, String panel, String application) throws IOException {
+        return GrafanaDashboard.example("prometheus", dashboard)
+                .set("application", application)
+                .query(panel, "Committed lag");
+    }
+
+    private static Map<String, Double> lagByPartition(Admin admin, String group) throws Exception {
+        Map<String, Double> lag = new HashMap<>();
+        for (var commit : admin.listConsumerGroupOffsets(group)
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .entrySet()) {
+            TopicPartition partition = commit.getKey();
+            double end = admin.listOffsets(Map.of(partition, OffsetSpec.latest()))
+                    .partitionResult(partition)
+                    .get()
+                    .offset();
+            lag.put(
+                    Integer.toString(partition.partition()),
+                    end - commit.getValue().offset());
+        }
+        return lag;
+    }
+
+    private static Map<String, Double> shown(VictoriaMetrics backend, String query, String label) throws Exception {
+        Map<String, Double> values = new HashMap<>();
+        PromqlAnswer.of(backend.query(query))
+                .values()
+                .forEach((labels, value) -> values.merge(labels.getOrDefault(label, ""), value, Double::sum));
+        return values;
     }
 
     private static ComposeFile composeFile() throws Exception {
@@ -200,18 +298,12 @@ class ComposeIT {
         Path dashboards = Path.of(
                 compose.translate("grafana", Files.readString(provider)).replaceAll("(?s).* path: (.*?)\\n.*", "$1"));
         List<String> queries = new ArrayList<>();
-        for (String name : List.of("overview.json", "instances.json")) {
-            JsonNode dashboard =
-                    new ObjectMapper().readTree(dashboards.resolve(name).toFile());
-            assertThat(dashboard.findValuesAsText("expr")).isNotEmpty();
-            for (String query : dashboard.findValuesAsText("expr")) {
-                queries.add(query.replace("$window", "5m").replaceAll("\"[$][a-z]+\"", "\".*\""));
-            }
+        for (String name : List.of("overview.json", "application.json", "instances.json")) {
+            queries.addAll(new GrafanaDashboard(dashboards.resolve(name)).queriesWithZeros());
         }
-        // The stack has neither Kafka Streams nor zones. The first finding takes a minute, so only check-compose.sh
-        // awaits it.
-        queries.removeIf(
-                Pattern.compile("kafka_stream_|zone!=|client_metrics_findings").asPredicate());
+        // The stack has no Kafka Streams, zones, quotas or share consumers, and committed lag replaces reported lag.
+        queries.removeIf(Pattern.compile("kafka_stream_|zone!=|broker_throttle|acknowledgements|records_lag.* unless")
+                .asPredicate());
         return queries;
     }
 }

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.clienttelemetry.testing.backend.GrafanaDashboard;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
@@ -356,15 +357,13 @@ class FleetIT {
     }
 
     private static void assertOverview(Backend backend) throws IOException {
-        List<String> queries = JSON.readTree(
-                        Path.of("../examples/grafana/prometheus/overview.json").toFile())
-                .findValuesAsText("expr");
-        // The command line's ExportIT runs the queries of the console's metrics.
-        queries.removeIf(query -> query.contains("client_metrics_"));
+        List<String> queries =
+                GrafanaDashboard.example("prometheus", "overview").queriesWithZeros();
+        // This fleet has neither a console nor quotas.
+        queries.removeIf(query -> !query.contains("kafka_application_"));
         assertThat(queries).isNotEmpty();
         for (String query : queries) {
-            String selectingAll = query.replace("$window", "5m").replaceAll("\"[$][a-z]+\"", "\".*\"");
-            eventually(() -> assertThat(backend.query(selectingAll)).as(query).isNotEmpty());
+            eventually(() -> assertThat(backend.query(query)).as(query).isNotEmpty());
         }
     }
 

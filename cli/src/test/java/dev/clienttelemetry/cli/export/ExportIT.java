@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.clienttelemetry.cli.ClientMetrics;
-import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.testing.backend.GrafanaDashboard;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
@@ -28,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -273,17 +274,19 @@ class ExportIT {
     @Order(2)
     void thePanelsHaveDataFromOtlpAndFromAScrape() throws Exception {
         for (String naming : List.of("victoriametrics", "prometheus")) {
-            Path dashboard = Path.of("../examples/grafana", naming, "overview.json");
-            assertThat(Json.mapper().readTree(dashboard.toFile()).findValuesAsText("expr"))
-                    .filteredOn(expression -> expression.contains("client_metrics"))
-                    // This broker has no rack, so TrafficIT runs the query of cross-zone traffic.
-                    .filteredOn(expression -> !expression.contains("label_replace"))
-                    .hasSize(6)
-                    .allSatisfy(expression -> {
-                        String selecting = expression
-                                .replace("$cluster", broker.clusterId())
-                                .replace("$window", "5m")
-                                .replace("$application", "invoicing-service");
+            List<String> queries = new ArrayList<>();
+            for (String name : List.of("overview", "application")) {
+                queries.addAll(GrafanaDashboard.example(naming, name)
+                        .set("cluster", broker.clusterId())
+                        .set("application", "invoicing-service")
+                        .queriesWithZeros());
+            }
+            assertThat(queries)
+                    .filteredOn(query -> query.contains("client_metrics"))
+                    // Committed lag replaces reported lag. This broker has no rack, so TrafficIT checks the zones.
+                    .filteredOn(query -> !query.matches(".*(records.lag|zone!=).*"))
+                    .isNotEmpty()
+                    .allSatisfy(selecting -> {
                         eventually(() -> {
                             // A rate needs more than one scrape.
                             importScrape();

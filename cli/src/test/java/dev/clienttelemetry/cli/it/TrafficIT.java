@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.ClientMetrics;
 import dev.clienttelemetry.cli.command.CommandRun;
 import dev.clienttelemetry.cli.view.Json;
+import dev.clienttelemetry.testing.backend.GrafanaDashboard;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.JavaProcess;
@@ -218,18 +219,14 @@ class TrafficIT {
     }
 
     private void assertThatThePanelShowsOnlyCrossZoneBytes(URI console) throws Exception {
-        Path dashboard = Path.of("../examples/grafana/prometheus/overview.json");
+
         // The clients are idle by now, so the query reads totals instead of rates.
-        String query = Json.mapper().readTree(dashboard.toFile()).findValuesAsText("expr").stream()
-                .filter(expression -> expression.contains("traffic") && expression.contains("label_replace"))
-                .findAny()
-                .orElseThrow()
-                .replace("rate(", "last_over_time(")
-                .replace("$window", "1m")
-                .replaceAll("[$][a-z]+", ".+");
+        String query = GrafanaDashboard.example("prometheus", "overview")
+                .query("Cross-zone traffic")
+                .replace("rate(", "last_over_time(");
         try (Prometheus prometheus = Prometheus.start(Prometheus.binaries(), directory, console.getAuthority())) {
             eventually(() -> {
-                Map<Map<String, String>, Double> shown = prometheus.query(query);
+                Map<Map<String, String>, Double> shown = prometheus.query("sum without (cluster_id) (" + query + ")");
                 Map<String, Double> counted = countedByProxies();
                 assertThat(shown.keySet())
                         .extracting(labels -> labels.get("client_application"))

@@ -290,13 +290,15 @@ class StrimziResourcesTest {
         }
         assertThat(named(built, "client-metrics").get("data"))
                 .isEqualTo(YAML.valueToTree(Map.of("client-metrics.yaml", read("client-metrics.yaml"))));
-        JsonNode dashboards = named(built, "client-telemetry-dashboards");
-        assertThat(text(dashboards, "/metadata/labels/grafana_dashboard")).isEqualTo("1");
-        assertThat(dashboards.get("data"))
-                .map(JsonNode::asText)
-                .containsExactly(read("grafana/prometheus/overview.json"), read("grafana/prometheus/plugin.json"));
-        // kubectl apply copies a resource into an annotation, and Kubernetes limits the size of annotations.
-        assertThat(dashboards.toString()).hasSizeLessThan(256 * 1024);
+        for (String name : List.of("overview", "application", "instances", "plugin")) {
+            JsonNode dashboard = named(built, "client-telemetry-dashboard-" + name);
+            assertThat(text(dashboard, "/metadata/labels/grafana_dashboard")).isEqualTo("1");
+            assertThat(dashboard.get("data"))
+                    .map(JsonNode::asText)
+                    .containsExactly(read("grafana/prometheus/" + name + ".json"));
+            // kubectl apply copies a resource into an annotation, and Kubernetes limits the size of annotations.
+            assertThat(dashboard.toString()).hasSizeLessThan(256 * 1024);
+        }
     }
 
     private static void parse(JsonNode resource) throws IOException {

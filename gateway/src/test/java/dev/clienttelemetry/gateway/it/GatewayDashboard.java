@@ -4,22 +4,19 @@
  */
 package dev.clienttelemetry.gateway.it;
 
+import dev.clienttelemetry.testing.backend.GrafanaDashboard;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Runs the queries of the gateway's dashboard in {@code examples} on two scrapes of a proxy's Prometheus endpoint. */
 final class GatewayDashboard {
-    private static final Path FILE = Path.of("../examples/grafana/prometheus/gateway.json");
-    private static final Pattern QUERY = Pattern.compile("\"expr\" : \"(.*)\",");
     private static final Duration BETWEEN = Duration.ofMinutes(1);
 
     private GatewayDashboard() {}
@@ -33,10 +30,12 @@ final class GatewayDashboard {
             return without;
         }
         try (VictoriaMetrics backend = VictoriaMetrics.start(binary, directory.resolve("dashboard"))) {
-            Instant now = Instant.now();
+            // Subqueries are evaluated at multiples of their step.
+            Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
             store(backend, firstScrape, now.minus(BETWEEN));
             store(backend, secondScrape, now);
-            for (String query : queries()) {
+            for (String query :
+                    GrafanaDashboard.example("prometheus", "gateway").queriesWithZeros()) {
                 if (backend.query(query, now).contains("\"result\":[]")) {
                     without.add(query);
                 }
@@ -51,17 +50,5 @@ final class GatewayDashboard {
                 "/api/v1/import/prometheus?timestamp=" + time.toEpochMilli(),
                 "text/plain",
                 scrape.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static List<String> queries() throws IOException {
-        List<String> queries = new ArrayList<>();
-        Matcher query = QUERY.matcher(Files.readString(FILE));
-        while (query.find()) {
-            queries.add(query.group(1)
-                    .replace("\\\"", "\"")
-                    .replace("$window", "5m")
-                    .replace("$gateway", ".*"));
-        }
-        return queries;
     }
 }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,27 @@ public final class Prometheus implements AutoCloseable {
                 """.formatted(Arrays.toString(ruleFiles), String.join("', '", targets)));
     }
 
+    /** Starts Prometheus without targets, on samples in the OpenMetrics format. */
+    public static Prometheus startWithSamples(Path binaries, Path directory, String samples)
+            throws IOException, InterruptedException {
+        Files.writeString(directory.resolve("samples.txt"), samples);
+        Process promtool = new ProcessBuilder(
+                        binaries.resolve("promtool").toAbsolutePath().toString(),
+                        "tsdb",
+                        "create-blocks-from",
+                        "openmetrics",
+                        "samples.txt",
+                        "prometheus-data")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (promtool.waitFor() != 0) {
+            throw new IOException("promtool failed: " + output);
+        }
+        return startWith(binaries, directory, "");
+    }
+
     /** Starts Prometheus with the text of a configuration file. */
     public static Prometheus startWith(Path binaries, Path directory, String text) throws IOException {
         Path configuration = Files.writeString(directory.resolve("prometheus.yml"), text);
@@ -79,6 +101,13 @@ public final class Prometheus implements AutoCloseable {
     public Map<Map<String, String>, Double> query(String expression) throws IOException, InterruptedException {
         return PromqlAnswer.of(get("/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)))
                 .values();
+    }
+
+    /** Runs a query for each step of a range. Times are truncated to seconds. */
+    public PromqlAnswer query(String expression, Instant from, Instant to, Duration step)
+            throws IOException, InterruptedException {
+        return PromqlAnswer.of(get("/api/v1/query_range?start=" + from.getEpochSecond() + "&end=" + to.getEpochSecond()
+                + "&step=" + step.toSeconds() + "&query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8)));
     }
 
     /** Returns the health of the target: {@code up}, or the error of the last scrape. */

@@ -1,0 +1,242 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.dashboards;
+
+import static dev.clienttelemetry.dashboards.ClientMetric.COMMIT_LATENCY;
+import static dev.clienttelemetry.dashboards.ClientMetric.CONNECTIONS;
+import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED;
+import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED_BY_TOPIC;
+import static dev.clienttelemetry.dashboards.ClientMetric.DROPPED_BY_STREAMS;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_ACKNOWLEDGEMENTS;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_AUTHENTICATIONS;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_BY_TOPIC;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_THREADS;
+import static dev.clienttelemetry.dashboards.ClientMetric.FETCH_LATENCY;
+import static dev.clienttelemetry.dashboards.ClientMetric.FREE_BUFFER;
+import static dev.clienttelemetry.dashboards.ClientMetric.IDLE_RATIO;
+import static dev.clienttelemetry.dashboards.ClientMetric.LAST_POLL;
+import static dev.clienttelemetry.dashboards.ClientMetric.PROCESS_RATIO;
+import static dev.clienttelemetry.dashboards.ClientMetric.QUEUE_TIME;
+import static dev.clienttelemetry.dashboards.ClientMetric.REBALANCES;
+import static dev.clienttelemetry.dashboards.ClientMetric.REBALANCE_TIME;
+import static dev.clienttelemetry.dashboards.ClientMetric.REQUEST_LATENCY;
+import static dev.clienttelemetry.dashboards.ClientMetric.RETRIED;
+import static dev.clienttelemetry.dashboards.ClientMetric.SENT;
+import static dev.clienttelemetry.dashboards.ClientMetric.SENT_BY_TOPIC;
+import static dev.clienttelemetry.dashboards.ClientMetric.THROTTLING;
+import static dev.clienttelemetry.dashboards.Dashboard.collapsed;
+import static dev.clienttelemetry.dashboards.Dashboard.row;
+import static dev.clienttelemetry.dashboards.Dashboard.section;
+import static dev.clienttelemetry.dashboards.Format.BYTES;
+import static dev.clienttelemetry.dashboards.Format.COUNT;
+import static dev.clienttelemetry.dashboards.Format.ERROR_COUNT;
+import static dev.clienttelemetry.dashboards.Format.MILLISECONDS;
+import static dev.clienttelemetry.dashboards.Format.PER_MINUTE;
+import static dev.clienttelemetry.dashboards.Format.PER_SECOND;
+import static dev.clienttelemetry.dashboards.Format.RATIO;
+import static dev.clienttelemetry.dashboards.Format.SECONDS;
+import static dev.clienttelemetry.dashboards.Format.STATUS;
+import static dev.clienttelemetry.dashboards.Format.THROTTLE_TIME;
+import static dev.clienttelemetry.dashboards.Format.TIME_SINCE_POLL;
+import static dev.clienttelemetry.dashboards.Graph.graph;
+import static dev.clienttelemetry.dashboards.Promql.highest;
+import static dev.clienttelemetry.dashboards.Promql.peak;
+import static dev.clienttelemetry.dashboards.Promql.perMinute;
+import static dev.clienttelemetry.dashboards.Promql.rate;
+import static dev.clienttelemetry.dashboards.Promql.total;
+import static dev.clienttelemetry.dashboards.Promql.trough;
+import static dev.clienttelemetry.dashboards.Stat.stat;
+
+import java.util.List;
+
+/** Shows whether an application is healthy, and why not. It reads no series of instances, so it also works with scrapes. */
+final class ApplicationDashboard {
+    private ApplicationDashboard() {}
+
+    static Dashboard dashboard() {
+        Table findings = Console.findings(
+                Applications.KEY,
+                Applications.KNOWN,
+                Link.APPLICATION_IN_CONSOLE,
+                Status.CRITICAL,
+                Status.WARNING,
+                Status.ADVICE);
+        return new Dashboard(
+                "application",
+                "Kafka clients: application",
+                "Shows whether an application is healthy, and why it is slow. Click a line to see the instances.",
+                Filter.ONE_APPLICATION,
+                List.of(summary(), row(4, findings), progress(), row(7, consumed(), produced(), errors())),
+                List.of(consumers(), producers(), quotasAndConnections(), streams()));
+    }
+
+    private static Dashboard.Row summary() {
+        return row(
+                2,
+                stat("Status", STATUS)
+                        .about(Applications.STATUS_DESCRIPTION)
+                        .value("max(" + Applications.status() + ")"),
+                stat("Instances (click to list)", COUNT)
+                        .about("Client instances that push. A stopped instance counts for up to three push intervals.")
+                        .value("sum" + Applications.instances())
+                        .link(Link.INSTANCES),
+                stat("Committed lag", COUNT)
+                        .about("The records between the committed offsets and the end offsets, over all topics.")
+                        .value("sum(" + highest(Console.GROUP, Console.LAG) + ")"),
+                stat("Time since last poll", TIME_SINCE_POLL)
+                        .about(LAST_POLL.description())
+                        .value(highest("", LAST_POLL.ofApplications()) + " >= 0"),
+                stat("Failed records in range", ERROR_COUNT)
+                        .about(FAILED.description() + " This is an estimate for the whole time range.")
+                        .value(total("", FAILED.ofApplications())),
+                stat("Throttling by quotas", THROTTLE_TIME)
+                        .about(THROTTLING.description())
+                        .value(highest("", THROTTLING.ofApplications())));
+    }
+
+    private static Dashboard.Row progress() {
+        return row(
+                7,
+                Applications.lag().shades("blue").link(Link.INSTANCES),
+                againstLimit("Time lag", Console.TIME_LAG, Console.TIME_LAG_LIMIT)
+                        .about("The estimated age of the oldest record that the group has not committed. Above the"
+                                + " limit, a growing lag is critical."),
+                againstLimit("Stall time", Console.STALL_TIME, Console.STALL_TIME_LIMIT)
+                        .about("How long a partition has had lag without progress. Above the limit, the group is"
+                                + " stalled. The console learns both limits from what is normal for the group."));
+    }
+
+    private static Graph againstLimit(String title, String signal, String limit) {
+        String values = peak(Console.GROUP, signal);
+        return detail(title, SECONDS)
+                .ifEmpty(Console.NO_LAG)
+                .top("{{group_id}}", values)
+                .reference(
+                        "alert limit of {{group_id}}", peak(Console.GROUP, limit) + " and " + Promql.topSeries(values));
+    }
+
+    /** Compares consumption with its input, which reveals a stuck or slow consumer even without the console. */
+    private static Graph consumed() {
+        String consumed = rate("cluster_id, group_id, topic", CONSUMED_BY_TOPIC.ofApplications());
+        String input = Applications.producedToTopics();
+        return graph("Records consumed", PER_SECOND)
+                .link(Link.INSTANCES)
+                .ifEmpty("None reported")
+                .about(CONSUMED.description() + " The dashed line is what all Java producers that push send to the"
+                        + " topic. A group that stays below it is falling behind.")
+                .top("{{topic}} consumed by {{group_id}}", consumed)
+                .reference(
+                        "{{topic}} incoming",
+                        "%s and on (cluster_id, topic) %s".formatted(input, Promql.topSeries(consumed)));
+    }
+
+    private static Graph produced() {
+        return graph("Records produced", PER_SECOND)
+                .link(Link.INSTANCES)
+                .ifEmpty("None reported")
+                .about(SENT.description())
+                .top("{{topic}}", rate("topic", SENT_BY_TOPIC.ofApplications()));
+    }
+
+    private static Graph errors() {
+        // The total has no topic, so the topic filter must not reduce what is subtracted from it.
+        String ofAllTopics = Filter.apply(
+                List.of(Filter.CLUSTER, Filter.PRINCIPAL, Filter.APPLICATION),
+                perMinute("", FAILED_BY_TOPIC.ofApplications()));
+        String withoutTopic =
+                "round(%s - (%s or vector(0)), 0.0001)".formatted(perMinute("", FAILED.ofApplications()), ofAllTopics);
+        return detail("Delivery and authentication errors", PER_MINUTE)
+                .shades("red")
+                .about(String.join(
+                        " ",
+                        FAILED.description(),
+                        FAILED_BY_TOPIC.description(),
+                        "Clients do not report failures to deserialize or process a record."))
+                .nonZero("not delivered to {{topic}}", perMinute("topic", FAILED_BY_TOPIC.ofApplications()))
+                .nonZero("failed in send(): too large or blocked", withoutTopic)
+                .nonZero("failed acknowledgements", perMinute("", FAILED_ACKNOWLEDGEMENTS.ofApplications()))
+                .nonZero("failed authentications", perMinute("", FAILED_AUTHENTICATIONS.ofApplications()));
+    }
+
+    private static Dashboard.Section consumers() {
+        return section(
+                "Why is it consuming slowly?",
+                row(
+                        7,
+                        highestInstance("Time since the last poll", SECONDS, LAST_POLL),
+                        lowestInstance("Idle time (Java: 50% is fully idle)", RATIO, IDLE_RATIO),
+                        highestInstance("Fetch latency", MILLISECONDS, FETCH_LATENCY)),
+                row(
+                        7,
+                        highestInstance("Commit latency", MILLISECONDS, COMMIT_LATENCY),
+                        events("Rebalances of Java clients", PER_MINUTE, REBALANCES),
+                        events("Rebalancing time per minute", MILLISECONDS, REBALANCE_TIME)));
+    }
+
+    private static Dashboard.Section producers() {
+        return section(
+                "Why is it producing slowly?",
+                row(
+                        7,
+                        highestInstance("Request latency", MILLISECONDS, REQUEST_LATENCY),
+                        highestInstance("Queue time", MILLISECONDS, QUEUE_TIME),
+                        lowestInstance("Free buffer", BYTES, FREE_BUFFER),
+                        events("Retried records", PER_MINUTE, RETRIED)));
+    }
+
+    private static Dashboard.Section quotasAndConnections() {
+        Graph instances = detail("Instances over time", COUNT)
+                .about("An instance that has stopped or moved to another broker still counts for three push intervals.")
+                .lines(
+                        "instances",
+                        "sum("
+                                + peak(
+                                        "cluster_id, broker_id, principal, client_application, client_software_name, client_software_version",
+                                        Applications.INSTANCES)
+                                + ")");
+        return section(
+                "Quotas, connections and versions",
+                row(
+                        7,
+                        highestInstance("Throttling", MILLISECONDS, THROTTLING),
+                        Applications.throttledQuotas(),
+                        events("New connections", PER_MINUTE, CONNECTIONS),
+                        instances),
+                row(5, Applications.versions()));
+    }
+
+    private static Dashboard.Section streams() {
+        return collapsed(
+                "Kafka Streams 4.0 and later",
+                row(
+                        7,
+                        highestInstance("Processing time", RATIO, PROCESS_RATIO),
+                        events("Dropped records", PER_MINUTE, DROPPED_BY_STREAMS),
+                        events("Failed threads", PER_MINUTE, FAILED_THREADS).shades("red")));
+    }
+
+    private static Graph highestInstance(String title, Format format, ClientMetric gauge) {
+        return detail(title, format)
+                .about(gauge.description())
+                .lines("highest instance", peak("", gauge.ofApplications()));
+    }
+
+    private static Graph lowestInstance(String title, Format format, ClientMetric gauge) {
+        return detail(title, format)
+                .about(gauge.description())
+                .bottom("lowest instance", trough("", gauge.ofApplications()));
+    }
+
+    private static Graph events(String title, Format format, ClientMetric counter) {
+        return detail(title, format)
+                .about(counter.description())
+                .nonZero("all instances", perMinute("", counter.ofApplications()));
+    }
+
+    private static Graph detail(String title, Format format) {
+        return graph(title, format).shades("blue").link(Link.INSTANCES);
+    }
+}

@@ -1,0 +1,95 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.dashboards;
+
+import java.util.List;
+
+/**
+ * Builds the PromQL idioms that all dashboards share. The parameter {@code labels} is the content of a {@code by} clause,
+ * and may be empty.
+ */
+final class Promql {
+    /** The format that {@link #peak} applies to each gauge. */
+    static final String PEAK_IN_STEP = "max_over_time(%s[$__interval]) or %<s";
+
+    private static final int MAX_SERIES = 10;
+
+    private Promql() {}
+
+    /** Returns the summed rate of counters per second. The window grows with the step, so no increment is skipped. */
+    static String rate(String labels, String... counters) {
+        return aggregate("sum", labels, "rate(%s[$__rate_interval])", counters);
+    }
+
+    /** Returns the rate per minute, which suits rare events. */
+    static String perMinute(String labels, String... counters) {
+        return "60 * " + rate(labels, counters);
+    }
+
+    /** Returns the summed increase of counters over the whole time range, as a whole number. */
+    static String total(String labels, String... counters) {
+        return "round(" + aggregate("sum", labels, "increase(%s[$__range])", counters) + ")";
+    }
+
+    /** Returns the highest current value of gauges, for tables and stats. */
+    static String highest(String labels, String... gauges) {
+        return aggregate("max", labels, "%s", gauges);
+    }
+
+    /** Returns the highest value of gauges within each step of a graph, or the latest value if a step has no sample. */
+    static String peak(String labels, String... gauges) {
+        return aggregate("max", labels, PEAK_IN_STEP, gauges);
+    }
+
+    /** Returns the lowest value in the same way as {@link #peak}. */
+    static String trough(String labels, String... gauges) {
+        return aggregate("min", labels, "min_over_time(%s[$__interval]) or %<s", gauges);
+    }
+
+    private static String aggregate(String operator, String labels, String format, String... metrics) {
+        String grouping = labels.isEmpty() ? "" : " by (" + labels + ") ";
+        return operator + grouping + "(" + union(format, List.of(metrics)) + ")";
+    }
+
+    /** Formats each metric and keeps all series. The extra label stops {@code or} from dropping those with equal labels. */
+    static String union(String format, List<String> metrics) {
+        StringBuilder union = new StringBuilder(format.formatted(metrics.get(0)));
+        for (int i = 1; i < metrics.size(); i++) {
+            union.append(" or ").append(withLabel(format.formatted(metrics.get(i)), "operand", Integer.toString(i)));
+        }
+        return union.toString();
+    }
+
+    /** Returns, for each set of labels, the value of the first expression that has one. */
+    static String firstOf(String... expressions) {
+        return "(" + String.join(" or ", expressions) + ")";
+    }
+
+    static String withLabel(String expression, String label, String value) {
+        return "label_replace(%s, \"%s\", \"%s\", \"\", \"\")".formatted(expression, label, value);
+    }
+
+    /** Keeps the series with the highest peaks in the time range. A plain {@code topk} selects others at each step. */
+    static String top(String expression) {
+        return "(%s) and %s".formatted(expression, topSeries(expression));
+    }
+
+    /** Returns the label sets that {@link #top} keeps, at every step. */
+    static String topSeries(String expression) {
+        return "topk(%s, max_over_time(%s))".formatted(MAX_SERIES, wholeRange(expression));
+    }
+
+    static String topAboveZero(String expression) {
+        return "(%s) and topk(%s, max_over_time(%s) > 0)".formatted(expression, MAX_SERIES, wholeRange(expression));
+    }
+
+    static String bottom(String expression) {
+        return "(%s) and bottomk(%s, min_over_time(%s))".formatted(expression, MAX_SERIES, wholeRange(expression));
+    }
+
+    private static String wholeRange(String expression) {
+        return "(" + expression + ")[$__range:$__interval] @ end()";
+    }
+}
