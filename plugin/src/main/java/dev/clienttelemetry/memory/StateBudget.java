@@ -142,7 +142,7 @@ public final class StateBudget {
     }
 
     /**
-     * Restores the reserve by evicting the newest state of each {@linkplain SharesByUse#nextToEvict target}. Costs one
+     * Restores the reserve by evicting the newest state of each {@linkplain SharesByPurpose#nextToEvict target}. Costs one
      * volatile read if the reserve is unused. The caller must hold no lock that an eviction takes.
      */
     public void reclaim() {

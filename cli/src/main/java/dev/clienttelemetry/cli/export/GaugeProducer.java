@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class GaugeProducer implements MetricProducer {
     private final InstrumentationScopeInfo scope;
     private final Function<Point, Attributes> attributes;
-    private volatile @Nullable Supplier<MetricPoints> readings;
+    private volatile @Nullable Supplier<MetricPoints> currentPoints;
 
     GaugeProducer(String scopeName, Function<Point, Attributes> attributes) {
         this.scope = InstrumentationScopeInfo.create(scopeName);
@@ -37,12 +37,12 @@ final class GaugeProducer implements MetricProducer {
 
     /** Sets the source of the points. Until then, there are none. */
     void observe(Supplier<MetricPoints> source) {
-        readings = source;
+        currentPoints = source;
     }
 
     @Override
     public Collection<MetricData> produce(Resource resource) {
-        Supplier<MetricPoints> source = readings;
+        Supplier<MetricPoints> source = currentPoints;
         if (source == null) {
             return List.of();
         }

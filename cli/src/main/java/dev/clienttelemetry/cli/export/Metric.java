@@ -34,24 +34,24 @@ record Metric(
             gauge(
                     "group.lag.records",
                     "Records between committed and end offsets.",
-                    metricPoints -> metricPoints.byGroup(Group::lag)),
+                    points -> points.byGroup(Group::lag)),
             gauge(
                     "group.lag.seconds",
                     "Highest estimated time lag of any partition.",
-                    metricPoints -> metricPoints.byGroup(Group::lagSeconds)),
+                    points -> points.byGroup(Group::lagSeconds)),
             gauge(
                     "group.lag.limit.seconds",
                     "Time lag above which a group that is falling behind pages.",
-                    metricPoints -> metricPoints.bySignal(
+                    points -> points.bySignal(
                             TopicSignals::timeLag, each -> each.limit().ms())),
             gauge(
                     "group.stall.seconds",
                     "Longest current time without progress in any partition.",
-                    metricPoints -> metricPoints.bySignal(TopicSignals::stall, TopicSignals.Measurement::ms)),
+                    points -> points.bySignal(TopicSignals::stall, TopicSignals.Measurement::ms)),
             gauge(
                     "group.stall.limit.seconds",
                     "Time without progress above which a group pages.",
-                    metricPoints -> metricPoints.bySignal(
+                    points -> points.bySignal(
                             TopicSignals::stall, each -> each.limit().ms())),
             counter("traffic.bytes", "Bytes between clients and brokers, by zone.", MetricPoints::traffic),
             gauge(
@@ -68,20 +68,17 @@ record Metric(
             gauge(
                     "console.backlog.records",
                     "Unconsumed records in the telemetry topic.",
-                    metricPoints -> metricPoints.health(Coverage::remaining)),
-            gauge(
-                    "console.model.bytes",
-                    "Estimated size of the model.",
-                    metricPoints -> metricPoints.health(Coverage::bytes)),
-            counter("console.pushes", "Pushes read.", metricPoints -> metricPoints.health(Coverage::pushes)),
+                    points -> points.health(Coverage::remaining)),
+            gauge("console.model.bytes", "Estimated size of the model.", points -> points.health(Coverage::bytes)),
+            counter("console.pushes", "Pushes read.", points -> points.health(Coverage::pushes)),
             counter(
                     "console.skipped_records",
                     "Invalid records in the telemetry topic.",
-                    metricPoints -> metricPoints.health(Coverage::skipped)),
+                    points -> points.health(Coverage::skipped)),
             counter(
                     "console.evictions",
                     "Entries evicted to stay within the memory budget.",
-                    metricPoints -> metricPoints.health(Coverage::evicted)),
+                    points -> points.health(Coverage::evicted)),
             exporter(
                     "consumer_group.lag",
                     "consumergroup_lag",
@@ -93,7 +90,7 @@ record Metric(
                     "consumergroup_lag_sum",
                     "1",
                     "Lag in a topic.",
-                    metricPoints -> metricPoints.sumsByTopic(GroupPartition::lag)),
+                    points -> points.sumsByTopic(GroupPartition::lag)),
             exporter(
                     "consumer_group.offset",
                     "consumergroup_current_offset",
@@ -105,7 +102,7 @@ record Metric(
                     "consumergroup_current_offset_sum",
                     "1",
                     "Sum of the committed offsets in a topic.",
-                    metricPoints -> metricPoints.sumsByTopic(GroupPartition::committed)),
+                    points -> points.sumsByTopic(GroupPartition::committed)),
             exporter("consumer_group.members", "consumergroup_members", "{members}", "Members.", MetricPoints::members),
             exporter("brokers", "brokers", "{brokers}", "Brokers in the cluster.", MetricPoints::brokerCount),
             exporterOnly("broker_info", "Address of a broker.", MetricPoints::brokerAddresses),
@@ -120,38 +117,37 @@ record Metric(
                     "topic_partition_current_offset",
                     "1",
                     "End offset.",
-                    metricPoints -> metricPoints.offsets(Partition::end)),
+                    points -> points.offsets(Partition::end)),
             exporter(
                     "partition.oldest_offset",
                     "topic_partition_oldest_offset",
                     "1",
                     "Log start offset.",
-                    metricPoints -> metricPoints.offsets(Partition::start)),
+                    points -> points.offsets(Partition::start)),
             exporter(
                     "partition.replicas",
                     "topic_partition_replicas",
                     "{replicas}",
                     "Assigned replicas.",
-                    metricPoints -> metricPoints.byLog(log -> log.replicas().size())),
+                    points -> points.byLog(log -> log.replicas().size())),
             exporter(
                     "partition.replicas_in_sync",
                     "topic_partition_in_sync_replica",
                     "{replicas}",
                     "In-sync replicas.",
-                    metricPoints ->
-                            metricPoints.byLog(log -> log.inSyncReplicas().size())),
+                    points -> points.byLog(log -> log.inSyncReplicas().size())),
             exporterOnly(
                     "topic_partition_leader",
                     "Broker id of the leader.",
-                    metricPoints -> metricPoints.byLog(log -> log.leader() < 0 ? Double.NaN : log.leader())),
+                    points -> points.byLog(log -> log.leader() < 0 ? Double.NaN : log.leader())),
             exporterOnly(
                     "topic_partition_leader_is_preferred",
                     "1 if the leader is the preferred replica.",
-                    metricPoints -> metricPoints.byLog(log -> log.hasPreferredLeader() ? 1 : 0)),
+                    points -> points.byLog(log -> log.hasPreferredLeader() ? 1 : 0)),
             exporterOnly(
                     "topic_partition_under_replicated_partition",
                     "1 if an assigned replica is not in sync.",
-                    metricPoints -> metricPoints.byLog(log -> log.isUnderReplicated() ? 1 : 0)));
+                    points -> points.byLog(log -> log.isUnderReplicated() ? 1 : 0)));
 
     /** Defines a gauge. It has no unit, so that Prometheus translates its OTLP name to the scraped name. */
     private static Metric gauge(String name, String help, Function<MetricPoints, Stream<Point>> source) {
@@ -177,7 +173,7 @@ record Metric(
     }
 
     private static Function<MetricPoints, Stream<Point>> ifPartitionLag(Function<MetricPoints, Stream<Point>> source) {
-        return metricPoints -> metricPoints.partitionLag() ? source.apply(metricPoints) : Stream.empty();
+        return points -> points.partitionLag() ? source.apply(points) : Stream.empty();
     }
 
     /** Returns the name of a label in {@code /metrics}. */
@@ -186,7 +182,7 @@ record Metric(
     }
 
     /** Returns the points whose value is known. */
-    Stream<Point> points(MetricPoints metricPoints) {
-        return source.apply(metricPoints).filter(point -> !Double.isNaN(point.value()));
+    Stream<Point> points(MetricPoints points) {
+        return source.apply(points).filter(point -> !Double.isNaN(point.value()));
     }
 }

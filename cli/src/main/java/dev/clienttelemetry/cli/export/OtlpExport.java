@@ -115,8 +115,8 @@ public final class OtlpExport implements AutoCloseable {
     }
 
     /** Exports the current metrics at each interval. A series that is missing from a reading is not exported. */
-    public void observe(Supplier<MetricPoints> readings) {
-        gauges.observe(readings);
+    public void observe(Supplier<MetricPoints> currentPoints) {
+        gauges.observe(currentPoints);
         // Counters are instruments, so that the SDK applies the configured temporality.
         Meter meter = sdk.getMeter(SERVICE_NAME);
         for (Metric metric : Metric.ALL) {
@@ -124,7 +124,7 @@ public final class OtlpExport implements AutoCloseable {
                 meter.counterBuilder(metric.name())
                         .ofDoubles()
                         .setDescription(metric.help())
-                        .buildWithCallback(counter -> metric.points(readings.get())
+                        .buildWithCallback(counter -> metric.points(currentPoints.get())
                                 .forEach(point -> counter.record(point.value(), attributes(point))));
             }
         }

@@ -41,8 +41,7 @@ final class StallDetector {
         if (!progress.isStalled() && !partition.hasActiveConsumer() && !partition.isEstablished()) {
             return Verdict.withoutImpact(Impact.UNKNOWN, false);
         }
-        // Pushes reveal a stop only after a delay, so the pushed position needs to be unchanged for only half the
-        // limit.
+        // Pushes reveal a stop late, so the pushed position needs to be unchanged for only half the limit.
         boolean advancedRecently =
                 progress.standstillMs() <= Math.max(minStallMs(partition), limitMs / Limits.LIMIT_FACTOR);
         if (advancedRecently && (!progress.isStalled() || partition.isAdvancingWithoutCommits())) {
