@@ -41,7 +41,7 @@ class ClockStepTest {
     void aConsumerThatStopsAfterAClockStepStillAlerts(long ahead, long from, long to, boolean restart)
             throws IOException {
         story.clockAhead(second -> second >= from && second <= to ? ahead : 0);
-        story.group("billing", steady().until(ofSeconds(1200))).leavesAt(ofSeconds(1200));
+        story.group("billing", steady().stoppingAt(ofSeconds(1200))).leavesAt(ofSeconds(1200));
         story.group("slow-commits", catchingUpEvery(ofSeconds(300)));
 
         story.runUntil(ofSeconds(900));
@@ -55,7 +55,9 @@ class ClockStepTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aStandaloneConsumerAlertsAfterAStep(boolean restart) throws IOException {
-        story.clockAhead(second -> second <= 900 ? DAY : 0).client("cache").position(steady().until(ofSeconds(1500)));
+        story.clockAhead(second -> second <= 900 ? DAY : 0)
+                .client("cache")
+                .position(steady().stoppingAt(ofSeconds(1500)));
 
         story.runUntil(ofSeconds(900));
 
@@ -107,7 +109,7 @@ class ClockStepTest {
     @Test
     void aStepDuringAnOutageResolvesNothing() {
         story.clockAhead(second -> second == 1260 ? DAY : 0).adminUnavailable(second -> second > 1200 && second < 1400);
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1800)).changes())
                 .containsExactly(criticalAt(ofSeconds(1050), PARTITION_STUCK));

@@ -48,8 +48,8 @@ class DoctorTest {
 
     @Test
     void savedStateKeepsOpenFindingsAndBaselines() throws IOException {
-        story.group("stuck", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
-        story.group("flink", catchingUpEvery(ofSeconds(300)).until(ofSeconds(2400)))
+        story.group("stuck", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("flink", catchingUpEvery(ofSeconds(300)).stoppingAt(ofSeconds(2400)))
                 .withoutMembers();
 
         story.runUntil(ofSeconds(1500)).restartAt(ofSeconds(1800)).runUntil(ofSeconds(3200));
@@ -61,7 +61,7 @@ class DoctorTest {
 
     @Test
     void aRestartDuringAnOutageResolvesNothing() throws IOException {
-        story.adminUnavailable(second -> second > 1200).group("stuck", steady().until(ofSeconds(900)));
+        story.adminUnavailable(second -> second > 1200).group("stuck", steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1200))
                         .restartAt(ofSeconds(1300))
@@ -73,7 +73,7 @@ class DoctorTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aDeletedGroupResolvesAtOnce(boolean restart) throws IOException {
-        story.group("stuck", steady().until(ofSeconds(900))).exists(second -> second <= 1200);
+        story.group("stuck", steady().stoppingAt(ofSeconds(900))).exists(second -> second <= 1200);
         story.runUntil(ofSeconds(1200));
 
         assertThat((restart ? story.restartAt(ofSeconds(1215)) : story)
@@ -102,7 +102,7 @@ class DoctorTest {
                 "subject: group billing"
             })
     void aSilenceResolvesAFindingAtOnce(String silence) {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing").hangsAt(ofSeconds(900));
         story.runUntil(ofSeconds(1200)).rules("silence: [{" + silence + "}]");
 
@@ -113,15 +113,15 @@ class DoctorTest {
     @Test
     void aSilencedTopicDoesNotHideAnother() {
         story.rules("silence: [{topic: orders}]")
-                .group("billing", steady().until(ofSeconds(700)))
-                .commits("returns", 0, steady().until(ofSeconds(900)));
+                .group("billing", steady().stoppingAt(ofSeconds(700)))
+                .commits("returns", 0, steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1200)).finding().topic()).isEqualTo("returns");
     }
 
     @Test
     void disablingACauseStillReportsTheImpact() {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing").hangsAt(ofSeconds(900));
         story.runUntil(ofSeconds(1200)).rules("rules: {consumer-hung: off, partition-stuck: off}");
 
@@ -166,7 +166,7 @@ class DoctorTest {
     @Test
     void aDeletedTopicThatIsStillAssignedIsNotReportedAsAMissingPermission() {
         story.log("returns", 0).deletedAt(ofSeconds(60));
-        story.group("billing", steady()).commits("returns", 0, steady().until(ofSeconds(60)));
+        story.group("billing", steady()).commits("returns", 0, steady().stoppingAt(ofSeconds(60)));
 
         assertThat(story.runUntil(ofSeconds(120)).snapshot().coverage().gaps()).isEmpty();
         assertThat(story.snapshot().groups().get("billing").lag()).isZero();
@@ -289,14 +289,14 @@ class DoctorTest {
     void aStallStaysOpenDuringAnOutageEvenIfItsRuleIsDisabled() {
         story.rules("rules: {partition-stuck: off}")
                 .adminUnavailable(second -> second > 240)
-                .group("billing", steady().until(ofSeconds(60)));
+                .group("billing", steady().stoppingAt(ofSeconds(60)));
 
         assertThat(story.runUntil(ofSeconds(400)).verdicts()).isEqualTo("critical partition-stuck");
     }
 
     @Test
     void anInactiveGroupAddsNothingToTheSavedState() {
-        story.group("old", steady().until(ofSeconds(10))).withoutMembers();
+        story.group("old", steady().stoppingAt(ofSeconds(10))).withoutMembers();
 
         assertThat(story.startAt(ofSeconds(7200)).runUntil(ofSeconds(7200)).savedState())
                 .isEqualTo(new Doctor(RuleSettings.defaults()).save());

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** The group stops consuming {@code orders} at second 900, and always has a lag of 20 in {@code returns}. */
 class DroppedTopicsTest {
     private final Story story = new Story();
-    private final Story.Consumers shop = story.group("shop", steady().until(ofSeconds(900)))
+    private final Story.Consumers shop = story.group("shop", steady().stoppingAt(ofSeconds(900)))
             .commits("returns", 0, second -> Math.max(0, 10 * second - 20));
 
     private Group at(long second) {
@@ -67,7 +67,9 @@ class DroppedTopicsTest {
 
     @Test
     void aGroupThatWasReplacedKeepsItsWholeLag() {
-        story.group("blue", steady().until(ofSeconds(900))).clientId("billing").leavesAt(ofSeconds(900));
+        story.group("blue", steady().stoppingAt(ofSeconds(900)))
+                .clientId("billing")
+                .leavesAt(ofSeconds(900));
         story.group("green", steady()).clientId("billing").exists(second -> second > 900);
 
         assertThat(story.runUntil(ofSeconds(1500))

@@ -70,7 +70,7 @@ class FindingsDocsTest {
      * that never commits.
      */
     private static Story mirrored(Story story, Duration failover) {
-        story.log("primary.orders", 0).end(steady().until(ofSeconds(3600)));
+        story.log("primary.orders", 0).end(steady().stoppingAt(ofSeconds(3600)));
         story.group("billing", noCommits())
                 .commits("primary.orders", 0, second -> 5 * (Math.min(second, 3600) / 60 * 60))
                 .members(second -> second < failover.toSeconds()

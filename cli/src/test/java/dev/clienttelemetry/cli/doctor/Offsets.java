@@ -24,7 +24,7 @@ public interface Offsets extends LongUnaryOperator {
     }
 
     /** Returns offsets that stop advancing for good at the given time. */
-    default Offsets until(Duration time) {
+    default Offsets stoppingAt(Duration time) {
         return second -> applyAsLong(Math.min(second, time.toSeconds()));
     }
 

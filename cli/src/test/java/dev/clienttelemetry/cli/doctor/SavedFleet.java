@@ -57,20 +57,20 @@ public final class SavedFleet {
 
     static Story story() {
         Story story = new Story();
-        story.group("stuck", steady().until(ofSeconds(SAVED - 600)));
-        story.group("gone", steady().until(ofSeconds(SAVED - 600))).leavesAt(ofSeconds(SAVED - 600));
-        story.group("checkpoints", catchingUpEvery(ofSeconds(300)).until(ofSeconds(SAVED)))
+        story.group("stuck", steady().stoppingAt(ofSeconds(SAVED - 600)));
+        story.group("gone", steady().stoppingAt(ofSeconds(SAVED - 600))).leavesAt(ofSeconds(SAVED - 600));
+        story.group("checkpoints", catchingUpEvery(ofSeconds(300)).stoppingAt(ofSeconds(SAVED)))
                 .withoutMembers();
         story.group("nightly", catchingUpEvery(ofSeconds(86_400))).withoutMembers();
         story.group("repaired", steady().stalledBetween(ofSeconds(SAVED - 3000), ofSeconds(SAVED - 2400)));
         story.group("recovering", steady().stalledBetween(ofSeconds(SAVED - 600), ofSeconds(SAVED - 30)));
         story.group("slow", second -> 10 * second - 5 * Math.max(0, second - (SAVED - 900)));
         story.group("rewound", second -> 10 * second - (second == SAVED - 300 ? 50_000 : 0));
-        story.group("debugging", steady().until(ofSeconds(SAVED - 900)))
+        story.group("debugging", steady().stoppingAt(ofSeconds(SAVED - 900)))
                 .clientId("console-consumer")
                 .leavesAt(ofSeconds(SAVED - 900));
         story.group("blue", noCommits())
-                .commits("payments", 0, steady().until(ofSeconds(SAVED - 1800)))
+                .commits("payments", 0, steady().stoppingAt(ofSeconds(SAVED - 1800)))
                 .clientId("payments")
                 .members(second -> second <= SAVED - 1800 ? List.of(member("b").assigned("payments", 0)) : List.of());
         story.group("green", noCommits())
@@ -78,7 +78,9 @@ public final class SavedFleet {
                 .clientId("payments")
                 .members(member("g").assigned("payments", 0))
                 .exists(second -> second >= SAVED - 1890);
-        story.client("cache").position(steady().until(ofSeconds(SAVED - 600))).firstPushAt(ofSeconds(SAVED - 3570));
+        story.client("cache")
+                .position(steady().stoppingAt(ofSeconds(SAVED - 600)))
+                .firstPushAt(ofSeconds(SAVED - 3570));
         story.client("checkout")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.RECORD_ERRORS, second -> second)

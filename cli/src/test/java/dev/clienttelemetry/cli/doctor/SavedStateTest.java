@@ -173,7 +173,7 @@ class SavedStateTest {
     @CsvSource({"a, a, critical group-empty", "'', b, critical group-empty", "a, '', critical group-empty", "a, b, ''"})
     void theStateOfAnotherClusterIsNotUsed(String saved, String found, String alerts) throws IOException {
         Story story = new Story().clusterId(saved);
-        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("billing", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(900));
 
         story.runUntil(ofSeconds(1200))
                 .clusterId(found)
@@ -218,7 +218,7 @@ class SavedStateTest {
     @Tag("extended")
     void aStateThatIsTooLargeIsTruncatedSoThatItCanBeRead() throws IOException {
         Story story = new Story();
-        story.group("stuck", steady().until(ofSeconds(60)));
+        story.group("stuck", steady().stoppingAt(ofSeconds(60)));
         story.runUntil(ofSeconds(300));
         for (int i = 0; i < 2200; i++) {
             story.group(i + "x".repeat(32_000), steady()).clientId("other");

@@ -19,7 +19,7 @@ class SlowSamplingTest {
     @ParameterizedTest
     @ValueSource(ints = {105, 150, 300, 900})
     void aStopAlertsWithinFourSamples(int period) {
-        story.sampledEvery(ofSeconds(period)).group("billing", steady().until(ofSeconds(7200)));
+        story.sampledEvery(ofSeconds(period)).group("billing", steady().stoppingAt(ofSeconds(7200)));
 
         assertThat(story.runUntil(ofSeconds(7200)).changes()).isEmpty();
         assertThat(story.runUntil(ofSeconds(7200 + 4 * period)).verdicts()).isEqualTo("critical partition-stuck");
@@ -27,7 +27,7 @@ class SlowSamplingTest {
 
     @Test
     void aStopAlertsIfLongAndShortStepsAlternate() {
-        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("billing", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(900));
 
         story.runUntil(ofSeconds(900))
                 .examinedEvery(ofSeconds(200))

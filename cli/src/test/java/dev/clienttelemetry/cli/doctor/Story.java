@@ -496,7 +496,7 @@ public final class Story {
         }
 
         public Client hangsAt(Duration time) {
-            return position(steady().until(time))
+            return position(steady().stoppingAt(time))
                     .with(Signal.LAST_POLL, second -> Math.max(0, second - time.toSeconds()));
         }
 

@@ -201,8 +201,9 @@ class ExportTest {
     void aGroupHasTheSignalsAndLimitsOfItsWorstTopic(String rules, String lagLimit, String stallLimit)
             throws IOException {
         Story story = new Story().rules(rules);
-        story.log("refunds", 0).end(steady().until(ofSeconds(100)));
-        story.group("billing", steady().until(ofSeconds(300))).commits("refunds", 0, steady().until(ofSeconds(100)));
+        story.log("refunds", 0).end(steady().stoppingAt(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(300)))
+                .commits("refunds", 0, steady().stoppingAt(ofSeconds(100)));
         snapshot = story.runUntil(ofSeconds(360)).snapshot();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 

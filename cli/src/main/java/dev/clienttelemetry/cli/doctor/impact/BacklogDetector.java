@@ -120,7 +120,7 @@ final class BacklogDetector {
                 highest(ConsumedPartition::unchangedMs).unchangedMs(),
                 worst.timeLagMs(),
                 Math.max(0, delayed.timeLagMs() - delayed.unchangedMs()),
-                highest(each -> each.progress().endedMs()).progress().endedMs(),
+                highest(each -> each.progress().endedLengthMs()).progress().endedLengthMs(),
                 highest(each -> each.progress().cycleMs()).progress().cycleMs(),
                 partitions.stream().mapToDouble(ConsumedPartition::lag).sum(),
                 partitions.stream().anyMatch(each -> each.verdict().severity() == Severity.CRITICAL),

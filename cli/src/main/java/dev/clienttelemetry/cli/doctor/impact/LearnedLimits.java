@@ -18,7 +18,7 @@ final class LearnedLimits {
     private Baseline timeLags = new Baseline();
     private ShortStalls shortStalls = new ShortStalls(List.of());
 
-    /** The last alert, from the time that its lag began. It has no length if another alert ended less than a day before it. */
+    /** When the consumer was last critical, and how much of the time before that is excluded from what is usual. */
     private Interval incident = Interval.NONE;
 
     private long firstMs;
@@ -54,9 +54,9 @@ final class LearnedLimits {
     void learn(SignalSample sample, AlertState alert, long minStallMs, long minTimeLagMs) {
         long nowMs = sample.timeMs();
         firstMs = firstMs == 0 ? nowMs : firstMs;
-        long endedMs = followStall(sample);
-        if (endedMs > 0) {
-            shortStalls.add(new Interval(endedMs, nowMs), alert.isCritical(), sampledMs);
+        long endedLengthMs = followStall(sample);
+        if (endedLengthMs > 0) {
+            shortStalls.add(new Interval(endedLengthMs, nowMs), alert.isCritical(), sampledMs);
         }
         stalls.add(nowMs, sample.stallMs(), minStallMs);
         timeLags.add(nowMs, sample.timeLagMs(), minTimeLagMs);
@@ -71,8 +71,8 @@ final class LearnedLimits {
         // The hourly peaks cannot show a cycle in the first hour, or during an alert.
         // A stall that raised an alert may be an outage, so it counts only if it has been repeated.
         boolean firstHour = nowMs - firstMs < Limits.HOUR_MS;
-        boolean endedWithoutAlert = endedMs > 0 && !alert.isCritical();
-        long presumedMs = firstHour && endedWithoutAlert ? endedMs : sample.cycleMs();
+        boolean endedWithoutAlert = endedLengthMs > 0 && !alert.isCritical();
+        long presumedMs = firstHour && endedWithoutAlert ? endedLengthMs : sample.cycleMs();
         stalls.presume(presumedMs);
         timeLags.presume(presumedMs);
         sampledMs = nowMs;
@@ -83,9 +83,9 @@ final class LearnedLimits {
      * be queued, so only a commit in that partition ends a stall.
      */
     private long followStall(SignalSample sample) {
-        long endedMs = sample.stallMs() < stallMs ? Math.min(stallMs, sample.endedMs()) : 0;
-        stallMs = Math.max(endedMs > 0 ? 0 : stallMs, sample.stallMs());
-        return endedMs;
+        long endedLengthMs = sample.stallMs() < stallMs ? Math.min(stallMs, sample.endedLengthMs()) : 0;
+        stallMs = Math.max(endedLengthMs > 0 ? 0 : stallMs, sample.stallMs());
+        return endedLengthMs;
     }
 
     /**
@@ -94,13 +94,15 @@ final class LearnedLimits {
      */
     void excludeIncident(SignalSample sample, boolean wasCritical) {
         long sinceMs = sample.timeMs() - incident.endMs();
-        long lengthMs = 0;
-        if (sinceMs > Limits.DAY_MS) {
-            lengthMs = sample.timeLagMs();
-        } else if (wasCritical && incident.lengthMs() > 0) {
-            lengthMs = incident.lengthMs() + sinceMs;
+        boolean firstInADay = sinceMs > Limits.DAY_MS;
+        boolean continuesExcludedAlert = wasCritical && incident.lengthMs() > 0;
+        long excludedMs = 0;
+        if (firstInADay) {
+            excludedMs = sample.timeLagMs();
+        } else if (continuesExcludedAlert) {
+            excludedMs = incident.lengthMs() + sinceMs;
         }
-        incident = new Interval(lengthMs, sample.timeMs());
+        incident = new Interval(excludedMs, sample.timeMs());
     }
 
     /** Returns the limit for the time without progress, given the threshold {@code stall-seconds}. */

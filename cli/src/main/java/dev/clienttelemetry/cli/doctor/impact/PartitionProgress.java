@@ -51,7 +51,7 @@ final class PartitionProgress {
     /** The last gap that exceeded {@link Limits#LONG_GAP_MS}. */
     private @Nullable Interval lastLongGap;
 
-    private long endedMs;
+    private long endedLengthMs;
     private long cycleMs;
     private final LagOfOne lagOfOne;
 
@@ -102,7 +102,7 @@ final class PartitionProgress {
     /** Processes a sample, and returns whether the consumer has made progress. */
     boolean update(ConsumerOffsets partition, Activity activity, Membership members) {
         long nowMs = partition.sampleMs();
-        endedMs = 0;
+        endedLengthMs = 0;
         if (!partition.current() || nowMs <= sampledMs) {
             interrupted |= !partition.current();
             return false;
@@ -161,7 +161,7 @@ final class PartitionProgress {
             }
             lastLongGap = new Interval(lengthMs(), sampledMs);
         }
-        endedMs = lengthMs();
+        endedLengthMs = lengthMs();
         clear();
         movedMs = sampledMs;
         double next = partition.sampledOffset();
@@ -264,8 +264,8 @@ final class PartitionProgress {
     }
 
     /** Returns the length of the gap that the last sample has ended, or 0 if the consumer has made no progress. */
-    long endedMs() {
-        return endedMs;
+    long endedLengthMs() {
+        return endedLengthMs;
     }
 
     /** Returns the shorter of two long gaps in close succession if the last sample has ended the second, and otherwise 0. */

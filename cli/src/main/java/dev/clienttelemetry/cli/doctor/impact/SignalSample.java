@@ -8,7 +8,7 @@ package dev.clienttelemetry.cli.doctor.impact;
  * Holds what one sample shows about a consumer in one topic. The durations are maxima over the partitions.
  *
  * @param delayMs the time lag without the current time without progress, so that it does not rise and fall with each commit
- * @param endedMs see {@link PartitionProgress#endedMs}
+ * @param endedLengthMs see {@link PartitionProgress#endedLengthMs}
  * @param cycleMs see {@link PartitionProgress#cycleMs}
  * @param lag the lag in records, summed over the partitions
  * @param stalled whether {@link StallDetector} has found a partition stalled
@@ -19,7 +19,7 @@ record SignalSample(
         long stallMs,
         long timeLagMs,
         long delayMs,
-        long endedMs,
+        long endedLengthMs,
         long cycleMs,
         double lag,
         boolean stalled,

@@ -73,7 +73,9 @@ public final class KerberosCredentials {
     /** Returns the keytab that the settings name, or null if they use none or the default one. */
     public @Nullable File keytab() {
         boolean used = Boolean.parseBoolean(String.valueOf(entry.getOptions().get("useKeyTab")));
-        return used && entry.getOptions().get("keyTab") instanceof String path ? new File(path) : null;
+        return used && entry.getOptions().get("keyTab") instanceof String path
+                ? new File(path.replaceFirst("(?i)^FILE:", ""))
+                : null;
     }
 
     /** Returns when the ticket in the ticket cache expires, or nothing if no cache is used or it has no valid ticket. */

@@ -26,8 +26,8 @@ class CausesTest {
 
     @Test
     void aFindingNamesTheOwnerOfTheHighestLagBeforeTheOtherAffectedClients() {
-        story.group("billing", steady().until(ofSeconds(75)))
-                .commits("orders", 1, steady().until(ofSeconds(60)))
+        story.group("billing", steady().stoppingAt(ofSeconds(75)))
+                .commits("orders", 1, steady().stoppingAt(ofSeconds(60)))
                 .commits("orders", 2, steady())
                 .members(
                         member("a").assigned("orders", 0),
@@ -42,7 +42,7 @@ class CausesTest {
     @Test
     void onlyTheWorstImpactIsReported() {
         story.group("billing", second -> second)
-                .commits("orders", 1, steady().until(ofSeconds(60)))
+                .commits("orders", 1, steady().stoppingAt(ofSeconds(60)))
                 .members(member("a").assigned("orders", 0), member("b").assigned("orders", 1));
 
         assertThat(story.runUntil(ofSeconds(210)).verdicts()).isEqualTo("critical partition-stuck");
@@ -53,7 +53,7 @@ class CausesTest {
     @CsvSource({"orders, partition-stuck", "returns, consumer-hung"})
     void aCauseCanBeDisabledForOneTopic(String topic, String rule) {
         story.rules("overrides: [{topic: " + topic + ", rules: {consumer-hung: off}}]")
-                .group("billing", steady().until(ofSeconds(60)));
+                .group("billing", steady().stoppingAt(ofSeconds(60)));
         story.pushingMember("billing").hangsAt(ofSeconds(60));
 
         assertThat(story.runUntil(ofSeconds(210)).verdicts()).isEqualTo("critical " + rule);
@@ -62,7 +62,7 @@ class CausesTest {
     @Test
     void aCauseWithoutAPartitionCanBeDisabledForTheAffectedTopic() {
         story.rules("overrides: [{topic: orders, rules: {no-assignment: off}}]")
-                .group("billing", steady().until(ofSeconds(60)))
+                .group("billing", steady().stoppingAt(ofSeconds(60)))
                 .members(second -> second <= 60 ? List.of(member("worker")) : List.of(idleMember("worker")));
 
         assertThat(story.runUntil(ofSeconds(210)).verdicts()).isEqualTo("critical partition-stuck");
@@ -70,7 +70,7 @@ class CausesTest {
 
     @Test
     void aStallKeepsItsCauseAndRemedyUntilAMemberReturns() throws IOException {
-        story.group("billing", steady().until(ofSeconds(60)))
+        story.group("billing", steady().stoppingAt(ofSeconds(60)))
                 .members(second ->
                         second <= 240 ? List.of(member("worker")) : second < 1230 ? List.of() : List.of(member("new")));
         story.pushingMember("billing").hangsAt(ofSeconds(60)).lastPushAt(ofSeconds(240));
@@ -94,7 +94,7 @@ class CausesTest {
     void aGroupWithoutOffsetsAlertsOnceIfItsVerifiedPositionStalls() {
         story.group("billing", noCommits());
         story.pushingMember("billing")
-                .position(steady().until(ofSeconds(240)))
+                .position(steady().stoppingAt(ofSeconds(240)))
                 .firstPushAt(ofSeconds(0))
                 .pushesEvery(ofSeconds(15));
 
@@ -112,7 +112,7 @@ class CausesTest {
         story.group("billing", noCommits()).members(idleMember("worker"));
         story.client("x")
                 .group("billing", second -> "forged")
-                .position(steady().until(ofSeconds(240)))
+                .position(steady().stoppingAt(ofSeconds(240)))
                 .firstPushAt(ofSeconds(0))
                 .pushesEvery(ofSeconds(15));
 

@@ -24,7 +24,7 @@ class ConnectTasksTest {
         "archive, connector-consumer-s3-sink-12, 1100"
     })
     void aFailedTaskIsRestartedThroughItsConnector(String group, String clientId, int second) {
-        story.group(group, steady().until(ofSeconds(900)))
+        story.group(group, steady().stoppingAt(ofSeconds(900)))
                 .leavesAt(ofSeconds(900))
                 .clientId(clientId);
 
@@ -36,7 +36,7 @@ class ConnectTasksTest {
 
     @Test
     void aStuckTaskIsLookedUpInItsConnectorToo() {
-        story.group("connect-my sink", steady().until(ofSeconds(900))).clientId("connector-consumer-my sink-0");
+        story.group("connect-my sink", steady().stoppingAt(ofSeconds(900))).clientId("connector-consumer-my sink-0");
 
         assertThat(story.runUntil(ofSeconds(1100)).finding().remedy()).contains("/connectors/my%20sink/status");
     }
@@ -44,7 +44,7 @@ class ConnectTasksTest {
     @ParameterizedTest
     @ValueSource(ints = {1100, 2400})
     void anotherApplicationMayHaveASimilarGroupId(int second) {
-        story.group("connect-four", steady().until(ofSeconds(900)))
+        story.group("connect-four", steady().stoppingAt(ofSeconds(900)))
                 .leavesAt(ofSeconds(900))
                 .clientId("game");
 

@@ -62,7 +62,7 @@ class CrashLoopTest {
 
     @Test
     void threeRunsWithoutProgressAlertEarly() {
-        story.group("job", steady().until(ofSeconds(0)))
+        story.group("job", steady().stoppingAt(ofSeconds(0)))
                 .members(second -> second % 90 < 30 ? List.of(member("worker" + second / 90)) : List.of());
 
         assertThat(story.runUntil(ofSeconds(400)).changes()).containsExactly(criticalAt(ofSeconds(300), CRASH_LOOP));
@@ -71,7 +71,7 @@ class CrashLoopTest {
     @ParameterizedTest
     @CsvSource({"3, critical crash-loop", "2, critical group-empty"})
     void aJobWithoutMembersShowsItsRestartsByTerminatingPushes(int restarts, String expected) {
-        story.group("flink", steady().until(ofSeconds(900))).withoutMembers();
+        story.group("flink", steady().stoppingAt(ofSeconds(900))).withoutMembers();
         IntStream.range(0, restarts).forEach(i -> story.client("flink")
                 .group("flink", second -> "")
                 .firstPushAt(ofSeconds(930 + 30 * i))
@@ -99,7 +99,7 @@ class CrashLoopTest {
     })
     void pushesAloneWarnIfOneClientIdStartsThreeTimesWithoutProgress(
             String clientId, boolean earlier, String expected) {
-        story.group("flink", steady().until(ofSeconds(10))).withoutMembers();
+        story.group("flink", steady().stoppingAt(ofSeconds(10))).withoutMembers();
         IntStream.rangeClosed(1, 3).forEach(i -> story.client(clientId.formatted(i))
                 .group("flink", second -> "")
                 .with(Signal.START_TIME, second -> ms(earlier ? 0 : 30 * i))
@@ -112,7 +112,7 @@ class CrashLoopTest {
 
     @Test
     void membersThatStartTogetherCountOnce() {
-        story.group("job", steady().until(ofSeconds(0)))
+        story.group("job", steady().stoppingAt(ofSeconds(0)))
                 .members(second -> second >= 60 && second < 120
                         ? List.of(member("a"), idleMember("b"), idleMember("c"), idleMember("d"))
                         : List.of());

@@ -44,7 +44,7 @@ class EarlyWarningsTest {
     void aSingleRunWarnsOfAConsumerThatIsStuckBeforeItsFirstCommitInAPartition(
             boolean receivesRecords, String expected) {
         // Without new records, the consumer may have started at the end of the partition.
-        story.log("orders", 1).end(steady().until(receivesRecords ? NEVER : ofSeconds(100)));
+        story.log("orders", 1).end(steady().stoppingAt(receivesRecords ? NEVER : ofSeconds(100)));
         story.group("billing", steady()).commits("orders", 1, noCommits());
 
         assertThat(story.examinedEvery(ofSeconds(5))
@@ -97,9 +97,9 @@ class EarlyWarningsTest {
     @CsvSource({"true, warning consumer-hung at 285 s", "false, warning partition-stuck at 315 s"})
     void aStandstillThatBeganUnderObservationIsAWarningShortlyBeforeTheDefaultPollInterval(
             boolean hangs, String expected) {
-        story.group("billing", steady().until(ofSeconds(15)));
+        story.group("billing", steady().stoppingAt(ofSeconds(15)));
         story.pushingMember("billing")
-                .position(steady().until(ofSeconds(15)))
+                .position(steady().stoppingAt(ofSeconds(15)))
                 .with(Signal.LAST_POLL, second -> hangs ? second - 15 : 0);
 
         assertThat(story.runUntil(ofSeconds(600)).timeline()).isEqualTo(expected);
@@ -108,9 +108,9 @@ class EarlyWarningsTest {
     @ParameterizedTest
     @CsvSource({"true, warning consumer-hung", "false, warning partition-stuck"})
     void aSingleRunWarnsOfAShorterStandstill(boolean hangs, String expected) {
-        story.group("billing", catchingUpEvery(ofSeconds(15)).until(ofSeconds(600)));
+        story.group("billing", catchingUpEvery(ofSeconds(15)).stoppingAt(ofSeconds(600)));
         story.pushingMember("billing")
-                .position(steady().until(ofSeconds(600)))
+                .position(steady().stoppingAt(ofSeconds(600)))
                 .with(Signal.LAST_POLL, second -> hangs ? Math.max(0, second - 600) : 0);
 
         assertThat(story.startAt(ofSeconds(750)).runUntil(ofSeconds(750)).verdicts())

@@ -23,7 +23,7 @@ class EndlessRebalanceTest {
 
     @Test
     void givesAdviceThenAWarningAndAlertsOnceTheGroupIsStalled() {
-        story.group("billing", steady().until(ofSeconds(0)))
+        story.group("billing", steady().stoppingAt(ofSeconds(0)))
                 .state(GroupState.PREPARING_REBALANCE)
                 .members(idleMember("worker"));
 
@@ -35,7 +35,7 @@ class EndlessRebalanceTest {
 
     @Test
     void aRebalanceThatKeepsTheOwnerExplainsNothing() {
-        story.group("billing", steady().until(ofSeconds(900))).state(GroupState.RECONCILING);
+        story.group("billing", steady().stoppingAt(ofSeconds(900))).state(GroupState.RECONCILING);
 
         assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical partition-stuck");
     }
@@ -43,7 +43,7 @@ class EndlessRebalanceTest {
     @ParameterizedTest
     @CsvSource({"330, false", "345, true"})
     void aSingleRunMustSeeTheRebalanceLastFor45Seconds(int now, boolean warns) {
-        story.group("billing", steady().until(ofSeconds(0)))
+        story.group("billing", steady().stoppingAt(ofSeconds(0)))
                 .state(GroupState.PREPARING_REBALANCE)
                 .members(idleMember("worker"));
 

@@ -21,7 +21,7 @@ class FailedStreamThreadsTest {
     private static final String CONSUMER = "app-StreamThread-1-consumer";
 
     private void play(String user, LongUnaryOperator failed, int alive) {
-        story.group("app", steady().until(ofSeconds(15))).clientId(CONSUMER);
+        story.group("app", steady().stoppingAt(ofSeconds(15))).clientId(CONSUMER);
         story.client(CONSUMER).as("a").group("app", second -> "worker");
         story.client("app-admin")
                 .as(user)
@@ -59,7 +59,7 @@ class FailedStreamThreadsTest {
         "worker, other, ''"
     })
     void onlyTheProcessOfAVerifiedMemberAlerts(String memberId, String process, String expected) {
-        story.group("app", steady().until(ofSeconds(15))).clientId(CONSUMER);
+        story.group("app", steady().stoppingAt(ofSeconds(15))).clientId(CONSUMER);
         story.client(CONSUMER).group("app", second -> memberId);
         story.client(process + "-admin")
                 .with(Signal.LAST_POLL, second -> Double.NaN)

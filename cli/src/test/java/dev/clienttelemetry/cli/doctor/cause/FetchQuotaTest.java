@@ -68,7 +68,7 @@ class FetchQuotaTest {
     @ParameterizedTest
     @CsvSource({"330, advice", "345, warning"})
     void aDelayOfASecondWarnsAfter45SecondsWithoutProgress(int now, String severity) {
-        story.group("billing", steady().until(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
         story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> 1000);
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(now)).verdicts())
@@ -101,7 +101,7 @@ class FetchQuotaTest {
     @ParameterizedTest
     @CsvSource({"990, 1000, throttled-by-quota", "20, 1000, partition-stuck", "880, 880, partition-stuck"})
     void aRequestQuotaExplainsAStallIfItsDelayStaysNearTheMaximum(int firstMs, int secondMs, String rule) {
-        story.group("billing", steady().until(ofMinutes(15)));
+        story.group("billing", steady().stoppingAt(ofMinutes(15)));
         story.group("unrelated", steady());
 
         assertThat(afterReports("Request", "billing", firstMs, secondMs))
@@ -111,7 +111,7 @@ class FetchQuotaTest {
 
     @Test
     void oneReportOfARequestQuotaExplainsNothing() {
-        story.group("billing", steady().until(ofMinutes(15)));
+        story.group("billing", steady().stoppingAt(ofMinutes(15)));
 
         assertThat(afterReports("Request", "billing", 1000).rule()).isEqualTo("partition-stuck");
     }
@@ -133,7 +133,7 @@ class FetchQuotaTest {
     @ParameterizedTest
     @CsvSource({"Request, rdkafka", "Fetch, rdkafka", "Request, ''", "Fetch, ''"})
     void aPoisonPillBesideAThrottledNeighbourKeepsItsFinding(String type, String clientId) {
-        story.group("billing", steady().until(ofMinutes(15))).clientId("rdkafka");
+        story.group("billing", steady().stoppingAt(ofMinutes(15))).clientId("rdkafka");
         story.group("neighbour", second -> 5 * second).members(member("other")).clientId("rdkafka");
 
         Finding finding = afterReports(type, clientId, 1000, 1000);
@@ -144,7 +144,7 @@ class FetchQuotaTest {
 
     @Test
     void aQuotaOfAllClientsDoesNotExplainAStallBecauseTheNeighbourMayHaveNoGroup() {
-        story.group("billing", steady().until(ofMinutes(15)));
+        story.group("billing", steady().stoppingAt(ofMinutes(15)));
 
         assertThat(afterReports("Fetch", "", 5000, 5000).rule()).isEqualTo("partition-stuck");
     }
@@ -152,7 +152,7 @@ class FetchQuotaTest {
     @ParameterizedTest
     @ValueSource(doubles = {Double.NaN, 1000})
     void aQuotaDoesNotStopOnlyOnePartitionOfAMember(double pushedMs) {
-        story.group("billing", steady().until(ofMinutes(15))).commits("orders", 1, steady());
+        story.group("billing", steady().stoppingAt(ofMinutes(15))).commits("orders", 1, steady());
         story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> pushedMs);
 
         assertThat(afterReports("Request", "billing", 1000, 1000).rule()).isEqualTo("partition-stuck");
@@ -160,7 +160,7 @@ class FetchQuotaTest {
 
     @Test
     void aDelayFromBeforeTheConsumerStoppedFetchingExplainsNothing() {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> second < 900 ? 2000 : Double.NaN);
 
         assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical partition-stuck");

@@ -33,7 +33,7 @@ class HungConsumerTest {
 
     @Test
     void namesAStallAndStaysCriticalAfterItsPushesHaveLeftTheWindow() {
-        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(1200));
+        story.group("billing", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(1200));
         story.pushingMember("billing").hangsAt(ofSeconds(900)).lastPushAt(ofSeconds(1200));
 
         assertThat(story.runUntil(ofSeconds(1100)).finding().evidence())
@@ -45,7 +45,7 @@ class HungConsumerTest {
 
     @Test
     void warnsEarlyAndAlertsEarlyAfterTheEviction() {
-        story.group("billing", steady().until(ofSeconds(15))).leavesAt(ofSeconds(300));
+        story.group("billing", steady().stoppingAt(ofSeconds(15))).leavesAt(ofSeconds(300));
         story.pushingMember("billing").hangsAt(ofSeconds(15));
 
         assertThat(story.runUntil(ofSeconds(90)).verdicts()).isEqualTo("advice consumer-hung");
@@ -58,7 +58,7 @@ class HungConsumerTest {
     @ParameterizedTest
     @CsvSource({"150000, true", "250000, false"})
     void aLongPollIntervalIsNotAHangIfItIsNormal(int normalMs, boolean hung) {
-        story.group("billing", steady().until(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").hangsAt(ofSeconds(0)).with(Signal.POLL_INTERVAL_MAX, second -> normalMs);
 
         assertThat(story.startAt(ofSeconds(270))
@@ -71,7 +71,7 @@ class HungConsumerTest {
     @Test
     void aLongPollOnAnIdleTopicIsNotAHang() {
         story.orders().end(second -> second < 300 ? 0 : 500);
-        story.group("billing", steady().until(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").hangsAt(ofSeconds(0));
 
         assertThat(story.runUntil(ofSeconds(315)).verdicts()).isEmpty();
@@ -79,7 +79,7 @@ class HungConsumerTest {
 
     @Test
     void librdkafkaShowsAHangByPushesWithoutAnyPoll() {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.POLL_IDLE, second -> second < 960 ? 0.5 : 0)
@@ -90,7 +90,7 @@ class HungConsumerTest {
 
     @Test
     void aShareConsumerHasItsOwnMetric() {
-        story.group("queue", steady().until(ofSeconds(900))).type(GroupType.SHARE);
+        story.group("queue", steady().stoppingAt(ofSeconds(900))).type(GroupType.SHARE);
         story.pushingMember("queue")
                 .with(Signal.LAST_POLL, second -> Double.NaN)
                 .with(Signal.SHARE_LAST_POLL, second -> Math.max(0, second - 900));
@@ -108,7 +108,7 @@ class HungConsumerTest {
 
     @Test
     void aConsumerThatHasClosedDoesNotHang() {
-        story.group("billing", steady().until(ofSeconds(60)));
+        story.group("billing", steady().stoppingAt(ofSeconds(60)));
         story.pushingMember("billing").hangsAt(ofSeconds(60)).closesAt(ofSeconds(200));
 
         assertThat(story.runUntil(ofSeconds(210)).verdicts()).isEqualTo("critical partition-stuck");
@@ -117,7 +117,7 @@ class HungConsumerTest {
     @ParameterizedTest
     @MethodSource
     void anotherMemberIsBlamedOnlyInARebalanceOrAShareGroup(GroupType type, List<GroupMember> members, boolean blamed) {
-        story.group("billing", steady().until(ofSeconds(0)))
+        story.group("billing", steady().stoppingAt(ofSeconds(0)))
                 .type(type)
                 .state(GroupState.RECONCILING)
                 .members(second -> members);
@@ -150,7 +150,7 @@ class HungConsumerTest {
     @CsvSource({"270, warning", "271, advice"})
     void theRulesFileSetsTheTimeWithoutAPoll(int seconds, String severity) {
         story.rules("overrides: [{topic: orders, rules: {consumer-hung: {no-poll-seconds: " + seconds + "}}}]")
-                .group("billing", steady().until(ofSeconds(0)));
+                .group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").hangsAt(ofSeconds(0));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
@@ -162,7 +162,7 @@ class HungConsumerTest {
     @CsvSource({"245, true", "255, false"})
     void theLagMustPredateThePushBy20Seconds(int firstWrite, boolean hung) {
         story.orders().end(second -> 10 * Math.max(0, second - firstWrite));
-        story.group("billing", steady().until(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").hangsAt(ofSeconds(0)).firstPushAt(ofSeconds(270));
 
         assertThat(story.examinedEvery(ofSeconds(5))

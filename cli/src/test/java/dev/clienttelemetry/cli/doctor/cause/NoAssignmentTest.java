@@ -71,7 +71,7 @@ class NoAssignmentTest {
     @Test
     void aPartitionWithUnknownOffsetsProvesNothing() {
         story.orders().offline(second -> true);
-        story.group("billing", steady().until(ofSeconds(0))).members(idleMember("worker"));
+        story.group("billing", steady().stoppingAt(ofSeconds(0))).members(idleMember("worker"));
 
         assertThat(story.runUntil(ofSeconds(60)).findings()).isEmpty();
     }

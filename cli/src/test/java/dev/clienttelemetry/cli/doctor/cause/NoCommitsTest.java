@@ -24,7 +24,7 @@ class NoCommitsTest {
     @ParameterizedTest
     @CsvSource({"9000, enable.auto.commit", "900, no longer a member"})
     void aVerifiedConsumerThatAdvancesWithoutCommitsGetsAWarning(int leaves, String remedy) {
-        story.group("billing", steady().until(ofSeconds(900))).leavesAt(ofSeconds(leaves));
+        story.group("billing", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(leaves));
         story.pushingMember("billing").position(second -> 10 * second - 5);
 
         assertThat(story.runUntil(ofSeconds(3000)).changes()).containsExactly(warningAt(ofSeconds(1095), NO_COMMITS));
@@ -64,7 +64,7 @@ class NoCommitsTest {
     @ParameterizedTest
     @CsvSource({"300, true", "100, false"})
     void onlyATopicWithRecentRecordsNeedsSamples(int lastWrite, boolean suspect) {
-        story.orders().end(steady().until(ofSeconds(lastWrite)));
+        story.orders().end(steady().stoppingAt(ofSeconds(lastWrite)));
         story.group("billing", noCommits());
 
         assertThat(story.startAt(ofSeconds(300))
@@ -77,9 +77,9 @@ class NoCommitsTest {
 
     @Test
     void anUnchangedPositionDoesNotCountAsConsuming() {
-        story.orders().end(steady().until(ofSeconds(150)));
+        story.orders().end(steady().stoppingAt(ofSeconds(150)));
         story.group("billing", noCommits());
-        story.pushingMember("billing").position(steady().until(ofSeconds(150)));
+        story.pushingMember("billing").position(steady().stoppingAt(ofSeconds(150)));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).findings())
                 .isEmpty();

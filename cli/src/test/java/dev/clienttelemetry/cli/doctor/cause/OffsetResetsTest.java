@@ -120,7 +120,7 @@ class OffsetResetsTest {
     void theLastDeltaOfANewMemberIsNotItsWholeCount() {
         story.group("billing", second -> second < 600 ? 0 : 6000)
                 .members(second -> second < 600 ? List.of() : List.of(member("worker")));
-        story.orders().end(steady().until(ofSeconds(600)));
+        story.orders().end(steady().stoppingAt(ofSeconds(600)));
 
         story.runUntil(ofSeconds(615))
                 .add(delta(630, 6000))

@@ -45,7 +45,7 @@ class OpenTransactionTest {
     @ParameterizedTest
     @CsvSource({"9000, open-transaction", "8999, open-transaction", "8998, partition-stuck", "9001, partition-stuck"})
     void explainsAStallAtTheLastStableOffset(int committed, String rule) {
-        story.orders().stable(steady().until(ofSeconds(900)));
+        story.orders().stable(steady().stoppingAt(ofSeconds(900)));
         story.group("billing", second -> Math.min(10 * second, committed));
 
         assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo("critical " + rule);
@@ -54,8 +54,8 @@ class OpenTransactionTest {
     @ParameterizedTest
     @CsvSource({"a, writer billing", "stranger, billing"})
     void namesTheProducerUnlessSeveralPrincipalsClaimTheId(String other, String clients) {
-        story.orders().stable(steady().until(ofSeconds(900)));
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.orders().stable(steady().stoppingAt(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         producer("a");
         producer(other);
         story.runUntil(ofSeconds(900));
@@ -70,8 +70,8 @@ class OpenTransactionTest {
     @ParameterizedTest
     @MethodSource
     void anOldTransactionIsAnEarlyWarning(int second, List<GroupMember> members, String expected) {
-        story.orders().stable(steady().until(ofSeconds(0)));
-        story.group("billing", steady().until(ofSeconds(0))).members(each -> members);
+        story.orders().stable(steady().stoppingAt(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0))).members(each -> members);
         open(0);
 
         assertThat(story.startAt(ofSeconds(second)).runUntil(ofSeconds(second)).verdicts())
@@ -87,8 +87,8 @@ class OpenTransactionTest {
 
     @Test
     void anInvisibleTransactionNeedsSamples() {
-        story.orders().stable(steady().until(ofSeconds(0)));
-        story.group("billing", steady().until(ofSeconds(0)));
+        story.orders().stable(steady().stoppingAt(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0)));
 
         assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(630)).verdicts())
                 .isEqualTo("advice open-transaction");
@@ -109,8 +109,8 @@ class OpenTransactionTest {
     @Test
     void namesTheOldestOpenTransactionOfThePartitionAndItsLatestProducer() {
         List<TopicPartition> orders = List.of(new TopicPartition("orders", 0));
-        story.orders().stable(steady().until(ofSeconds(20)));
-        story.group("billing", steady().until(ofSeconds(20)));
+        story.orders().stable(steady().stoppingAt(ofSeconds(20)));
+        story.group("billing", steady().stoppingAt(ofSeconds(20)));
         story.transactions(
                 new Transaction("closed", TransactionState.COMPLETE_COMMIT, 1, 0, 0, orders),
                 new Transaction("elsewhere", TransactionState.ONGOING, 2, ms(10), 900_000, List.of()),
@@ -134,8 +134,8 @@ class OpenTransactionTest {
     @ParameterizedTest
     @CsvSource({"1000, true", "900, false"})
     void aPushedPositionShowsTheBlockBeforeTheCommitDoes(int position, boolean blocked) {
-        story.orders().stable(steady().until(ofSeconds(100)));
-        story.group("billing", steady().until(ofSeconds(50)));
+        story.orders().stable(steady().stoppingAt(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(50)));
         story.pushingMember("billing").position(second -> position);
 
         assertThat(story.startAt(ofSeconds(300))
@@ -147,7 +147,7 @@ class OpenTransactionTest {
 
     @Test
     void aGroupWithoutOffsetsMayBeBlockedToo() {
-        story.orders().stable(steady().until(ofSeconds(0)));
+        story.orders().stable(steady().stoppingAt(ofSeconds(0)));
         story.group("billing", noCommits());
         open(0);
 

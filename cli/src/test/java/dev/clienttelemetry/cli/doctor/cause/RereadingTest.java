@@ -20,7 +20,7 @@ class RereadingTest {
     @ParameterizedTest
     @CsvSource({"40, 0, critical partition-stuck", "20, 0, warning no-commits", "40, 500, warning no-commits"})
     void aConsumerThatRepeatedlyReadsToTheEndIsStuck(int rate, int lag, String expected) {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
                 .with(Signal.RECORDS_CONSUMED, second -> rate * second);
@@ -31,7 +31,7 @@ class RereadingTest {
     @ParameterizedTest
     @CsvSource({"50, 1, seeking back", "50, 0, pause()", "0, 1, pause()"})
     void aConsumerThatCountsRecordsAtAFixedPositionIsStuck(int ahead, int rate, String remedy) {
-        story.group("billing", steady().until(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").position(second -> ahead).with(Signal.RECORDS_CONSUMED, second -> rate * second);
 
         assertThat(story.runUntil(ofSeconds(345)).verdicts()).isEqualTo("warning partition-stuck");
@@ -40,7 +40,7 @@ class RereadingTest {
 
     @Test
     void theFindingKeepsNamingTheStuckPartitionWhileAnotherOneMakesProgress() {
-        story.group("billing", steady().until(ofSeconds(900))).commits("orders", 1, second -> 10 * (second - 20));
+        story.group("billing", steady().stoppingAt(ofSeconds(900))).commits("orders", 1, second -> 10 * (second - 20));
         story.pushingMember("billing")
                 .position(0, second -> 10 * second, second -> 0)
                 .position(1, second -> 10 * second, second -> 0)
@@ -54,7 +54,7 @@ class RereadingTest {
 
     @Test
     void anUnverifiedPushOnlyWarns() {
-        story.group("billing", steady().until(ofSeconds(0))).withoutMembers();
+        story.group("billing", steady().stoppingAt(ofSeconds(0))).withoutMembers();
         story.client("billing")
                 .group("billing", second -> "forged")
                 .position(second -> 50)
@@ -68,7 +68,7 @@ class RereadingTest {
     @ParameterizedTest
     @CsvSource({"31, 99, true", "30, 99, false", "31, 100, false"})
     void rereadingNeedsThreeTimesTheProduceRateAndAPositionAtTheEnd(int rate, int lag, boolean rereads) {
-        story.group("billing", steady().until(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
                 .with(Signal.RECORDS_CONSUMED, second -> rate * second);

@@ -19,9 +19,9 @@ class StateRestorationTest {
     @ParameterizedTest
     @CsvSource({"1000, 300, advice lag-grows", "1000, 700, critical lag-grows", "0, 345, warning partition-stuck"})
     void restoringStateExplainsAStallButDoesNotLowerItsSeverity(int rate, int last, String expected) {
-        story.group("app", steady().until(ofSeconds(0)));
+        story.group("app", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("app")
-                .position(steady().until(ofSeconds(0)))
+                .position(steady().stoppingAt(ofSeconds(0)))
                 .with(Signal.RESTORED_RECORDS, second -> rate * second);
 
         assertThat(story.runUntil(ofSeconds(last)).verdicts()).isEqualTo(expected);

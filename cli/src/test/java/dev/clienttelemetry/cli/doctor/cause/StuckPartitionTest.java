@@ -31,8 +31,8 @@ class StuckPartitionTest {
 
     @Test
     void aFrozenPositionIsAnEarlyWarningInASingleRun() {
-        story.group("billing", steady().until(ofSeconds(100)));
-        story.pushingMember("billing").position(steady().until(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
+        story.pushingMember("billing").position(steady().stoppingAt(ofSeconds(100)));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(315)).verdicts())
                 .isEqualTo("warning partition-stuck");
@@ -43,9 +43,9 @@ class StuckPartitionTest {
 
     @Test
     void withABaselineAFrozenPositionOnlyExplainsTheStall() {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing")
-                .position(steady().until(ofSeconds(900)))
+                .position(steady().stoppingAt(ofSeconds(900)))
                 .firstPushAt(ofSeconds(5))
                 .pushesEvery(ofSeconds(10))
                 .with(Signal.THREAD_STATE, second -> Signal.THREAD_RUNNING);
@@ -59,9 +59,9 @@ class StuckPartitionTest {
     @CsvSource({"0, true", "200, false"})
     void aConsumerWithABacklogDrainsOnePartitionAfterTheOther(int behind, boolean warns) {
         LongUnaryOperator other = second -> 10 * Math.max(0, second - behind);
-        story.group("billing", steady().until(ofSeconds(100))).commits("orders", 1, other);
+        story.group("billing", steady().stoppingAt(ofSeconds(100))).commits("orders", 1, other);
         story.pushingMember("billing")
-                .position(steady().until(ofSeconds(100)))
+                .position(steady().stoppingAt(ofSeconds(100)))
                 .position(1, other, second -> 10 * behind);
 
         assertThat(story.startAt(ofSeconds(400))
@@ -76,7 +76,7 @@ class StuckPartitionTest {
     void withoutPushesTheOtherPartitionsOfTheMemberAreEvidence(
             List<GroupMember> members, double rate, String expected) {
         story.orders().end(second -> (long) (rate * second));
-        story.group("billing", steady().until(ofSeconds(0)))
+        story.group("billing", steady().stoppingAt(ofSeconds(0)))
                 .commits("orders", 1, steady())
                 .members(second -> members);
 
@@ -94,10 +94,12 @@ class StuckPartitionTest {
 
     @Test
     void aRebalanceDoesNotCountAsEvidence() {
-        story.group("billing", steady().until(ofSeconds(100)))
+        story.group("billing", steady().stoppingAt(ofSeconds(100)))
                 .members(second ->
                         second < 315 ? List.of(member("worker")) : List.of(member("worker"), idleMember("peer")));
-        story.pushingMember("billing").position(steady().until(ofSeconds(100))).firstPushAt(ofSeconds(260));
+        story.pushingMember("billing")
+                .position(steady().stoppingAt(ofSeconds(100)))
+                .firstPushAt(ofSeconds(260));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(400)).changes())
                 .containsExactly(warningAt(ofSeconds(360), PARTITION_STUCK));
@@ -113,9 +115,9 @@ class StuckPartitionTest {
     @ParameterizedTest
     @CsvSource({"250, true", "256, false"})
     void thePushesMustShowTheStandstillFor45Seconds(int firstPush, boolean warns) {
-        story.group("billing", steady().until(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
         story.pushingMember("billing")
-                .position(0, steady().until(ofSeconds(100)), second -> 5)
+                .position(0, steady().stoppingAt(ofSeconds(100)), second -> 5)
                 .firstPushAt(ofSeconds(firstPush))
                 .pushesEvery(ofSeconds(300 - firstPush));
 
@@ -126,8 +128,8 @@ class StuckPartitionTest {
     @CsvSource({"0, 99, false", "0, 100, true", "1, 99, true"})
     void aFewRecordsThatTheConsumerDoesNotSeeMayBeAborted(int pushedLag, int lag, boolean warns) {
         story.orders().end(second -> Math.min(10 * second, 1000 + lag));
-        story.group("billing", steady().until(ofSeconds(100)));
-        story.pushingMember("billing").position(0, steady().until(ofSeconds(100)), second -> pushedLag);
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
+        story.pushingMember("billing").position(0, steady().stoppingAt(ofSeconds(100)), second -> pushedLag);
 
         assertThat(warnsAt(330)).isEqualTo(warns);
     }
@@ -153,8 +155,8 @@ class StuckPartitionTest {
 
     @Test
     void aPositionAheadOfTheCommitNeedsObservedTimeWithoutProgress() {
-        story.group("billing", steady().until(ofSeconds(100)));
-        story.pushingMember("billing").position(0, steady().until(ofSeconds(101)), second -> 5);
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
+        story.pushingMember("billing").position(0, steady().stoppingAt(ofSeconds(101)), second -> 5);
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).changes())
                 .containsExactly(warningAt(ofSeconds(345), PARTITION_STUCK));
@@ -162,7 +164,7 @@ class StuckPartitionTest {
 
     @Test
     void withoutPushesAMemberThatCommitsOldRecordsHasABacklog() {
-        story.group("billing", steady().until(ofSeconds(0))).commits("orders", 1, second -> 25 * second - 7500);
+        story.group("billing", steady().stoppingAt(ofSeconds(0))).commits("orders", 1, second -> 25 * second - 7500);
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(390)).changes())
                 .isEmpty();

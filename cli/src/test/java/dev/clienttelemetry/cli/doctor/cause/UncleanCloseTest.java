@@ -26,7 +26,7 @@ class UncleanCloseTest {
     @ParameterizedTest
     @CsvSource({"150, true, critical group-empty at 195 s", "20, true, ''", "150, false, ''"})
     void streamsThatClosesWithUncommittedRecordsHasFailed(int uncommitted, boolean streams, String expected) {
-        story.group("app", steady().until(ofSeconds(60))).leavesAt(ofSeconds(75));
+        story.group("app", steady().stoppingAt(ofSeconds(60))).leavesAt(ofSeconds(75));
         story.pushingMember("app")
                 .position(second -> Math.min(10 * second, 600 + uncommitted))
                 .with(Signal.THREAD_STATE, second -> streams ? Signal.THREAD_RUNNING : Double.NaN)
@@ -39,7 +39,7 @@ class UncleanCloseTest {
     @MethodSource
     void aCleanStopLeavesOnePollAndAMarkerUncommitted(int uncommitted, List<GroupMember> members, boolean failed) {
         story.orders().start(second -> 100);
-        story.group("app", steady().until(ofSeconds(60))).members(second -> members);
+        story.group("app", steady().stoppingAt(ofSeconds(60))).members(second -> members);
         story.client("app")
                 .group("app", second -> "worker")
                 .position(second -> 500 + uncommitted)

@@ -43,7 +43,7 @@ class UnexplainedImpactTest {
 
     @Test
     void aGroupThatWasNeverSeenActiveIsAdviceWithoutSampling() {
-        story.group("old", steady().until(ofSeconds(0))).withoutMembers();
+        story.group("old", steady().stoppingAt(ofSeconds(0))).withoutMembers();
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(3000)).verdicts())
                 .isEqualTo("advice group-empty");
@@ -53,7 +53,7 @@ class UnexplainedImpactTest {
 
     @Test
     void missingProgressThatASingleRunCannotJudgeIsAdvice() {
-        story.group("billing", steady().until(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(330)).verdicts())
                 .isEqualTo("advice lag-grows");
@@ -72,7 +72,7 @@ class UnexplainedImpactTest {
     @ParameterizedTest
     @CsvSource({"20, 900, false", "60, 900, true", "700, 900, false", "60, 700, false"})
     void aGroupWithoutMembersNeedsSamplesOnlyIfItMayStillRun(int behind, int lastPush, boolean expected) {
-        story.group("flink", steady().until(ofSeconds(900 - behind))).withoutMembers();
+        story.group("flink", steady().stoppingAt(ofSeconds(900 - behind))).withoutMembers();
         story.client("flink")
                 .group("flink", second -> "")
                 .firstPushAt(ofSeconds(0))

@@ -131,8 +131,8 @@ class ExaminationTest {
     @Test
     void activeGroupsExcludeInactiveGroupsAndRetiredTopics() {
         story.group("live", steady());
-        story.group("dead", steady().until(ofSeconds(10))).withoutMembers();
-        story.group("moved", steady().until(ofSeconds(10)))
+        story.group("dead", steady().stoppingAt(ofSeconds(10))).withoutMembers();
+        story.group("moved", steady().stoppingAt(ofSeconds(10)))
                 .commits("returns", 0, steady())
                 .members(member("worker").assigned("returns", 0));
         Examination examination = examine(7200);

@@ -117,7 +117,7 @@ class BacklogDetectorTest {
     @MethodSource
     void aGroupThatIsNotRunningHasNoRetentionRisk(List<GroupMember> members, String retentionMs, String expected) {
         story.config("retention.ms", retentionMs)
-                .group("billing", steady().until(ofSeconds(0)))
+                .group("billing", steady().stoppingAt(ofSeconds(0)))
                 .members(second -> members);
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(360)).verdicts())
@@ -159,7 +159,7 @@ class BacklogDetectorTest {
     @Test
     void lostDataIsCountedAndReportedEvenDuringAStall() {
         story.orders().start(second -> second < 1200 ? 0 : 9500);
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1215)).verdicts()).isEqualTo("critical partition-stuck");
         assertThat(story.finding().consequences())
@@ -169,7 +169,7 @@ class BacklogDetectorTest {
     @ParameterizedTest
     @CsvSource({"630, false", "645, true"})
     void aStandstillNearTheRetentionIsAWarningAfter45Seconds(int now, boolean warns) {
-        story.config("retention.ms", "600000").group("billing", steady().until(ofSeconds(10)));
+        story.config("retention.ms", "600000").group("billing", steady().stoppingAt(ofSeconds(10)));
 
         assertThat(story.startAt(ofSeconds(600))
                         .runUntil(ofSeconds(now))

@@ -50,7 +50,7 @@ class DeparturesTest {
 
     @Test
     void timeAsAMemberWithUnconsumedRecordsIsNotSteady() {
-        story.group("billing", steady().until(ofSeconds(0))).leavesAt(ofSeconds(570));
+        story.group("billing", steady().stoppingAt(ofSeconds(0))).leavesAt(ofSeconds(570));
 
         assertThat(story.runUntil(ofSeconds(1500)).changes()).isEmpty();
     }
@@ -58,8 +58,8 @@ class DeparturesTest {
     @Test
     void aMemberThatWasOnlyIdleStillAlertsEarlyAfterItsEviction() {
         story.orders().end(second -> 10 * Math.max(0, second - 900));
-        story.group("billing", steady().until(ofSeconds(0))).leavesAt(ofSeconds(1200));
-        story.pushingMember("billing").hangsAt(ofSeconds(900)).position(steady().until(ofSeconds(0)));
+        story.group("billing", steady().stoppingAt(ofSeconds(0))).leavesAt(ofSeconds(1200));
+        story.pushingMember("billing").hangsAt(ofSeconds(900)).position(steady().stoppingAt(ofSeconds(0)));
 
         assertThat(story.runUntil(ofSeconds(1230)).verdicts()).isEqualTo("critical consumer-hung");
     }
@@ -107,7 +107,7 @@ class DeparturesTest {
                         steady().stalledBetween(ofSeconds(60), ofSeconds(360))
                                 .stalledBetween(ofSeconds(420), ofSeconds(1320))
                                 .stalledBetween(ofSeconds(1380), ofSeconds(3600))
-                                .until(ofSeconds(3660)))
+                                .stoppingAt(ofSeconds(3660)))
                 .withoutMembers();
 
         assertThat(story.runUntil(ofSeconds(5400)).changes()).isEmpty();
@@ -120,7 +120,7 @@ class DeparturesTest {
                         steady().stalledBetween(ofSeconds(60), ofSeconds(120))
                                 .stalledBetween(ofSeconds(180), ofSeconds(240))
                                 .stalledBetween(ofSeconds(300), ofSeconds(360))
-                                .until(ofSeconds(420)))
+                                .stoppingAt(ofSeconds(420)))
                 .members(second ->
                         second <= 420 && second % 120 <= 60 ? List.of(member("worker" + second / 120)) : List.of());
 
@@ -128,7 +128,7 @@ class DeparturesTest {
     }
 
     private void deploy(String group, long from, long to) {
-        story.group(group, steady().until(ofSeconds(to)))
+        story.group(group, steady().stoppingAt(ofSeconds(to)))
                 .exists(second -> second >= from)
                 .leavesAt(ofSeconds(to))
                 .clientId("app");
@@ -180,7 +180,7 @@ class DeparturesTest {
 
     @Test
     void aSuccessorMayCommitAsRarelyAsItsPredecessor() {
-        story.group("a", catchingUpEvery(ofSeconds(300)).until(ofSeconds(1800)))
+        story.group("a", catchingUpEvery(ofSeconds(300)).stoppingAt(ofSeconds(1800)))
                 .withoutMembers()
                 .clientId("app");
         story.group("a-0f8fad5b-d9cb-469f-a165-70867728950e", catchingUpEvery(ofSeconds(300)))

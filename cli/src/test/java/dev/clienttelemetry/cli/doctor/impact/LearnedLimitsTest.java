@@ -147,7 +147,7 @@ class LearnedLimitsTest {
         long relapse = repaired + minutesLater * MINUTE;
         story.group(
                 "billing",
-                steady().stalledBetween(ofDays(1), ofSeconds(repaired)).until(ofSeconds(relapse)));
+                steady().stalledBetween(ofDays(1), ofSeconds(repaired)).stoppingAt(ofSeconds(relapse)));
 
         story.runUntil(ofSeconds(relapse).plusMinutes(10));
 

@@ -30,8 +30,8 @@ class ObservedConsumersTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anUnreadableGroupKeepsItsFindingAndDoesNotAffectOtherGroups(boolean restart) throws IOException {
-        story.group("unreadable", steady().until(ofSeconds(60))).unreadable(second -> second > 240);
-        story.group("other", steady().until(ofSeconds(330)));
+        story.group("unreadable", steady().stoppingAt(ofSeconds(60))).unreadable(second -> second > 240);
+        story.group("other", steady().stoppingAt(ofSeconds(330)));
         story.runUntil(ofSeconds(240));
 
         assertThat((restart ? story.restartAt(ofSeconds(255)) : story)
@@ -45,7 +45,7 @@ class ObservedConsumersTest {
     @CsvSource({"true, critical partition-stuck", "false, ''"})
     void anIncompleteSampleProvesADeletionOnlyIfThisProcessHasSeenTheGroup(boolean restart, String expected)
             throws IOException {
-        story.group("billing", steady().until(ofSeconds(60))).exists(second -> second <= 240);
+        story.group("billing", steady().stoppingAt(ofSeconds(60))).exists(second -> second <= 240);
         story.group("unreadable", steady()).unreadable(second -> true);
         story.runUntil(ofSeconds(240));
 
@@ -57,7 +57,7 @@ class ObservedConsumersTest {
 
     @Test
     void aStallResolvesIfOnlyAConsoleConsumerUsesTheGroup() {
-        story.group("billing", steady().until(ofSeconds(60)))
+        story.group("billing", steady().stoppingAt(ofSeconds(60)))
                 .members(second -> second <= 240 ? List.of(member("app")) : List.of(member("console-consumer")))
                 .clientIds(member -> member);
 
@@ -67,7 +67,7 @@ class ObservedConsumersTest {
 
     @Test
     void aConsoleConsumerBesideTheApplicationHidesNothing() {
-        story.group("billing", steady().until(ofSeconds(60)))
+        story.group("billing", steady().stoppingAt(ofSeconds(60)))
                 .members(member("app"), idleMember("console-consumer"))
                 .clientIds(member -> member);
 
@@ -79,7 +79,7 @@ class ObservedConsumersTest {
     void thePushesOfAConsoleConsumerAreIgnored(String clientId, String expected) {
         story.client(clientId)
                 .group("own", second -> "worker")
-                .position(steady().until(ofSeconds(60)))
+                .position(steady().stoppingAt(ofSeconds(60)))
                 .firstPushAt(ofSeconds(0))
                 .pushesEvery(ofSeconds(15));
 
@@ -88,9 +88,9 @@ class ObservedConsumersTest {
 
     @Test
     void theMemberOfAnUnreadableGroupIsNotAStandaloneConsumer() {
-        story.group("billing", steady().until(ofSeconds(60))).unreadable(second -> true);
+        story.group("billing", steady().stoppingAt(ofSeconds(60))).unreadable(second -> true);
         story.pushingMember("billing")
-                .position(steady().until(ofSeconds(60)))
+                .position(steady().stoppingAt(ofSeconds(60)))
                 .firstPushAt(ofSeconds(0))
                 .pushesEvery(ofSeconds(15));
 
@@ -113,10 +113,10 @@ class ObservedConsumersTest {
     void aDeletedTopicResolvesAStall(boolean hasGroup) {
         story.orders().deletedAt(ofSeconds(255));
         if (hasGroup) {
-            story.group("billing", steady().until(ofSeconds(60))).leavesAt(ofSeconds(240));
+            story.group("billing", steady().stoppingAt(ofSeconds(60))).leavesAt(ofSeconds(240));
         } else {
             story.pushingMember("cache")
-                    .position(steady().until(ofSeconds(60)))
+                    .position(steady().stoppingAt(ofSeconds(60)))
                     .firstPushAt(ofSeconds(0))
                     .pushesEvery(ofSeconds(15));
         }
@@ -135,7 +135,7 @@ class ObservedConsumersTest {
 
     @Test
     void aTopicThatTheGroupLeftLongAgoIsNotReported() {
-        story.group("billing", steady().until(ofSeconds(10)))
+        story.group("billing", steady().stoppingAt(ofSeconds(10)))
                 .commits("returns", 0, steady())
                 .members(member("worker").assigned("returns", 0));
 
@@ -145,7 +145,7 @@ class ObservedConsumersTest {
 
     @Test
     void aStalledTopicIsNotRetiredByARestart() throws IOException {
-        story.group("shop", steady().until(ofSeconds(660)))
+        story.group("shop", steady().stoppingAt(ofSeconds(660)))
                 .commits("returns", 0, steady())
                 .members(second -> second <= 660
                         ? List.of(member("a").assigned("orders", 0), member("b").assigned("returns", 0))
@@ -185,7 +185,7 @@ class ObservedConsumersTest {
     void aStallDoesNotResolveWhileAnotherStalledPartitionHasNoLeader(boolean restart) throws IOException {
         story.log("orders", 1).offline(second -> second > 240);
         story.group("billing", steady().stalledBetween(ofSeconds(60), ofSeconds(300)))
-                .commits("orders", 1, steady().until(ofSeconds(75)));
+                .commits("orders", 1, steady().stoppingAt(ofSeconds(75)));
         story.runUntil(ofSeconds(255));
 
         assertThat((restart ? story.restartAt(ofSeconds(270)) : story)
@@ -196,7 +196,7 @@ class ObservedConsumersTest {
 
     @Test
     void aStalledTopicWithoutABaselineIsNotRetiredByARestart() throws IOException {
-        story.group("shop", steady().until(ofSeconds(60)))
+        story.group("shop", steady().stoppingAt(ofSeconds(60)))
                 .commits("returns", 0, steady())
                 .members(second -> second <= 300
                         ? List.of(member("a").assigned("orders", 0), member("b").assigned("returns", 0))

@@ -42,7 +42,7 @@ class PushingConsumersTest {
 
     @Test
     void aConsumerThatClosesWithoutASuccessorAlertsForADay() {
-        story.client("flink").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
+        story.client("flink").position(steady().stoppingAt(ofSeconds(900))).closesAt(ofSeconds(900));
 
         assertThat(story.runUntil(ofSeconds(1500)).changes()).containsExactly(criticalAt(ofSeconds(1140), GROUP_EMPTY));
         assertThat(story.finding().remedy()).contains("expires after a day");
@@ -57,7 +57,7 @@ class PushingConsumersTest {
 
     @Test
     void aReplacementInstanceCountsAsADeployment() {
-        story.client("flink").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
+        story.client("flink").position(steady().stoppingAt(ofSeconds(900))).closesAt(ofSeconds(900));
         story.client("flink").position(steady()).firstPushAt(ofSeconds(1080));
 
         assertThat(story.runUntil(ofSeconds(2400)).changes()).isEmpty();
@@ -74,7 +74,7 @@ class PushingConsumersTest {
 
     @Test
     void aShortRunIsNotReported() {
-        story.client("tool").position(steady().until(ofSeconds(300))).closesAt(ofSeconds(300));
+        story.client("tool").position(steady().stoppingAt(ofSeconds(300))).closesAt(ofSeconds(300));
 
         assertThat(story.runUntil(ofSeconds(2000)).changes()).isEmpty();
         assertThat(story.findings()).isEmpty();
@@ -82,7 +82,7 @@ class PushingConsumersTest {
 
     @Test
     void anApplicationThatStillPushesMayStopConsumingAPartition() {
-        story.client("app").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
+        story.client("app").position(steady().stoppingAt(ofSeconds(900))).closesAt(ofSeconds(900));
         story.client("app");
 
         assertThat(story.runUntil(ofSeconds(2400)).changes()).isEmpty();
@@ -90,7 +90,7 @@ class PushingConsumersTest {
 
     @Test
     void theFurthestConsumerOfAPartitionCounts() {
-        story.client("cache").position(steady().until(ofSeconds(900)));
+        story.client("cache").position(steady().stoppingAt(ofSeconds(900)));
         story.client("cache").position(steady()).firstPushAt(ofSeconds(10));
 
         assertThat(story.runUntil(ofSeconds(2400)).changes()).isEmpty();
@@ -107,8 +107,8 @@ class PushingConsumersTest {
 
     @Test
     void anotherPrincipalCanNeitherResolveAFindingNorCauseAAlert() {
-        story.group("stuck", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
-        story.group("new", steady().until(ofSeconds(60))).leavesAt(ofSeconds(60));
+        story.group("stuck", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("new", steady().stoppingAt(ofSeconds(60))).leavesAt(ofSeconds(60));
         story.client("x").as("stranger").group("stuck", second -> "forged").position(steady());
         story.client("y").as("stranger").group("new", second -> "forged").hangsAt(ofSeconds(60));
 
@@ -121,9 +121,9 @@ class PushingConsumersTest {
 
     @Test
     void aVerifiedConsumerThatIsIdleAtTheEndMayHaveSkippedAbortedRecords() {
-        story.orders().end(steady().until(ofSeconds(930)));
-        story.group("billing", steady().until(ofSeconds(900)));
-        story.pushingMember("billing").position(steady().until(ofSeconds(930)));
+        story.orders().end(steady().stoppingAt(ofSeconds(930)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
+        story.pushingMember("billing").position(steady().stoppingAt(ofSeconds(930)));
 
         assertThat(story.runUntil(ofSeconds(2000)).changes()).isEmpty();
     }
@@ -131,7 +131,7 @@ class PushingConsumersTest {
     @ParameterizedTest
     @CsvSource({"60, 1425", "300, 1665"})
     void aVerifiedConsumerThatAdvancesWithoutCommitsAlertsOnlyWhenItsPositionStops(int interval, int alert) {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing")
                 .position(second -> 10 * Math.min(second, 1230) - 5)
                 .pushesEvery(ofSeconds(interval));
@@ -150,10 +150,11 @@ class PushingConsumersTest {
     })
     void aStoppedApplicationAlertsOnlyThroughItsGroup(String clientId, boolean closes) {
         story.log("changelog", 0);
-        story.group("shop", steady().until(ofSeconds(900))).leavesAt(ofSeconds(900));
+        story.group("shop", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(900));
         for (Story.Client client : List.of(
-                story.pushingMember("shop").position(steady().until(ofSeconds(900))),
-                story.client(clientId).with(Signal.LEAD, steady().until(ofSeconds(900))::applyAsLong, CHANGELOG))) {
+                story.pushingMember("shop").position(steady().stoppingAt(ofSeconds(900))),
+                story.client(clientId)
+                        .with(Signal.LEAD, steady().stoppingAt(ofSeconds(900))::applyAsLong, CHANGELOG))) {
             if (closes) {
                 client.closesAt(ofSeconds(900));
             } else {
@@ -170,7 +171,7 @@ class PushingConsumersTest {
         story.log("changelog", 0);
         story.group("shop", steady());
         story.pushingMember("shop").position(steady());
-        story.client(clientId).with(Signal.LEAD, steady().until(ofSeconds(900))::applyAsLong, CHANGELOG);
+        story.client(clientId).with(Signal.LEAD, steady().stoppingAt(ofSeconds(900))::applyAsLong, CHANGELOG);
 
         assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo(expected);
     }
@@ -179,7 +180,7 @@ class PushingConsumersTest {
     void theGroupOfAnotherPrincipalDoesNotReportForAnApplication() {
         story.group("cache", steady());
         story.pushingMember("cache").as("stranger");
-        story.client("cache").position(steady().until(ofSeconds(900))).closesAt(ofSeconds(900));
+        story.client("cache").position(steady().stoppingAt(ofSeconds(900))).closesAt(ofSeconds(900));
 
         assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo("critical group-empty");
     }

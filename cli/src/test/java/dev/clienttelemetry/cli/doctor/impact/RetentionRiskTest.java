@@ -21,7 +21,7 @@ class RetentionRiskTest {
     @CsvSource({"1, advice lag-grows", "2, critical retention-risk"})
     void oneDeletedOffsetMayBeAMarker(int deleted, String expected) {
         story.orders().start(second -> 1000 + deleted);
-        story.group("billing", steady().until(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(315)).verdicts())
                 .isEqualTo(expected);
@@ -76,7 +76,7 @@ class RetentionRiskTest {
     @Test
     void kafkaStreamsDeletesTheRecordsOfItsRepartitionTopicsItself() {
         story.log("app-repartition", 0).start(second -> 2000);
-        story.group("app", steady()).commits("app-repartition", 0, steady().until(ofSeconds(100)));
+        story.group("app", steady()).commits("app-repartition", 0, steady().stoppingAt(ofSeconds(100)));
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).changes())
                 .isEmpty();
@@ -85,7 +85,7 @@ class RetentionRiskTest {
     @Test
     void lostDataNeedsNoCauseAndIsStatedOnce() {
         story.orders().start(second -> 2000);
-        story.group("billing", steady().until(ofSeconds(100)));
+        story.group("billing", steady().stoppingAt(ofSeconds(100)));
         story.pushingMember("billing").with(Signal.FETCH_THROTTLE, second -> 500);
 
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())

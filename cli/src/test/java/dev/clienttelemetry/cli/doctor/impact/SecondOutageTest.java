@@ -26,7 +26,7 @@ class SecondOutageTest {
         Duration first = start.plusMinutes(12);
         Duration repaired = first.plus(outage);
         Duration second = repaired.plus(healthy);
-        Offsets offsets = steady().stalledBetween(first, repaired).until(second);
+        Offsets offsets = steady().stalledBetween(first, repaired).stoppingAt(second);
         Story story = new Story().startAt(start);
         story.group("billing", offsets)
                 .members(now -> leaves && offsets.applyAsLong(now) < steady().applyAsLong(now)

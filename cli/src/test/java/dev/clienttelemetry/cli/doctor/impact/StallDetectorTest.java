@@ -74,7 +74,7 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"60, 135", "180, 315", "300, 555"})
     void aPeriodicConsumerAlertsAfterTwiceItsBaseline(int period, int delay) {
-        story.group("flink", catchingUpEvery(ofSeconds(period)).until(ofSeconds(1800)))
+        story.group("flink", catchingUpEvery(ofSeconds(period)).stoppingAt(ofSeconds(1800)))
                 .withoutMembers();
 
         assertThat(story.runUntil(ofSeconds(3000)).changes())
@@ -83,7 +83,7 @@ class StallDetectorTest {
 
     @Test
     void theEvidenceStatesTheBaseline() {
-        story.group("flink", catchingUpEvery(ofSeconds(180)).until(ofSeconds(1800)))
+        story.group("flink", catchingUpEvery(ofSeconds(180)).stoppingAt(ofSeconds(1800)))
                 .withoutMembers();
 
         assertThat(story.runUntil(ofSeconds(2400)).finding().evidence())
@@ -97,7 +97,7 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"30, 660", "45, 195"})
     void theLimitIsTenMinutesUntilTheConsumerHasMovedThreeTimes(int lastMove, int alert) {
-        story.group("billing", steady().until(ofSeconds(lastMove)));
+        story.group("billing", steady().stoppingAt(ofSeconds(lastMove)));
 
         assertThat(story.runUntil(ofSeconds(700)).changes())
                 .containsExactly(criticalAt(ofSeconds(alert), PARTITION_STUCK));
@@ -109,7 +109,7 @@ class StallDetectorTest {
     @CsvSource({"1, warning partition-stuck", "2, critical partition-stuck"})
     void aLagOfOneMayBeAMarkerAndDoesNotAlert(int lag, String expected) {
         story.orders().end(second -> Math.min(10 * second, 9000 + lag));
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo(expected);
     }
@@ -117,14 +117,14 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"570, advice group-empty", "630, critical group-empty"})
     void aConsumerThatHasLeftIsStalledOnlyIfItWasSteadyForTenMinutes(int last, String expected) {
-        story.group("billing", steady().until(ofSeconds(last))).leavesAt(ofSeconds(last));
+        story.group("billing", steady().stoppingAt(ofSeconds(last))).leavesAt(ofSeconds(last));
 
         assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo(expected);
     }
 
     @Test
     void aStallOutlastsTheMemberAlsoIfTheConsumerIsNew() {
-        story.group("billing", steady().until(ofSeconds(90))).leavesAt(ofSeconds(400));
+        story.group("billing", steady().stoppingAt(ofSeconds(90))).leavesAt(ofSeconds(400));
 
         assertThat(story.runUntil(ofSeconds(2000)).changes())
                 .containsExactly(criticalAt(ofSeconds(240), PARTITION_STUCK), criticalAt(ofSeconds(405), GROUP_EMPTY));
@@ -132,7 +132,7 @@ class StallDetectorTest {
 
     @Test
     void aConsumerThatReturnsGetsTheFullLimit() {
-        story.group("job", steady().until(ofSeconds(60)))
+        story.group("job", steady().stoppingAt(ofSeconds(60)))
                 .members(second -> second <= 60 || second >= 900 ? List.of(member("worker")) : List.of());
 
         assertThat(story.runUntil(ofSeconds(1200)).changes())
@@ -142,7 +142,7 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"console-consumer-4711, other", "mine, console-consumer"})
     void aConsoleConsumerGetsNoFinding(String group, String clientId) {
-        story.group(group, steady().until(ofSeconds(900)))
+        story.group(group, steady().stoppingAt(ofSeconds(900)))
                 .leavesAt(ofSeconds(1200))
                 .clientId(clientId);
 
@@ -159,7 +159,7 @@ class StallDetectorTest {
         "app, 0, critical group-empty at 1050 s"
     })
     void aNewGroupOfTheApplicationTakesOver(String clientId, int from, String expected) {
-        story.group("a", steady().until(ofSeconds(900)))
+        story.group("a", steady().stoppingAt(ofSeconds(900)))
                 .leavesAt(ofSeconds(900))
                 .clientId("app");
         story.group("b", steady()).exists(second -> second >= from).clientId(clientId);
@@ -170,7 +170,7 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"b, critical group-empty", "new, advice group-empty"})
     void aTopicWithoutAMemberIsADeploymentOnlyIfAllMembersAreNew(String survivor, String expected) {
-        story.group("shop", steady().until(ofSeconds(900)))
+        story.group("shop", steady().stoppingAt(ofSeconds(900)))
                 .commits("returns", 0, steady())
                 .members(second -> second <= 900
                         ? List.of(member("a").assigned("orders", 0), member("b").assigned("returns", 0))
@@ -183,7 +183,7 @@ class StallDetectorTest {
     @Test
     void timeWithoutASampleDoesNotCount() {
         story.adminUnavailable(second -> second > 960 && second < 2000)
-                .group("billing", steady().until(ofSeconds(900)));
+                .group("billing", steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(2400)).changes())
                 .containsExactly(criticalAt(ofSeconds(2100), PARTITION_STUCK));
@@ -214,7 +214,7 @@ class StallDetectorTest {
     @ParameterizedTest
     @CsvSource({"60, 1110", "300, 1350"})
     void aPartitionCountsAsQueuedOnlyForAsLongAsItsConsumerIsBehind(int behind, int alert) {
-        story.group("billing", steady().until(ofSeconds(900)))
+        story.group("billing", steady().stoppingAt(ofSeconds(900)))
                 .commits("orders", 1, second -> 10 * Math.max(0, second - (second > 890 ? behind : 0)));
 
         assertThat(story.runUntil(ofSeconds(1500)).changes()).contains(criticalAt(ofSeconds(alert), PARTITION_STUCK));
@@ -223,7 +223,7 @@ class StallDetectorTest {
 
     @Test
     void theBacklogOfAnotherMemberDoesNotDelayTheAlert() {
-        story.group("billing", steady().until(ofSeconds(900)))
+        story.group("billing", steady().stoppingAt(ofSeconds(900)))
                 .commits("orders", 1, second -> 10 * Math.max(0, second - 300))
                 .members(member("a").assigned("orders", 0), member("b").assigned("orders", 1));
 
@@ -244,7 +244,7 @@ class StallDetectorTest {
     @Test
     void theRulesFileSetsTheShortestStallForATopic() {
         story.rules("overrides: [{topic: ord*, rules: {partition-stuck: {stall-seconds: 300}}}]")
-                .group("billing", steady().until(ofSeconds(900)));
+                .group("billing", steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1500)).changes())
                 .containsExactly(criticalAt(ofSeconds(1230), PARTITION_STUCK));
@@ -253,7 +253,7 @@ class StallDetectorTest {
     @Test
     void maxLagReplacesTheBaseline() {
         story.rules("overrides: [{group: nightly, max-lag: 20m}]")
-                .group("nightly", steady().until(ofSeconds(900)))
+                .group("nightly", steady().stoppingAt(ofSeconds(900)))
                 .leavesAt(ofSeconds(900));
 
         assertThat(story.runUntil(ofSeconds(2400)).changes()).containsExactly(criticalAt(ofSeconds(2115), GROUP_EMPTY));
@@ -290,7 +290,7 @@ class StallDetectorTest {
 
     @Test
     void aShareGroupIsJudgedByItsStartOffset() {
-        story.group("queue", steady().until(ofSeconds(900))).type(GroupType.SHARE);
+        story.group("queue", steady().stoppingAt(ofSeconds(900))).type(GroupType.SHARE);
 
         assertThat(story.runUntil(ofSeconds(1100)).verdicts()).isEqualTo("critical partition-stuck");
     }
@@ -317,7 +317,7 @@ class StallDetectorTest {
 
     @Test
     void aVerifiedConsumerThatAdvancesWithoutCommitsMeetsMaxLag() {
-        story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", steady().until(ofSeconds(60)));
+        story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", steady().stoppingAt(ofSeconds(60)));
         story.pushingMember("billing").position(second -> 10 * second - 5);
 
         assertThat(story.runUntil(ofSeconds(400)).changes()).isEmpty();
@@ -325,7 +325,7 @@ class StallDetectorTest {
 
     @Test
     void aStallEndsIfVerifiedPushesShowProgress() {
-        story.group("billing", steady().until(ofSeconds(60)));
+        story.group("billing", steady().stoppingAt(ofSeconds(60)));
         story.pushingMember("billing").position(steady().stalledBetween(ofSeconds(60), ofSeconds(300)));
 
         assertThat(story.runUntil(ofSeconds(240)).verdicts()).isEqualTo("critical partition-stuck");
@@ -334,8 +334,8 @@ class StallDetectorTest {
 
     @Test
     void aStallEndsWhenThereIsNoLag() {
-        story.orders().end(steady().until(ofSeconds(100))).start(second -> second > 240 ? 1000 : 0);
-        story.group("billing", steady().until(ofSeconds(60)));
+        story.orders().end(steady().stoppingAt(ofSeconds(100))).start(second -> second > 240 ? 1000 : 0);
+        story.group("billing", steady().stoppingAt(ofSeconds(60)));
 
         assertThat(story.runUntil(ofSeconds(400)).changes())
                 .containsExactly(criticalAt(ofSeconds(210), PARTITION_STUCK), resolvedAt(ofSeconds(345)));
@@ -353,7 +353,7 @@ class StallDetectorTest {
 
     @Test
     void aStepOf100SecondsStillCounts() {
-        story.group("billing", steady().until(ofSeconds(60)));
+        story.group("billing", steady().stoppingAt(ofSeconds(60)));
 
         assertThat(story.runUntil(ofSeconds(60))
                         .examinedEvery(ofSeconds(100))
@@ -364,7 +364,7 @@ class StallDetectorTest {
 
     @Test
     void aRebalanceDoesNotMeanThatTheConsumerHasLeft() {
-        story.group("billing", steady().until(ofSeconds(60)))
+        story.group("billing", steady().stoppingAt(ofSeconds(60)))
                 .members(second -> second <= 60 ? List.of(member("worker")) : List.of(idleMember("worker")));
 
         assertThat(story.runUntil(ofSeconds(210)).finding().severity()).isEqualTo(Severity.CRITICAL);
@@ -372,9 +372,9 @@ class StallDetectorTest {
 
     @Test
     void aConsumerThatIsIdleBehindMarkersIsNotStalledWhenRetentionMovesTheLogStart() {
-        story.orders().end(steady().until(ofSeconds(900))).start(second -> second < 1200 ? 0 : 1000);
+        story.orders().end(steady().stoppingAt(ofSeconds(900))).start(second -> second < 1200 ? 0 : 1000);
         story.group("billing", second -> Math.min(10 * second, 8998));
-        story.pushingMember("billing").position(steady().until(ofSeconds(900)));
+        story.pushingMember("billing").position(steady().stoppingAt(ofSeconds(900)));
 
         assertThat(story.runUntil(ofSeconds(1800)).changes()).isEmpty();
     }
@@ -392,7 +392,7 @@ class StallDetectorTest {
 
     @Test
     void judgingChangesNothingThatWasLearned() throws IOException {
-        story.group("billing", steady().until(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
         ObservedConsumers consumers = new ObservedConsumers(
                 StateFormat.read(story.runUntil(ofSeconds(990)).savedState(), Assertions::fail)
                         .consumers());

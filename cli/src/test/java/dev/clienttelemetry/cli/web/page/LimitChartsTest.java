@@ -40,7 +40,7 @@ class LimitChartsTest {
 
     @Test
     void anApplicationWithManyTopicsShowsThoseClosestToALimit() {
-        Story.Consumers group = story.group("billing", steady().until(ofSeconds(300)));
+        Story.Consumers group = story.group("billing", steady().stoppingAt(ofSeconds(300)));
         for (int i = 0; i < 12; i++) {
             group.commits("healthy" + i, 0, steady());
         }
