@@ -27,11 +27,11 @@ final class SoftwareInventory {
     /** The plugin's name for the connections beyond its limit of names. */
     private static final String OVERFLOW = "_OTHER";
 
-    /** A console and one other command each have three clients, with up to two connections to a broker. */
-    private static final int COMMAND_CONNECTIONS = 12;
+    /** Allows for two consoles and one other command, with three Kafka clients each. */
+    private static final int COMMAND_CLIENTS = 9;
 
-    /** A broker connects to another one with the plugin's producer and Admin client, and to write transaction markers. */
-    private static final int PEER_CONNECTIONS = 3;
+    /** Allows for the plugin's producer and Admin client, and for the client that writes transaction markers. */
+    private static final int CLIENTS_PER_BROKER = 3;
 
     private SoftwareInventory() {}
 
@@ -59,7 +59,9 @@ final class SoftwareInventory {
      */
     private static int ownConnections(Snapshot snapshot, Software software) {
         int brokers = snapshot.brokers().size();
-        return software.equals(Connection.SOFTWARE) ? brokers * (COMMAND_CONNECTIONS + PEER_CONNECTIONS * brokers) : 0;
+        int clients = COMMAND_CLIENTS + CLIENTS_PER_BROKER * brokers;
+        // A client connects to each broker, and keeps its bootstrap connection.
+        return software.equals(Connection.SOFTWARE) ? clients * (brokers + 1) : 0;
     }
 
     private static SoftwareRow row(

@@ -33,6 +33,12 @@ record KnownMiss(String scenario, String finding, int maxAlerts, String reason) 
                     "The job is more than ten minutes behind, so the alert is right. Under this much back pressure, it"
                             + " neither polls nor commits for minutes, which looks like a hang."),
             new KnownMiss(
+                    "long-batch-python",
+                    "critical (lag-grows|crash-loop)",
+                    1,
+                    "The alert is right, but the cause is missed if every push falls into the time between an eviction"
+                            + " and the next poll, when librdkafka has no member id."),
+            new KnownMiss(
                     "shared-id",
                     "advice producer-fenced",
                     0,

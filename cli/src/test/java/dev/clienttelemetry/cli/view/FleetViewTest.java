@@ -140,7 +140,7 @@ class FleetViewTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"7, false", "40, true"})
+    @CsvSource({"13, false", "18, false", "40, true"})
     void theCommandsOwnConnectionsAreNotReportedAsNotPushing(int connections, boolean reported) {
         FleetHistory idle = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         PushBytes report = PushBytes.cumulative(1, T)

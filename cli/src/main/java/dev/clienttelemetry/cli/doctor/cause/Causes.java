@@ -162,7 +162,8 @@ public final class Causes {
                 .evidence(explanation.evidence())
                 .remedy(explanation.remedy());
         if (explanation.rule() == Rule.PARTITION_STUCK) {
-            place.flatMap(partition -> FetchQuota.hint(symptoms, partition)).ifPresent(finding::evidence);
+            place.flatMap(partition -> FetchQuota.hint(symptoms, partition))
+                    .ifPresent(hint -> finding.evidence(hint).remedy(FetchQuota.CHECK_QUOTA + explanation.remedy()));
         }
         if (symptoms.is(Impact.STALLED) || affected.stream().anyMatch(ConsumedPartition::hasLag)) {
             finding.consequence(describe(affected));

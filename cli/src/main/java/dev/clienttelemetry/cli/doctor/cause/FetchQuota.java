@@ -32,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  * stuck for another reason, so a stall needs stronger evidence than growing lag.
  */
 final class FetchQuota implements Cause {
+    /** Precedes the remedy of a finding that has a {@link #hint}. */
+    static final String CHECK_QUOTA =
+            "Unless the application logs an error, check the quota first, because it can block large fetches. ";
+
+    private static final String MAY_HIDE_FAILURE =
+            " If the offset still does not advance, look for a failing record in the application's log.";
     private static final String BYTE_RATE = "Fetch";
     private static final String REQUEST_RATE = "Request";
 
@@ -92,8 +98,7 @@ final class FetchQuota implements Cause {
                 .filter(throttle -> throttle.delayMs() >= Limits.SLOWING_THROTTLE_MS)
                 .findFirst()
                 .map(throttle -> "Brokers are also throttling the clients that share this consumer's quota, by "
-                        + HumanFormat.number(throttle.delayMs()) + " ms on average. A quota can block large fetches"
-                        + " completely, so check it if the application logs no error.");
+                        + HumanFormat.number(throttle.delayMs()) + " ms on average.");
     }
 
     private static Explanation explanation(ConsumedPartition partition, Throttle throttle) {
@@ -102,7 +107,7 @@ final class FetchQuota implements Cause {
                         Rule.THROTTLED_BY_QUOTA,
                         blocked ? Severity.WARNING : Severity.ADVICE,
                         "Brokers delay each fetch by " + HumanFormat.number(throttle.delayMs()) + " ms on average.",
-                        throttle.remedy())
+                        throttle.remedy() + (blocked ? MAY_HIDE_FAILURE : ""))
                 .at(partition);
     }
 

@@ -140,6 +140,16 @@ class FetchQuotaTest {
 
         assertThat(story.verdicts()).isEqualTo("critical partition-stuck, warning throttled-by-quota");
         assertThat(finding.evidence()).contains("also throttling");
+        assertThat(finding.remedy()).startsWith(FetchQuota.CHECK_QUOTA).containsOnlyOnce("thread dump");
+    }
+
+    @Test
+    void aQuotaThatStopsAllItsConsumersMayHideAPoisonPill() {
+        story.group("billing", steady().stoppingAt(ofMinutes(15))).clientId("rdkafka");
+        story.group("neighbour", steady().stoppingAt(ofMinutes(15))).clientId("rdkafka");
+
+        assertThat(afterReports("Request", "rdkafka", 1000, 1000).remedy())
+                .contains("request_percentage", "failing record");
     }
 
     @Test
