@@ -22,6 +22,12 @@ record KnownMiss(String scenario, String finding, int maxAlerts, String reason) 
                     "Crashed members can hold one partition for more than two minutes. That stall deserves its alert,"
                             + " which ends when a running member gets the partition."),
             new KnownMiss(
+                    "crashing-python",
+                    "(warning|critical) crash-loop",
+                    2,
+                    "If one of the short-lived processes gets the partition and catches up, the alert rightly ends. The"
+                            + " next stall raises another one."),
+            new KnownMiss(
                     "dead-streams",
                     "critical streams-thread-failed",
                     1,
