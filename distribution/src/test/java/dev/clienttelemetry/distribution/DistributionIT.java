@@ -125,6 +125,7 @@ class DistributionIT {
             assertNoUnexpectedWarning(broker);
             goBack(broker);
 
+            Files.writeString(broker.directory().resolve("config/otlp-headers"), "x-tenant=test");
             Operator.configure(broker, example(archive.resolve("config")));
             adapt(broker, kafka.version(), receiver);
             broker.start();
