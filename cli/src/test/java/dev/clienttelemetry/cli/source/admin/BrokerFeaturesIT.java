@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.clienttelemetry.cli.command.inspection.RunningConsole;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetHistory;
@@ -254,7 +255,13 @@ class BrokerFeaturesIT {
             consumer.subscribe(List.of("growing"));
             pollUntil(consumer, () -> {
                 producer.send(new ProducerRecord<>("growing", 0, "key", "")).get();
-                return console.get("api/v1/instances").matches("(?s).*\"consumed_per_second\":[1-9].*");
+                // The console also lists the consumers of the other tests.
+                return new ObjectMapper()
+                        .readTree(console.get("api/v1/instances")).findParents("consumed_per_second").stream()
+                                .anyMatch(instance -> instance.path("client_id")
+                                                .asText()
+                                                .equals("shipping")
+                                        && instance.get("consumed_per_second").asDouble() >= 1);
             });
             admin.createPartitions(Map.of("growing", org.apache.kafka.clients.admin.NewPartitions.increaseTo(2)))
                     .all()
