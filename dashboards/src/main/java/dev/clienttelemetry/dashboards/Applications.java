@@ -45,6 +45,10 @@ final class Applications {
 
     static final String QUOTA = "kafka.cluster.id, client_telemetry.request, user, client_id";
 
+    /** Selects the applications whose symptoms the principal filter hides, although their lag is still shown. */
+    private static final String OF_OTHER_PRINCIPALS =
+            INSTANCES + "{cluster_id=~\"$cluster|\",principal!~\"$principal|\"}";
+
     private Applications() {}
 
     /** Returns the worst {@link Status} of each application. */
@@ -61,7 +65,10 @@ final class Applications {
                         KEY, fallingBehind() + " unless on (cluster_id) " + Console.SEES_EVERYTHING),
                 Status.EARLIER_ERRORS.where(KEY, Promql.total(KEY, FAILED.ofApplications()) + " > 0"),
                 Status.NOT_REPORTING.where(KEY, instances() + " == 0"),
-                Status.NO_FINDINGS.where(KEY, KNOWN + " and on (cluster_id) " + Console.SEES_EVERYTHING),
+                Status.NO_FINDINGS.where(
+                        KEY,
+                        "%s and on (cluster_id) %s unless on (%s) %s"
+                                .formatted(KNOWN, Console.SEES_EVERYTHING, KEY, OF_OTHER_PRINCIPALS)),
                 Status.UNKNOWN.where(KEY, KNOWN));
         // The findings about a broker or a topic have no application.
         return worst + " unless on (client_application) vector(0)";

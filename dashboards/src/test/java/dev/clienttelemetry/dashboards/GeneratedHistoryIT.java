@@ -111,6 +111,8 @@ class GeneratedHistoryIT {
         series("client_metrics_console_ready", "url=http://console/", 1, minute -> 0);
         List.of("healthy", "starting", "denied", "unwatched").forEach(cluster -> pushing(cluster, "quiet"));
         constant("client_metrics_console_ready", "cluster_id=healthy,url=http://console/", 1);
+        constant(CLIENT + "consumer_last_poll_seconds_ago_max", pushing("healthy", "hung"), 338);
+        constant("client_metrics_group_lag_records", "cluster_id=healthy,client_application=hung,group_id=five", 0);
         constant("client_metrics_console_ready", "cluster_id=starting,url=http://console/", 0);
         constant("client_metrics_console_ready", "cluster_id=denied,url=http://console/", 1);
         constant("client_metrics_console_gaps", "cluster_id=denied,kind=denied", 1);
@@ -246,6 +248,14 @@ class GeneratedHistoryIT {
         assertThat(shown(application.query("Committed lag"), "")).containsValue(14_000L);
         assertThat(shown(application.query("Open findings"), "rule"))
                 .containsOnly(status("partition-stuck", Status.CRITICAL), status("slow-broker", Status.WARNING));
+    }
+
+    @Test
+    void anApplicationWhoseSymptomsThePrincipalFilterHidesIsNotHealthy() throws Exception {
+        assertThat(shown(overview("healthy").query(APPLICATIONS, "Status"), APPLICATION))
+                .contains(status("hung", Status.NOT_POLLING));
+        assertThat(shown(overview("healthy").set("principal", "bob").query(APPLICATIONS, "Status"), APPLICATION))
+                .containsOnly(status("hung", Status.UNKNOWN));
     }
 
     @Test
