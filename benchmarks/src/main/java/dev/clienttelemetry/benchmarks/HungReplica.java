@@ -131,8 +131,7 @@ public final class HungReplica {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
             ClientMetricsSubscription.ofAllMetrics("all", Duration.ofMinutes(1)).apply(admin);
         }
-        // The subscription reaches the brokers through the metadata log.
-        TimeUnit.SECONDS.sleep(5);
+        BrokerWithPlugin.awaitRequestedMetrics(cluster, KafkaCluster.DEFAULT_LISTENER, List.of("*"));
     }
 
     private boolean load(KafkaCluster cluster, int clients, int minutes) throws Exception {

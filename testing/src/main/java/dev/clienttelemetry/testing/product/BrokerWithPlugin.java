@@ -206,6 +206,11 @@ public final class BrokerWithPlugin implements AutoCloseable {
      * @param metrics the expected metric prefixes
      */
     public void awaitRequestedMetrics(String listener, List<String> metrics) {
+        awaitRequestedMetrics(cluster, listener, metrics);
+    }
+
+    /** Does the same as {@link #awaitRequestedMetrics(String, List)} for any cluster. */
+    public static void awaitRequestedMetrics(KafkaCluster cluster, String listener, List<String> metrics) {
         for (KafkaNode broker : cluster.brokers()) {
             await().atMost(ARRIVAL).until(() -> {
                 try (RawClient client = new RawClient(broker.bootstrapServer(listener), "asks")) {
