@@ -13,8 +13,11 @@ import java.security.SecureRandom;
  * the same variant, with one round per word and three at the end, against the same attack.
  *
  * <p>A message is a sequence of words and byte ranges. A range is padded with zeros to whole words, and its length goes
- * into the top byte of the last word, whereas standard SipHash pads only the whole message. Not thread-safe, because
- * the result is left in {@link #high} and {@link #low}.
+ * into the top byte of the last word, whereas standard SipHash pads only the whole message. The first of two
+ * ranges must consist of whole protobuf fields. Its padding then marks the boundary, because it starts with a zero or
+ * with wire type 7, and neither is a valid tag.
+ *
+ * <p>Not thread-safe, because the result is left in {@link #high} and {@link #low}.
  */
 final class KeyedHash {
     private static final long KEY_0 = new SecureRandom().nextLong();
