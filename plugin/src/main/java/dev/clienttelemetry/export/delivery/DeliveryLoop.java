@@ -239,16 +239,19 @@ public final class DeliveryLoop {
         if (next == null && hasRoomForSeparate()) {
             next = policy.pollSeparate(now);
         }
+        // Polling may have returned a separate batch to the queue.
         return next == null ? newDelivery(now) : next;
     }
 
     /** Separate batches may use half of the requests, so that those that always hang leave room for the others. */
     private boolean hasRoomForSeparate() {
-        return 2
-                        * inFlight.stream()
-                                .filter(attempt -> attempt.delivery.separate)
-                                .count()
-                < settings.requestsInFlightMax();
+        int separate = 0;
+        for (Attempt attempt : inFlight) {
+            if (attempt.delivery.separate) {
+                separate++;
+            }
+        }
+        return 2 * separate < settings.requestsInFlightMax();
     }
 
     private long untilRetry(long now) {
