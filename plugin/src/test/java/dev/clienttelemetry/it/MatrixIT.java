@@ -307,16 +307,20 @@ class MatrixIT {
         }
     }
 
-    /** Writes the rows into the table at the end of the page, replacing existing rows for the same versions. */
+    /** Writes the rows into the table at the end of the page, and keeps the rows of versions and JDKs that did not run. */
     @AfterAll
     static void writeTheDocs() throws IOException {
         if (PAGE.isEmpty()) {
             return;
         }
         List<String> lines = new ArrayList<>(Files.readAllLines(Path.of(PAGE)));
-        lines.removeIf(line -> VERSIONS.stream().anyMatch(version -> line.startsWith("| " + version + " |")));
+        lines.removeIf(line -> ROWS.stream().map(MatrixIT::versionClassAndJdk).anyMatch(line::startsWith));
         lines.addAll(ROWS);
         lines.subList(lines.indexOf(TABLE) + 1, lines.size()).sort(Comparator.naturalOrder());
         Files.write(Path.of(PAGE), lines);
+    }
+
+    private static String versionClassAndJdk(String row) {
+        return row.replaceFirst("^((?:\\|[^|]+){3}).*", "$1");
     }
 }
