@@ -11,6 +11,8 @@
         <fileSet>
             <directory>..</directory>
             <outputDirectory>/</outputDirectory>
+            <!-- The default excludes would remove .gitignore. -->
+            <useDefaultExcludes>false</useDefaultExcludes>
             <includes>
                 <include>.ci/**</include>
                 <include>.editorconfig</include>
