@@ -1,4 +1,4 @@
-# Looks for known vulnerabilities in all libraries that we ship, also the transitive and the relocated ones.
+# Looks for known vulnerabilities in the bills of materials, which include the transitive and the relocated libraries.
 name: Scan
 
 on:

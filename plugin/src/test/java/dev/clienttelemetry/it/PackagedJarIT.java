@@ -109,7 +109,7 @@ class PackagedJarIT {
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1).replace('_', '.'))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow(() -> new AssertionError("The jar lacks the Protocol Buffers of Prometheus' client"));
     }
 
     @Test
