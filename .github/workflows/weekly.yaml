@@ -29,7 +29,7 @@ jobs:
       - uses: actions/cache@v6
         with:
           path: /root/.m2/repository
-          key: maven-${{ hashFiles('**/pom.xml') }}
+          key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
       - uses: ./.github/actions/otelcol
         if: matrix.part == 'collector'
       - run: .ci/weekly ${{ matrix.part }}
