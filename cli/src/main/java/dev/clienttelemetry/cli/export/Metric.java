@@ -32,6 +32,18 @@ record Metric(
     static final List<Metric> ALL = List.of(
             gauge("findings", "Open findings.", MetricPoints::openFindings),
             gauge(
+                    "application.severity",
+                    "2 with a critical finding, 1 with a warning, and otherwise 0.",
+                    MetricPoints::severities),
+            gauge(
+                    "group.retired",
+                    "1 if the group has no consumer and is not expected to return.",
+                    points -> points.byGroup(group -> points.isRetired(group) ? 1 : 0)),
+            gauge(
+                    "group.committed.offsets_per_second",
+                    "Advance of the committed offsets in the last minute.",
+                    MetricPoints::commitRates),
+            gauge(
                     "group.lag.records",
                     "Records between committed and end offsets.",
                     points -> points.byGroup(Group::lag)),

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.export;
 
+import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.TopicSignals;
@@ -11,6 +12,7 @@ import dev.clienttelemetry.cli.finding.TopicSignals.Measurement;
 import dev.clienttelemetry.cli.fleet.Coverage;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.GroupPartition;
+import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Snapshot;
@@ -34,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Provides the points of one scrape or export. They are computed while they are written. Immutable.
  *
  * @param snapshot the fleet of the last evaluation, or the latest snapshot while pushes are still loading
- * @param findings the open findings of the last evaluation
- * @param signals the signals and limits of the last evaluation, by group id
+ * @param diagnosis the result of the last evaluation, or null while pushes are still loading
  * @param coverage the current state of the sources
  * @param current whether the snapshot is recent and the cluster can be read. If not, no lag is reported
  * @param url the address of the pages
@@ -43,8 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record MetricPoints(
         @Nullable Snapshot snapshot,
-        List<Finding> findings,
-        Map<String, List<TopicSignals>> signals,
+        @Nullable Diagnosis diagnosis,
         @Nullable Coverage coverage,
         boolean current,
         long errors,
@@ -92,7 +92,56 @@ public record MetricPoints(
     }
 
     Stream<Point> openFindings() {
-        return counts(findings.stream().map(finding -> labels(cluster(), finding)));
+        return counts(findings().map(finding -> labels(cluster(), finding)));
+    }
+
+    private Stream<Finding> findings() {
+        return Stream.ofNullable(diagnosis).flatMap(each -> each.findings().stream());
+    }
+
+    /** Returns the worst severity of each application that has a finding, an active instance or a group that is not retired. */
+    Stream<Point> severities() {
+        Map<String, Integer> worst = new TreeMap<>();
+        if (current && snapshot != null && diagnosis != null) {
+            snapshot.applications().values().stream()
+                    .filter(each -> each.instances().stream().anyMatch(Instance::isActive)
+                            || !each.groups().stream().allMatch(this::isRetired))
+                    .forEach(each -> worst.put(each.id().name(), 0));
+        }
+        findings()
+                .filter(each -> each.application() != null && each.severity() != Severity.ADVICE)
+                .forEach(each ->
+                        worst.merge(each.application(), each.severity() == Severity.CRITICAL ? 2 : 1, Math::max));
+        return worst.entrySet().stream()
+                .map(each -> cluster().with(APPLICATION, each.getKey()).withValue(each.getValue()));
+    }
+
+    /** Returns whether nothing consumes for a group, and the doctor neither expects it to return nor has an alert about it. */
+    boolean isRetired(Group group) {
+        return snapshot != null
+                && diagnosis != null
+                && !diagnosis.watchedGroups().contains(group.id())
+                && group.members().isEmpty()
+                && group.partitions().stream().noneMatch(each -> each.commitRate() > 0)
+                && group.instanceIds().stream()
+                        .map(snapshot.instances()::get)
+                        .noneMatch(instance -> instance != null && instance.isActive());
+    }
+
+    /** Returns how fast each group's committed offsets advance in each topic. */
+    Stream<Point> commitRates() {
+        return groups().filter(group -> group.isLagKnown() && !isRetired(group)).flatMap(group -> {
+            Map<String, Double> rates = new TreeMap<>();
+            group.partitions().stream()
+                    .filter(each -> !each.retired() && each.committed().size() > 1)
+                    .forEach(each -> rates.merge(each.id().topic(), each.commitRate(), Double::sum));
+            return byTopic(labels(group, "group_id"), rates);
+        });
+    }
+
+    private static Stream<Point> byTopic(Point labels, Map<String, Double> values) {
+        return values.entrySet().stream()
+                .map(each -> labels.with("topic", each.getKey()).withValue(each.getValue()));
     }
 
     static Point labels(Point cluster, Finding finding) {
@@ -133,8 +182,8 @@ public record MetricPoints(
      * Among equal topics, the one with the lowest limit counts.
      */
     Stream<Point> bySignal(Function<TopicSignals, Measurement> signal, ToLongFunction<Measurement> valueMs) {
-        return byGroup(group -> (group.isLagKnown()
-                        ? signals.getOrDefault(group.id(), List.of()).stream()
+        return byGroup(group -> (diagnosis != null && group.isLagKnown()
+                        ? diagnosis.signals().getOrDefault(group.id(), List.of()).stream()
                         : Stream.<TopicSignals>empty())
                 .map(signal)
                 .max(Comparator.comparingLong(Measurement::ms)
@@ -177,9 +226,7 @@ public record MetricPoints(
                             each.id().topic(),
                             each.current() ? series.apply(each).latest() : Double.NaN,
                             Double::sum));
-            Point labels = labels(group, GROUP);
-            return sums.entrySet().stream()
-                    .map(sum -> labels.with("topic", sum.getKey()).withValue(sum.getValue()));
+            return byTopic(labels(group, GROUP), sums);
         });
     }
 

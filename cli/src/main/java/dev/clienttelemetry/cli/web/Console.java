@@ -20,8 +20,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -172,8 +170,7 @@ public final class Console implements AutoCloseable {
         Evaluation evaluation = now.evaluation();
         return new MetricPoints(
                 now.snapshot(),
-                evaluation == null ? List.of() : evaluation.diagnosis().findings(),
-                evaluation == null ? Map.of() : evaluation.diagnosis().signals(),
+                evaluation == null ? null : evaluation.diagnosis(),
                 now.coverage(),
                 now.isCurrent(clock.instant()),
                 now.errors(),

@@ -127,7 +127,7 @@ class ExportTest {
     }
 
     private MetricPoints metricPoints(boolean partitionLag) {
-        return new MetricPoints(snapshot, List.of(), Map.of(), snapshot.coverage(), true, 0, URL, partitionLag);
+        return new MetricPoints(snapshot, null, snapshot.coverage(), true, 0, URL, partitionLag);
     }
 
     private String scrape(boolean partitionLag) throws IOException {
@@ -207,10 +207,7 @@ class ExportTest {
         snapshot = story.runUntil(ofSeconds(360)).snapshot();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-        Scrape.write(
-                new MetricPoints(
-                        snapshot, List.of(), story.diagnosis().signals(), snapshot.coverage(), true, 0, URL, false),
-                out);
+        Scrape.write(new MetricPoints(snapshot, story.diagnosis(), snapshot.coverage(), true, 0, URL, false), out);
 
         String labels = "_seconds{client_application=\"billing\",group_id=\"billing\"} ";
         assertThat(out.toString(StandardCharsets.UTF_8).lines())

@@ -324,8 +324,7 @@ class FuzzTest {
         Instant now = Instant.ofEpochMilli(nowMs);
         MetricPoints reading = new MetricPoints(
                 view.snapshot(),
-                evaluation.diagnosis().findings(),
-                evaluation.diagnosis().signals(),
+                evaluation.diagnosis(),
                 view.snapshot().coverage(),
                 true,
                 0,
