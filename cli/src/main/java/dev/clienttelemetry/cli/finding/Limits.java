@@ -178,10 +178,6 @@ public final class Limits {
      * 0.5, not 1.
      */
     public static final double BUSY_IDLE_RATIO = 0.2;
-
-    /** A consumer is re-reading records if it consumes this many times more records than are produced. */
-    public static final int REREAD_FACTOR = 3;
-
     /** A request quota, or a quota that all clients share, explains lag only if its delay stays above this. */
     public static final long SLOWING_THROTTLE_MS = 500;
 

@@ -141,10 +141,34 @@ class DrillIT {
     @EnabledIfSystemProperty(named = "frameworks", matches = "true", disabledReason = "runs with -Dframeworks")
     void frameworks() throws Exception {
         Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "frameworks-");
+        ScoreHistory score =
+                new ScoreHistory(FrameworkCases.all(), FrameworkCases.FAULT_SECOND).tolerating(KnownMiss.ALL);
+
+        Path recording = runConsole(directory, Framework.installAll(directory), score, FrameworkCases.END_SECOND);
+
+        Replay.trim(recording, Path.of("target", "frameworks.recording"));
+        assertThat(score.mistakes()).isEmpty();
+    }
+
+    /** Also writes {@code target/retries.recording}, which can replace the recording of {@link RetriesReplayTest}. */
+    @Test
+    @EnabledIfSystemProperty(named = "frameworks", matches = "true", disabledReason = "runs with -Dframeworks")
+    void retries() throws Exception {
+        Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "retries-");
+        ScoreHistory score = new ScoreHistory(RetryCases.all(), RetryCases.FAULT_SECOND);
+
+        Path recording =
+                runConsole(directory, List.of(Framework.installErrorHandlers(directory)), score, RetryCases.END_SECOND);
+
+        Replay.trim(recording, Path.of("target", "retries.recording"));
+        RetriesReplayTest.assertVerdicts(score);
+    }
+
+    /** Plays the scenarios of the score, adds the findings of a live console to it, and returns the console's recording. */
+    private static Path runConsole(Path directory, List<Framework> frameworks, ScoreHistory score, int seconds)
+            throws Exception {
         Path recording = directory.resolve("console.recording");
-        List<Framework> frameworks = Framework.installAll(directory);
-        List<Scenario> scenarios = FrameworkCases.all();
-        ScoreHistory score = new ScoreHistory(scenarios, FrameworkCases.FAULT_SECOND).tolerating(KnownMiss.ALL);
+        List<Scenario> scenarios = score.scenarios();
         try (Drill drill = new Drill(1)) {
             drill.start(Duration.ofSeconds(60));
             LiveConsole console = new LiveConsole(drill, recording);
@@ -159,13 +183,12 @@ class DrillIT {
                 }
             });
 
-            console.follow(score, FrameworkCases.END_SECOND);
+            console.follow(score, seconds);
 
             TERMINAL.println(score);
             assertThat(drill.failures()).isEmpty();
         }
-        Replay.trim(recording, Path.of("target", "frameworks.recording"));
-        assertThat(score.mistakes()).isEmpty();
+        return recording;
     }
 
     /** Runs the doctor repeatedly while first a broker and then every application of the healthy fleet restarts. */

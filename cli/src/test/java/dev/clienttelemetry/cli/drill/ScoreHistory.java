@@ -11,6 +11,7 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.recording.Playback;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +34,11 @@ final class ScoreHistory {
     private final int faultSecond;
     private List<KnownMiss> knownMisses = List.of();
     private final NavigableMap<Long, Score> scoresByTimeMs = new TreeMap<>();
+
+    /** A period in which a scenario was critical, in seconds since the faults began. */
+    record Alert(long start, long end) {
+        static final long OPEN = Integer.MAX_VALUE;
+    }
 
     /** @param faultSecond how long all scenarios stay healthy after the first examination */
     ScoreHistory(List<Scenario> scenarios, int faultSecond) {
@@ -46,10 +53,15 @@ final class ScoreHistory {
 
     /** Adds the examinations of one doctor that follows a recording, and closes the stream. */
     ScoreHistory replay(InputStream recording) throws IOException {
+        return replay(recording, observation -> true);
+    }
+
+    /** Replays only the selected observations. */
+    ScoreHistory replay(InputStream recording, Predicate<Observation> selected) throws IOException {
         FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         Doctor doctor = new Doctor(RuleSettings.defaults());
         try (Playback playback = new Playback(recording)) {
-            playback.play(fleet::add, timeMs -> {
+            playback.play(each -> Optional.of(each).filter(selected).ifPresent(fleet::add), timeMs -> {
                 Snapshot snapshot = fleet.snapshot(timeMs);
                 if (snapshot.coverage().loaded()) {
                     add(timeMs, doctor.examine(snapshot).findings());
@@ -57,6 +69,10 @@ final class ScoreHistory {
             });
         }
         return this;
+    }
+
+    List<Scenario> scenarios() {
+        return scenarios;
     }
 
     void add(long timeMs, List<Finding> findings) {
@@ -72,7 +88,7 @@ final class ScoreHistory {
         return scoresByTimeMs.firstKey() + 1000L * faultSecond;
     }
 
-    private boolean passes(Scenario scenario) {
+    boolean passes(Scenario scenario) {
         Score last = scoresByTimeMs.lastEntry().getValue();
         Severity expected = scenario.mayTurnCritical() && last.worst(scenario) == Severity.CRITICAL
                 ? Severity.CRITICAL
@@ -95,18 +111,32 @@ final class ScoreHistory {
                 .map(finding -> finding.severity() + " " + finding.rule())
                 .toList();
         return knownMisses.stream()
-                .filter(miss -> miss.scenario().equals(scenario.name()) && alerts(scenario) <= miss.maxAlerts())
+                .filter(miss -> miss.scenario().equals(scenario.name())
+                        && alerts(scenario).size() <= miss.maxAlerts())
                 .filter(miss -> worst.stream().anyMatch(finding -> finding.matches(miss.finding())))
                 .findFirst();
     }
 
-    /** Returns how often a scenario has turned critical. */
-    private int alerts(Scenario scenario) {
-        int alerts = 0;
+    /** Returns the findings of a scenario with one severity, from all examinations. */
+    List<Finding> findings(Scenario scenario, Severity severity) {
+        return scoresByTimeMs.values().stream()
+                .flatMap(score -> score.of(scenario))
+                .filter(finding -> finding.severity() == severity)
+                .toList();
+    }
+
+    List<Alert> alerts(Scenario scenario) {
+        List<Alert> alerts = new ArrayList<>();
         boolean wasCritical = false;
-        for (Score score : scoresByTimeMs.values()) {
-            boolean critical = score.worst(scenario) == Severity.CRITICAL;
-            alerts += critical && !wasCritical ? 1 : 0;
+        for (var entry : scoresByTimeMs.entrySet()) {
+            long second = (entry.getKey() - faultMs()) / 1000;
+            boolean critical = entry.getValue().worst(scenario) == Severity.CRITICAL;
+            if (critical != wasCritical) {
+                alerts.add(
+                        critical
+                                ? new Alert(second, Alert.OPEN)
+                                : new Alert(alerts.remove(alerts.size() - 1).start(), second));
+            }
             wasCritical = critical;
         }
         return alerts;

@@ -53,6 +53,11 @@ public final class Framework {
                         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
     }
 
+    /** Installs Spring Boot with applications whose error handlers retry a bad record forever. */
+    public static Framework installErrorHandlers(Path directory) throws IOException {
+        return new Framework(directory, "spring-4", "SpringErrorHandlers");
+    }
+
     /** Returns the process after its applications have started. The caller must stop it. */
     public JavaProcess start(String servers) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(jvmOptions);

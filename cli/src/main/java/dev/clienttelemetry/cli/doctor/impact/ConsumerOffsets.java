@@ -103,11 +103,18 @@ record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional
                         >= Limits.MIN_GROWTH_MS;
     }
 
-    /** Returns whether a verified push shows the consumer at the end of the partition. */
+    /** Returns whether a verified push shows the consumer at the end of the partition, and not only between two retries. */
     boolean isAtEnd() {
         return verified()
-                .filter(each ->
-                        each.lag().latest() == 0 && position() == log.end().latest())
+                        .filter(each -> each.lag().latest() == 0
+                                && position() == log.end().latest())
+                        .isPresent()
+                && !isRetrying();
+    }
+
+    boolean isRetrying() {
+        return verified()
+                .filter(each -> each.repeated() == RepeatedRecords.CERTAIN)
                 .isPresent();
     }
 

@@ -126,10 +126,12 @@ final class ObservedConsumers {
                 .map(examination.snapshot().instances()::get)
                 .filter(Objects::nonNull)
                 .toList();
+        Map<TopicPartition, GroupPartition> ofGroup = new HashMap<>();
+        group.partitions().forEach(offsets -> ofGroup.put(offsets.id(), offsets));
         Map<String, Map<TopicPartition, Position>> byInstance = new HashMap<>();
-        instances.forEach(instance -> byInstance.put(instance.id(), Position.of(instance)));
+        instances.forEach(instance -> byInstance.put(instance.id(), Position.of(instance, ofGroup)));
         Map<TopicPartition, Position> unassigned = Position.latest(
-                instances.stream().filter(each -> each.partitions().isEmpty()).toList());
+                instances.stream().filter(each -> each.partitions().isEmpty()).toList(), ofGroup);
         ObservedConsumer consumer = new ObservedConsumer(
                 subject,
                 subject,
@@ -138,9 +140,7 @@ final class ObservedConsumers {
                 instances,
                 new ArrayList<>(),
                 group.unknownPartitions());
-        Set<TopicPartition> existing = new HashSet<>(group.unknownPartitions());
         for (GroupPartition offsets : group.partitions()) {
-            existing.add(offsets.id());
             Member owner = offsets.owner();
             Map<TopicPartition, Position> positions =
                     owner == null ? unassigned : byInstance.getOrDefault(owner.instanceId(), Map.of());
@@ -162,7 +162,8 @@ final class ObservedConsumers {
             }
         }
         if (group.current()) {
-            memory.forget(id -> !existing.contains(id));
+            memory.forget(
+                    id -> !ofGroup.containsKey(id) && !group.unknownPartitions().contains(id));
         }
         observed.add(consumer);
     }
@@ -206,7 +207,7 @@ final class ObservedConsumers {
         List<Instance> instances = consumers.stream()
                 .filter(each -> !mayHaveOffsets(each, snapshot))
                 .toList();
-        Map<TopicPartition, Position> positions = Position.latest(instances);
+        Map<TopicPartition, Position> positions = Position.latest(instances, Map.of());
         if (positions.isEmpty() && !memories.containsKey(id)) {
             return;
         }

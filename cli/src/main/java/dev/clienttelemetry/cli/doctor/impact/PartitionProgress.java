@@ -133,6 +133,10 @@ final class PartitionProgress {
         }
         if (startMs != 0 && isIdleAtEnd(partition)) {
             idleEndOffset = partition.log().end().latest();
+        } else if (partition.isRetrying()) {
+            // What earlier pushes showed was only the first attempt.
+            idleEndOffset = 0;
+            readMs = 0;
         }
         return moved;
     }
@@ -218,16 +222,19 @@ final class PartitionProgress {
         boolean atEnd = partition.isAtEnd();
         return partition
                 .verified()
-                .filter(each -> atEnd || hasAdvanced(partition, each.lead().last(2)))
+                .filter(each -> atEnd || hasAdvanced(partition, each))
                 .map(each -> (atEnd ? 0 : partition.sampleMs() - each.instance().lastMs())
                         - each.instance().pushIntervalMs())
                 .orElse(Long.MAX_VALUE);
     }
 
-    private boolean hasAdvanced(ConsumerOffsets partition, Series lead) {
-        return lead.increase() > 0
-                && (lead.timeMs(0) >= startMs
-                        || partition.ageMs(offset) - partition.ageMs(partition.position()) > Limits.READ_AHEAD_MS);
+    private boolean hasAdvanced(ConsumerOffsets partition, Position pushed) {
+        Series lead = pushed.lead().last(2);
+        boolean afterLastCommit = lead.timeMs(0) >= startMs
+                || partition.ageMs(offset) - partition.ageMs(partition.position()) > Limits.READ_AHEAD_MS;
+        // The position of a retrying consumer jitters, so a stall ends only if the position gains more than the lag.
+        boolean staysStalled = stalled && pushed.lag().last(2).increase() > lead.increase();
+        return lead.increase() > 0 && afterLastCommit && !staysStalled && pushed.repeated() == RepeatedRecords.NONE;
     }
 
     LagOfOne lagOfOne() {

@@ -16,14 +16,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RereadingTest {
     private final Story story = new Story();
+    /** Returns the records that a consumer counts again if it retries everything since a fault, at a fixed interval. */
+    private static long repeated(long secondsSinceFault, int interval) {
+        long retries = Math.max(0, secondsSinceFault) / interval;
+        return 10L * interval * retries * (retries + 1) / 2;
+    }
 
     @ParameterizedTest
-    @CsvSource({"40, 0, critical partition-stuck", "20, 0, warning no-commits", "40, 500, warning no-commits"})
-    void aConsumerThatRepeatedlyReadsToTheEndIsStuck(int rate, int lag, String expected) {
+    @CsvSource({"1, critical partition-stuck", "30, critical partition-stuck", "3600, warning no-commits"})
+    void aConsumerThatRepeatedlyReadsToTheEndIsStuck(int interval, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing")
-                .position(0, second -> 10 * second - 5, second -> lag)
-                .with(Signal.RECORDS_CONSUMED, second -> rate * second);
+                .position(second -> 10 * second - 5)
+                .with(Signal.RECORDS_CONSUMED, second -> 10 * second + repeated(second - 900, interval));
 
         assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo(expected);
     }
@@ -44,7 +49,7 @@ class RereadingTest {
         story.pushingMember("billing")
                 .position(0, second -> 10 * second, second -> 0)
                 .position(1, second -> 10 * second, second -> 0)
-                .with(Signal.RECORDS_CONSUMED, second -> 80 * second);
+                .with(Signal.RECORDS_CONSUMED, second -> 20 * second + repeated(second - 900, 10));
 
         for (int second = 1080; second <= 1800; second += 15) {
             assertThat(story.runUntil(ofSeconds(second)).verdicts()).isEqualTo("critical partition-stuck");
@@ -66,8 +71,8 @@ class RereadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"31, 99, true", "30, 99, false", "31, 100, false"})
-    void rereadingNeedsThreeTimesTheProduceRateAndAPositionAtTheEnd(int rate, int lag, boolean rereads) {
+    @CsvSource({"33, 0, true", "32, 0, false", "33, 1, false"})
+    void anEarlyWarningNeedsASurplusOfHalfTheUncommittedRecordsAndAnExactCount(int rate, int lag, boolean rereads) {
         story.group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing")
                 .position(0, second -> 10 * second - 5, second -> lag)
@@ -76,7 +81,7 @@ class RereadingTest {
         assertThat(story.startAt(ofSeconds(300))
                         .runUntil(ofSeconds(345))
                         .verdicts()
-                        .contains("partition-stuck"))
+                        .equals("warning partition-stuck"))
                 .isEqualTo(rereads);
     }
 }

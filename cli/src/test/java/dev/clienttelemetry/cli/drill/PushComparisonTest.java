@@ -1,0 +1,58 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.drill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import dev.clienttelemetry.cli.drill.ScoreHistory.Alert;
+import dev.clienttelemetry.cli.source.TopicRecord;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Replays each recording of incidents with and without its pushes, because pushes must never make a diagnosis worse. */
+@Tag("extended")
+class PushComparisonTest {
+    static Stream<Arguments> recordings() {
+        return Stream.of(
+                arguments("drill-10s.recording", 10, Scenario.all()),
+                arguments("drill-60s.recording", 60, Scenario.all()),
+                arguments("frameworks.recording", 60, FrameworkCases.all()),
+                arguments("retries.recording", 60, RetryCases.all()));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("recordings")
+    void pushesDelayAnAlertByAtMostOneIntervalAndDoNotEndItEarlier(String file, int interval, List<Scenario> scenarios)
+            throws IOException {
+        ScoreHistory with = new ScoreHistory(scenarios, 0).replay(getClass().getResourceAsStream(file));
+        ScoreHistory without = new ScoreHistory(scenarios, 0)
+                .replay(getClass().getResourceAsStream(file), each -> !(each instanceof TopicRecord));
+
+        // Only pushes can show that a consumer is working although it does not commit.
+        List<Scenario> incidents = scenarios.stream()
+                .filter(each -> each.rule() != null && !each.rule().equals("no-commits"))
+                .toList();
+        List<String> worse = new ArrayList<>();
+        for (Scenario incident : incidents) {
+            List<Alert> alerts = with.alerts(incident);
+            for (Alert control : without.alerts(incident)) {
+                if (alerts.stream()
+                        .noneMatch(each -> each.start() <= control.start() + interval && each.end() >= control.end())) {
+                    worse.add(incident.name() + ": " + alerts + " instead of " + control);
+                }
+            }
+        }
+
+        assertThat(incidents).flatMap(without::alerts).isNotEmpty();
+        assertThat(worse).isEmpty();
+    }
+}
