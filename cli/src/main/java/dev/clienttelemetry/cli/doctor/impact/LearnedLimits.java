@@ -18,7 +18,7 @@ final class LearnedLimits {
     private Baseline timeLags = new Baseline();
     private ShortStalls shortStalls = new ShortStalls(List.of());
 
-    /** When the consumer was last critical, and how much of the time before that is excluded from what is usual. */
+    /** When the consumer was last critical or stalled beyond its limit, and how much of the time before that is excluded from what is usual. */
     private Interval incident = Interval.NONE;
 
     private long firstMs;
@@ -54,9 +54,14 @@ final class LearnedLimits {
     void learn(SignalSample sample, AlertState alert, long minStallMs, long minTimeLagMs) {
         long nowMs = sample.timeMs();
         firstMs = firstMs == 0 ? nowMs : firstMs;
+        // A stall can exceed its limit without an alert, for example before the consumer is expected to continue.
+        boolean unusual = alert.isCritical() || stallMs > stallLimit(minStallMs).ms();
+        if (unusual) {
+            excludeIncident(sample);
+        }
         long endedLengthMs = followStall(sample);
         if (endedLengthMs > 0) {
-            shortStalls.add(new Interval(endedLengthMs, nowMs), alert.isCritical(), sampledMs);
+            shortStalls.add(new Interval(endedLengthMs, nowMs), unusual);
         }
         stalls.add(nowMs, sample.stallMs(), minStallMs);
         timeLags.add(nowMs, sample.timeLagMs(), minTimeLagMs);
@@ -69,10 +74,9 @@ final class LearnedLimits {
         timeLags.learnLevel(sample.timeLagMs(), minTimeLagMs, alert.isCritical(), incident);
 
         // The hourly peaks cannot show a cycle in the first hour, or during an alert.
-        // A stall that raised an alert may be an outage, so it counts only if it has been repeated.
+        // An unusual stall may be an outage, so it counts only if it has been repeated.
         boolean firstHour = nowMs - firstMs < Limits.HOUR_MS;
-        boolean endedWithoutAlert = endedLengthMs > 0 && !alert.isCritical();
-        long presumedMs = firstHour && endedWithoutAlert ? endedLengthMs : sample.cycleMs();
+        long presumedMs = firstHour && endedLengthMs > 0 && !unusual ? endedLengthMs : sample.cycleMs();
         stalls.presume(presumedMs);
         timeLags.presume(presumedMs);
         sampledMs = nowMs;
@@ -89,17 +93,17 @@ final class LearnedLimits {
     }
 
     /**
-     * Excludes the time up to a critical sample from what is usual. A second alert within a day may be part of a cycle, so it ends the
+     * Excludes the time up to this sample from what is usual. A second incident within a day may be part of a cycle, so it ends the
      * exclusion.
      */
-    void excludeIncident(SignalSample sample, boolean wasCritical) {
+    private void excludeIncident(SignalSample sample) {
         long sinceMs = sample.timeMs() - incident.endMs();
         boolean firstInADay = sinceMs > Limits.DAY_MS;
-        boolean continuesExcludedAlert = wasCritical && incident.lengthMs() > 0;
+        boolean continuesExclusion = incident.endMs() == sampledMs && incident.lengthMs() > 0;
         long excludedMs = 0;
         if (firstInADay) {
-            excludedMs = sample.timeLagMs();
-        } else if (continuesExcludedAlert) {
+            excludedMs = Math.max(sample.timeLagMs(), stallMs);
+        } else if (continuesExclusion) {
             excludedMs = incident.lengthMs() + sinceMs;
         }
         incident = new Interval(excludedMs, sample.timeMs());

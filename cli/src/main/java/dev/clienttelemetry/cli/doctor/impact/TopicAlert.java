@@ -42,7 +42,6 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
 
     /** Raises or resolves the alert, given the limit for the time lag. Call {@link LearnedLimits#learn} first with the same sample. */
     void judge(SignalSample sample, long limitMs) {
-        boolean wasCritical = state.isCritical();
         growth.update(sample, limitMs);
         state.observe(sample);
         boolean fallingBehind = sample.timeLagMs() > limitMs && growth.isGrowing();
@@ -50,9 +49,6 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
             state.raise();
         } else if (sample.complete() && hasRecovered(sample, limitMs)) {
             state.resolve();
-        }
-        if (state.isCritical()) {
-            limits.excludeIncident(sample, wasCritical);
         }
     }
 

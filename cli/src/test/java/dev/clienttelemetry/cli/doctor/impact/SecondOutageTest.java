@@ -43,6 +43,25 @@ class SecondOutageTest {
                 .startsWith("critical");
     }
 
+    /** The first outage begins before the group is expected to return, so it cannot alert. */
+    @ParameterizedTest
+    @CsvSource({"0, 180, 8, 30", "40, 180, 8, 30", "55, 180, 8, 130", "0, 20, 8, 30", "0, 480, 3, 60", "20, 180, 25, 30"
+    })
+    void anOutageThatCouldNotAlertDoesNotBecomeNormal(
+            int startMinute, int steadySeconds, int outageMinutes, int healthyMinutes) {
+        Duration first = ofMinutes(startMinute).plusSeconds(steadySeconds);
+        Duration second = first.plusMinutes(outageMinutes + healthyMinutes);
+        Offsets offsets =
+                steady().stalledBetween(first, first.plusMinutes(outageMinutes)).stoppingAt(second);
+        Story story = new Story().startAt(ofMinutes(startMinute));
+        story.group("billing", offsets)
+                .members(now ->
+                        offsets.applyAsLong(now) < steady().applyAsLong(now) ? List.of() : List.of(member("worker")));
+
+        assertThat(story.runUntil(second).changes()).isEmpty();
+        assertThat(story.runUntil(second.plus(PROMPTLY)).verdicts()).isEqualTo("critical group-empty");
+    }
+
     @ParameterizedTest
     @CsvSource({"14, 20", "14, 60", "4, 20", "4, 130"})
     void theSecondOutageAlertsAsPromptlyAsTheFirst(int outageMinutes, int healthyMinutes) {
