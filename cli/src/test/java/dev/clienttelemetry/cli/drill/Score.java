@@ -31,7 +31,8 @@ record Score(List<Scenario> scenarios, List<Finding> findings) {
     }
 
     Stream<Finding> of(Scenario scenario) {
-        return findings.stream().filter(finding -> concerned(finding).anyMatch(scenario::equals));
+        return findings.stream()
+                .filter(finding -> concerned(finding).map(Scenario::name).anyMatch(scenario.name()::equals));
     }
 
     Stream<Finding> unrelated() {
