@@ -2,5 +2,5 @@
  * Copyright Kafka Client Telemetry authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-/** Explains why a cluster or an endpoint cannot be reached. Uses only {@code message}. */
+/** Helps to read connection settings, and explains why a cluster or an endpoint cannot be reached. Uses only {@code message}. */
 package dev.clienttelemetry.core.connection;

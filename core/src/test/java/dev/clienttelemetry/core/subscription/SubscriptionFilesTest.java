@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.clienttelemetry.testing.junit.ConfigMapMount;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -310,5 +311,14 @@ class SubscriptionFilesTest {
         assertThatThrownBy(() -> read(file))
                 .isInstanceOf(InvalidSourceException.class)
                 .hasMessageContaining(error);
+    }
+
+    @Test
+    void ignoresAByteOrderMark() throws Exception {
+        String yaml = "subscriptions:\n  - name: all\n    interval: 60s\n    metrics: [org.apache.kafka.]\n";
+        ByteBuffer marked = ByteBuffer.wrap(("\uFEFF" + yaml).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(SubscriptionFiles.toYaml(SubscriptionFiles.parse(Map.of(Path.of("a.yaml"), marked))))
+                .contains("org.apache.kafka.");
     }
 }

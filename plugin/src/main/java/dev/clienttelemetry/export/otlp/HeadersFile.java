@@ -5,6 +5,7 @@
 package dev.clienttelemetry.export.otlp;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.core.connection.ByteOrderMark;
 import dev.clienttelemetry.core.message.StateLog;
 import dev.clienttelemetry.export.ExportResult;
 import java.io.IOException;
@@ -92,7 +93,7 @@ final class HeadersFile {
             if (!file.isRegularFile() || file.size() > MAX_BYTES) {
                 throw new UnusableException(path, "is not a regular file of at most " + MAX_BYTES + " bytes");
             }
-            return new String(Files.readAllBytes(path), StandardCharsets.UTF_8).strip();
+            return new String(ByteOrderMark.strip(Files.readAllBytes(path)), StandardCharsets.UTF_8).strip();
         } catch (NoSuchFileException e) {
             throw new UnusableException(path, "does not exist");
         } catch (IOException e) {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.connection.ByteOrderMark;
 import dev.clienttelemetry.core.message.ExceptionText;
 import io.opentelemetry.exporter.internal.TlsUtil;
 import java.io.IOException;
@@ -145,7 +146,7 @@ record TlsFiles(
 
     private static X509TrustManager trustManager(Path certificates) {
         try {
-            X509TrustManager trust = TlsUtil.trustManager(Files.readAllBytes(certificates));
+            X509TrustManager trust = TlsUtil.trustManager(ByteOrderMark.strip(Files.readAllBytes(certificates)));
             if (trust.getAcceptedIssuers().length == 0) {
                 throw new IOException(certificates + " has no certificate");
             }
@@ -161,7 +162,8 @@ record TlsFiles(
      */
     private static X509KeyManager keyManager(Path key, Path chain) {
         try {
-            X509KeyManager keys = TlsUtil.keyManager(Files.readAllBytes(key), Files.readAllBytes(chain));
+            X509KeyManager keys = TlsUtil.keyManager(
+                    ByteOrderMark.strip(Files.readAllBytes(key)), ByteOrderMark.strip(Files.readAllBytes(chain)));
             String alias = keys.chooseClientAlias(new String[] {"RSA", "EC"}, null, null);
             boolean rsa = keys.getPrivateKey(alias).getAlgorithm().equals("RSA");
             Signature signature = Signature.getInstance(rsa ? "SHA256withRSA" : "SHA256withECDSA");

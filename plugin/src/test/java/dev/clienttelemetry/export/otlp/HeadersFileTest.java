@@ -53,7 +53,7 @@ class HeadersFileTest extends OtlpTransportFixture {
                     .containsEntry("tenant", "a")
                     .containsEntry("extra", "1");
 
-            secret.publish(Map.of("headers", "TENANT=b\r\n"));
+            secret.publish(Map.of("headers", "\uFEFFTENANT=b\r\n"));
 
             assertThat(sentHeaders(exporter))
                     .containsEntry("authorization", "configured")

@@ -13,6 +13,7 @@ import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import okhttp3.tls.HeldCertificate;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +84,22 @@ class TlsRenewalTest extends OtlpTransportFixture {
             fault.applyTo(file);
             assertThat(send(exporter, payload()).outcome()).isEqualTo(Outcome.ACCEPTED);
             assertThat(log.lines("previous ones stay in use")).hasSize(1);
+        }
+    }
+
+    @Test
+    void ignoresByteOrderMarks(@TempDir Path directory) throws Exception {
+        Certificates authority = new Certificates(directory);
+        Map<String, String> environment = environment(authority);
+        receiver.close();
+        receiver = OtlpReceiver.builder().tls(authority.mutualTls()).start();
+        for (String option : List.of("CERTIFICATE", "CLIENT_CERTIFICATE", "CLIENT_KEY")) {
+            Path file = Path.of(environment.get("OTEL_EXPORTER_OTLP_" + option));
+            Files.writeString(file, "\uFEFF" + Files.readString(file));
+        }
+
+        try (OtlpExporter exporter = openWith(environment)) {
+            assertThat(send(exporter, payload()).outcome()).isEqualTo(Outcome.ACCEPTED);
         }
     }
 

@@ -26,6 +26,8 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,6 +54,14 @@ public final class ClusterOptions {
     private static final String BOOTSTRAP = "bootstrap.servers";
     private static final String PROVIDERS = "config.providers";
     private static final String PLUGIN_PROVIDER = "dev.clienttelemetry.subscription.ClientMetricsConfigProvider";
+
+    /** The settings that the command line reads itself. Each new client resolves the others, so that secrets can rotate. */
+    private static final List<String> INTERPRETED = List.of(
+            BOOTSTRAP,
+            API_TIMEOUT,
+            REQUEST_TIMEOUT,
+            AdminClientConfig.SECURITY_PROTOCOL_CONFIG,
+            SaslConfigs.SASL_MECHANISM);
 
     @Spec(Target.MIXEE)
     private CommandSpec spec;
@@ -130,6 +140,7 @@ public final class ClusterOptions {
         if (bootstrapServer != null) {
             settings.put(BOOTSTRAP, bootstrapServer);
         }
+        resolveVariables(settings);
         if (settings.getOrDefault(BOOTSTRAP, "").toString().isBlank()) {
             throw usage("--bootstrap-server is missing");
         }
@@ -140,6 +151,16 @@ public final class ClusterOptions {
             settings.put(REQUEST_TIMEOUT, Integer.toString(listens ? REQUEST_TIMEOUT_MS : NO_LISTENER_TIMEOUT_MS));
         }
         return settings;
+    }
+
+    private void resolveVariables(Map<String, Object> settings) {
+        try {
+            Map<String, Object> resolved = new AbstractConfig(new ConfigDef(), settings, false).originals();
+            INTERPRETED.forEach(key -> settings.computeIfPresent(key, resolved::getOrDefault));
+        } catch (KafkaException e) {
+            throw new SettingsException(
+                    "In --command-config: " + failure("", "PLAINTEXT", "").text(e));
+        }
     }
 
     /** Returns the names of the other config providers, or null if there are none. */

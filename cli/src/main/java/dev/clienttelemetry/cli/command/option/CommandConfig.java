@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.command.option;
 
+import dev.clienttelemetry.core.connection.ByteOrderMark;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.IOException;
@@ -64,7 +65,7 @@ final class CommandConfig {
             if (bytes.length > MAX_BYTES) {
                 throw new SettingsException(name + " has more than " + MAX_BYTES + " bytes");
             }
-            properties.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
+            properties.load(new StringReader(new String(ByteOrderMark.strip(bytes), StandardCharsets.UTF_8)));
         } catch (AccessDeniedException e) {
             throw new SettingsException(name + " cannot be read: permission denied");
         } catch (IOException | IllegalArgumentException e) {

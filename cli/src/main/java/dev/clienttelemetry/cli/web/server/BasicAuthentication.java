@@ -4,7 +4,9 @@
  */
 package dev.clienttelemetry.cli.web.server;
 
+import dev.clienttelemetry.core.connection.ByteOrderMark;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +29,12 @@ final class BasicAuthentication {
         if (!Files.isReadable(file)) {
             throw new IOException("cannot read " + file);
         }
-        List<String> lines = Files.readAllLines(file);
+        List<String> lines = StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(ByteOrderMark.strip(Files.readAllBytes(file))))
+                .toString()
+                .lines()
+                .toList();
         for (int index = 0; index < lines.size(); index++) {
             String line = lines.get(index);
             if (line.isBlank() || line.startsWith("#")) {

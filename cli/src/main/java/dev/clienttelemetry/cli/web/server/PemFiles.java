@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.web.server;
 
+import dev.clienttelemetry.core.connection.ByteOrderMark;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +43,7 @@ record PemFiles(Path certificate, Path key) {
             throw new IOException(key
                     + " is not an unencrypted PKCS#8 key; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key);
         }
-        try (InputStream in = Files.newInputStream(certificate)) {
+        try (InputStream in = new ByteArrayInputStream(ByteOrderMark.strip(Files.readAllBytes(certificate)))) {
             Certificate[] chain = CertificateFactory.getInstance("X.509")
                     .generateCertificates(in)
                     .toArray(Certificate[]::new);

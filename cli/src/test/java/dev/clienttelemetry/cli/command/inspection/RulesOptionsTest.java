@@ -45,7 +45,7 @@ class RulesOptionsTest {
         Files.writeString(file, "");
         assertThat(poll(1)).isEmpty();
 
-        Files.writeString(file, "rules: {send-errors: off}");
+        Files.writeString(file, "\uFEFFrules: {send-errors: off}");
 
         assertThat(poll(5)).singleElement().matches(rules -> !rules.isOn(Rule.SEND_ERRORS, Scope.CLUSTER));
     }

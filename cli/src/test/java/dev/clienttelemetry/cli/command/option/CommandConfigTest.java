@@ -7,16 +7,23 @@ package dev.clienttelemetry.cli.command.option;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.clienttelemetry.cli.source.connection.Connection;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.config.provider.FileConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 @Timeout(60)
 class CommandConfigTest {
@@ -58,6 +65,51 @@ class CommandConfigTest {
                 .isInstanceOf(SettingsException.class)
                 .hasMessageContaining("/dev/zero has more than 1048576 bytes");
         assertThat(new CommandConfig(Path.of("/dev/null"), LONG).read()).isEmpty();
+    }
+
+    @Test
+    void ignoresAByteOrderMark() throws Exception {
+        Path file = Files.writeString(dir.resolve("client.properties"), "\uFEFFsecurity.protocol=SSL");
+
+        assertThat(new CommandConfig(file, LONG).read()).isEqualTo(Map.of("security.protocol", "SSL"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "request.timeout.ms, 4000",
+        "default.api.timeout.ms, 40000",
+        "bootstrap.servers, 'localhost:1,localhost:2'",
+        "security.protocol, PLAINTEXT",
+        "sasl.mechanism, GSSAPI"
+    })
+    void aSettingFromAConfigProviderEqualsALiteralOne(String key, String value) throws Exception {
+        Path values = Files.writeString(dir.resolve("values"), "value=" + value);
+
+        assertThat(connect(key + "=${file:" + values + ":value}").settings())
+                .isEqualTo(connect(key + "=" + value).settings());
+    }
+
+    @Test
+    void aSecretIsLeftForEachNewClientToResolve() throws Exception {
+        String variable = "${file:" + Files.writeString(dir.resolve("values"), "value=s3cret") + ":value}";
+
+        assertThat(connect("ssl.key.password=" + variable).settings().get("ssl.key.password"))
+                .isEqualTo(variable);
+    }
+
+    private Connection connect(String setting) throws Exception {
+        Path file = Files.write(
+                dir.resolve("client.properties"),
+                List.of(
+                        "bootstrap.servers=localhost:1",
+                        "config.providers=file",
+                        "config.providers.file.class=" + FileConfigProvider.class.getName(),
+                        setting));
+        ClusterOptions options = new ClusterOptions();
+        new CommandLine(CommandSpec.create())
+                .addMixin("cluster", options)
+                .parseArgs("--command-config", file.toString());
+        return options.connection();
     }
 
     private Path pipe() throws Exception {

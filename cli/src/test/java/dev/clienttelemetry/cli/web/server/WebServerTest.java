@@ -108,6 +108,26 @@ class WebServerTest {
                 .hasMessageNotContaining("s3cret");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\uFEFFann:pass", "\uFEFF# on call\r\nann:pass"})
+    void ignoresAByteOrderMarkInTheUserFile(String content) throws IOException {
+        Path users = Files.writeString(directory.resolve("users"), content);
+        start(new ServerSettings(LOOPBACK, "", null, users, false, null, null));
+
+        assertThat(getAs("ann:pass")).startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void ignoresAByteOrderMarkInPemFiles() throws Exception {
+        Certificates.Identity identity = new Certificates(directory).issue("console");
+        for (Path file : List.of(identity.certificate(), identity.key())) {
+            Files.writeString(file, "\uFEFF" + Files.readString(file));
+        }
+
+        assertThat(new PemFiles(identity.certificate(), identity.key()).load().size())
+                .isOne();
+    }
+
     @Test
     void servesUnderAPrefix() throws IOException {
         start(new ServerSettings(LOOPBACK, "/ops/kafka/", null, null, false, null, null));
