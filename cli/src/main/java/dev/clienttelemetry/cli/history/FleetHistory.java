@@ -86,6 +86,8 @@ public final class FleetHistory {
     private long remaining;
     private long skipped;
     private long evicted;
+    private long mirrored;
+    private long lastMirroredMs;
     private long lastSkippedMs;
     private long lastEvictedMs;
 
@@ -197,6 +199,8 @@ public final class FleetHistory {
                 remaining == 0 && status.failure() == null ? statusMs : topic.lastSuccessMs(),
                 status.failure(),
                 replayed && status.failure() == null);
+        mirrored += status.mirrored();
+        lastMirroredMs = status.mirrored() > 0 ? statusMs : Math.min(lastMirroredMs, statusMs);
         if (status.invalid() > 0) {
             skipped += status.invalid();
             lastSkippedMs = statusMs;
@@ -402,6 +406,12 @@ public final class FleetHistory {
                     CoverageGap.Kind.SKIPPED,
                     "Skipped records of the telemetry topic that are malformed or dated in the future: " + skipped
                             + "."));
+        }
+        if (mirrored > 0 && nowMs - lastMirroredMs <= window.toMillis()) {
+            gaps.add(new CoverageGap(
+                    CoverageGap.Kind.SKIPPED,
+                    "Skipped records of the telemetry topic that were mirrored from another cluster: " + mirrored
+                            + ". Exclude this topic from mirroring."));
         }
         return gaps;
     }

@@ -28,7 +28,7 @@ public record CoverageGap(Kind kind, String message) {
         NO_GROUP_LISTING,
         /** The cluster lacks the API that lists transactions. */
         NO_TRANSACTION_LISTING,
-        /** Records were invalid, or did not fit into memory. */
+        /** Records were invalid, came from another cluster, or did not fit into memory. */
         SKIPPED,
         /**
          * A resource appears in pushes, but the Admin API does not list it. The principal may lack a permission, or the

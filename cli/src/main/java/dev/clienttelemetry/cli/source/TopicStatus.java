@@ -14,16 +14,17 @@ import org.jspecify.annotations.Nullable;
  * @param invalid the number of records since the previous status with an invalid key, header or timestamp
  * @param failure why the topic cannot be read
  * @param throttled whether a quota has delayed a recent fetch; false in older recordings
+ * @param mirrored the number of records since the previous status that were skipped as copies from another cluster
  */
 public record TopicStatus(
-        long timeMs, long remaining, long invalid, @Nullable CoverageGap failure, boolean throttled)
+        long timeMs, long remaining, long invalid, @Nullable CoverageGap failure, boolean throttled, long mirrored)
         implements Observation {
     /** Tells the operator how to end the throttling. */
     public static final String THROTTLING =
             "A quota is throttling the fetches. Raise consumer_byte_rate for this principal or client id.";
 
-    /** Creates the status of a consumer that is not throttled. */
+    /** Creates the status of a consumer that is not throttled, and has seen no mirrored records. */
     public TopicStatus(long timeMs, long remaining, long invalid, @Nullable CoverageGap failure) {
-        this(timeMs, remaining, invalid, failure, false);
+        this(timeMs, remaining, invalid, failure, false, 0);
     }
 }

@@ -6,7 +6,12 @@ package dev.clienttelemetry.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.FleetReader;
+import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
@@ -15,6 +20,8 @@ import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import io.opentelemetry.proto.collector.metrics.v1.ExportMetricsServiceRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,10 +35,12 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -43,6 +52,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -155,6 +165,57 @@ class TopicIT {
                     .contains("because the cluster has no authorizer");
             broker.node().stop();
             assertThat(broker.node().log()).contains("Client telemetry has stopped");
+        }
+    }
+
+    @Test
+    void recordsThatWereMirroredFromAnotherClusterAreSkipped() throws Exception {
+        try (BrokerWithPlugin source = BrokerWithPlugin.builder()
+                        .property("client.telemetry.exporters", "topic")
+                        .property("otel.metric.export.interval", "1000")
+                        .start();
+                KafkaCluster target =
+                        KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start()) {
+            Set<String> clients = texts(pushFor(source, 1, () -> {}));
+            await().until(() -> clients(source).contains("broker-1"));
+            List<ConsumerRecord<byte[], byte[]>> records = rawRecords(source);
+            // A gateway can have any clusterId, so this label must not decide.
+            records.forEach(record -> record.headers()
+                    .remove("cluster_id")
+                    .add("cluster_id", "production".getBytes(StandardCharsets.UTF_8)));
+
+            Snapshot own = copyAndLoad(records, source.cluster());
+            Snapshot mirrored = copyAndLoad(records, target);
+
+            assertThat(own.instances().keySet()).containsAll(clients);
+            assertThat(own.brokers()).isNotEmpty();
+            assertThat(mirrored.instances()).isEmpty();
+            assertThat(mirrored.brokers()).isEmpty();
+            assertThat(mirrored.coverage().gaps())
+                    .singleElement()
+                    .asString()
+                    .contains("another cluster: " + records.size());
+        }
+    }
+
+    private static Snapshot copyAndLoad(List<ConsumerRecord<byte[], byte[]>> records, KafkaCluster cluster)
+            throws Exception {
+        Map<String, Object> settings = Map.of("bootstrap.servers", cluster.bootstrapServers());
+        try (Admin admin = Admin.create(settings);
+                var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+            admin.createTopics(List.of(new NewTopic("copy", 1, (short) 1)))
+                    .all()
+                    .get();
+            for (ConsumerRecord<byte[], byte[]> each : records) {
+                producer.send(new ProducerRecord<>(
+                                "copy", 0, each.timestamp(), each.key(), each.value(), each.headers()))
+                        .get();
+            }
+        }
+        Duration window = FleetSettings.DEFAULT_WINDOW;
+        try (FleetReader reader = new FleetReader(
+                ClusterSource.open(settings, "copy", window, window), FleetSettings.of(window), Clock.systemUTC())) {
+            return reader.load((read, remaining) -> {});
         }
     }
 
@@ -302,9 +363,15 @@ class TopicIT {
                 .collect(Collectors.toSet());
     }
 
-    /** Reads the whole topic; it is empty as long as it does not exist. */
     private static List<TelemetryRecord> records(BrokerWithPlugin brokers) {
-        List<TelemetryRecord> records = new ArrayList<>();
+        return rawRecords(brokers).stream()
+                .map(record -> assertDoesNotThrow(() -> TelemetryRecord.parse(record)))
+                .toList();
+    }
+
+    /** Reads the whole topic; it is empty as long as it does not exist. */
+    private static List<ConsumerRecord<byte[], byte[]>> rawRecords(BrokerWithPlugin brokers) {
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
 
         String alive = brokers.cluster().nodes().stream()
                 .filter(KafkaNode::isAlive)
@@ -334,9 +401,7 @@ class TopicIT {
                     .pollInterval(Duration.ofMillis(1))
                     .atMost(BrokerWithPlugin.ARRIVAL)
                     .until(() -> {
-                        for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(200))) {
-                            records.add(TelemetryRecord.parse(record));
-                        }
+                        consumer.poll(Duration.ofMillis(200)).forEach(records::add);
                         return partitions.stream().allMatch(each -> consumer.position(each) >= ends.get(each));
                     });
         }

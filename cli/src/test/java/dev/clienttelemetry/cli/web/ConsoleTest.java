@@ -336,7 +336,7 @@ class ConsoleTest {
                     .topic("orders", "id", 7)
                     .group("billing", "orders", List.of("m"), 0)
                     .at(nowMs));
-            loading.add(new TopicStatus(nowMs, 3 - minute, 0, null, minute == 2));
+            loading.add(new TopicStatus(nowMs, 3 - minute, 0, null, minute == 2, 0));
             console.update(loading.snapshot(nowMs));
             console.update(loading.snapshot(nowMs));
 

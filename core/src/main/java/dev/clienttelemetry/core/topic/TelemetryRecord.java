@@ -44,6 +44,9 @@ public record TelemetryRecord(
     /** {@link #parse} truncates labels to this many characters. */
     public static final int MAX_LABEL_LENGTH = 1024;
 
+    /** The header with the id of the cluster to which a record was first written. A mirror copies it unchanged. */
+    public static final String ORIGIN = "origin_cluster_id";
+
     private static final String PUSH_INTERVAL = "push_interval_ms";
     private static final String TERMINATING = "terminating";
     private static final String NODE_ID = "node_id";
@@ -91,6 +94,12 @@ public record TelemetryRecord(
         byte[] value = record.value() == null ? new byte[0] : record.value();
         return new TelemetryRecord(
                 key, record.timestamp(), labels, interval, terminating.equals("true"), nodeId, value);
+    }
+
+    /** Returns whether a record was first written to another cluster; false if either cluster id is unknown. */
+    public static boolean isMirrored(ConsumerRecord<?, ?> record, @Nullable String clusterId) {
+        Header origin = record.headers().lastHeader(ORIGIN);
+        return origin != null && clusterId != null && !clusterId.equals(text(origin.value()));
     }
 
     private static boolean isInstanceId(String key) {

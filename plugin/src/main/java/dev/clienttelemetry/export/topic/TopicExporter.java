@@ -123,7 +123,7 @@ public final class TopicExporter implements Exporter {
                 settings,
                 refusal,
                 new TopicPreparation(settings, () -> createAdmin(settings), LOG),
-                () -> new KafkaProducer<>(settings.producer(), new ByteArraySerializer(), new ByteArraySerializer()),
+                () -> new KafkaProducer<>(settings.producer(), new ByteArraySerializer(), new OriginSerializer()),
                 LOG,
                 MIN_BACKOFF_MS);
     }

@@ -28,6 +28,8 @@ import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.SupportedVersionRange;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.ClusterResource;
+import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -132,8 +134,19 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
         }
     }
 
-    /** Creates a consumer that bootstraps from brokers which are known to respond. */
-    public KafkaConsumer<byte[], byte[]> consumer(List<String> brokers) {
+    /**
+     * Creates a consumer that bootstraps from brokers which are known to respond.
+     *
+     * @param listener receives the cluster id before the first record, on the thread that uses the consumer
+     */
+    public KafkaConsumer<byte[], byte[]> consumer(List<String> brokers, ClusterResourceListener listener) {
+        class ListeningDeserializer extends ByteArrayDeserializer implements ClusterResourceListener {
+            @Override
+            public void onUpdate(ClusterResource cluster) {
+                listener.onUpdate(cluster);
+            }
+        }
+
         Map<String, Object> all = withPush(false);
         all.put(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, brokers);
         all.keySet().removeIf(key -> key.startsWith("group."));
@@ -143,7 +156,7 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
         all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         all.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
         all.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_RECORDS);
-        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ListeningDeserializer());
     }
 
     /**

@@ -72,6 +72,7 @@ public final class TopicFollower implements AutoCloseable {
     private Layout layout = new Layout(Uuid.ZERO_UUID, List.of(), 0);
     private Map<TopicPartition, Long> ends = Map.of();
     private List<String> answeringBrokers = List.of();
+    private @Nullable String clusterId;
     private long remaining;
     private long oldestMs;
     private long checkedMs;
@@ -137,13 +138,13 @@ public final class TopicFollower implements AutoCloseable {
         if (consumer == null || !current.equals(layout)) {
             closeConsumer();
             layout = current;
-            consumer = connection.consumer(answeringBrokers);
+            consumer = connection.consumer(answeringBrokers, cluster -> clusterId = cluster.clusterId());
             seek(consumer);
         }
         ends = consumer.endOffsets(layout.online());
         checkedMs = clock.millis();
         progressMs = checkedMs;
-        return status(consumer, 0);
+        return status(consumer, 0, 0);
     }
 
     private Layout describe() {
@@ -209,7 +210,12 @@ public final class TopicFollower implements AutoCloseable {
     private List<Observation> read(KafkaConsumer<byte[], byte[]> client) {
         List<Observation> observations = new ArrayList<>();
         long invalid = 0;
+        long mirrored = 0;
         for (ConsumerRecord<byte[], byte[]> record : client.poll(POLL)) {
+            if (TelemetryRecord.isMirrored(record, clusterId)) {
+                mirrored++;
+                continue;
+            }
             if (record.offset() >= ends.getOrDefault(new TopicPartition(topic, record.partition()), Long.MAX_VALUE)) {
                 clock.saw(record.timestamp(), checkedMs);
             }
@@ -224,11 +230,11 @@ public final class TopicFollower implements AutoCloseable {
                 }
             }
         }
-        observations.add(status(client, invalid));
+        observations.add(status(client, invalid, mirrored));
         return observations;
     }
 
-    private TopicStatus status(KafkaConsumer<byte[], byte[]> client, long invalid) {
+    private TopicStatus status(KafkaConsumer<byte[], byte[]> client, long invalid, long mirrored) {
         long nowMs = clock.millis();
         long before = remaining;
         remaining = 0;
@@ -243,12 +249,13 @@ public final class TopicFollower implements AutoCloseable {
         if (layout.offline() > 0) {
             String message = "Some clients are missing, because no leader is reachable for " + layout.offline()
                     + " of the telemetry topic's partitions.";
-            return new TopicStatus(nowMs, remaining, invalid, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, message));
+            return new TopicStatus(
+                    nowMs, remaining, invalid, new CoverageGap(CoverageGap.Kind.UNAVAILABLE, message), false, mirrored);
         }
         if (remaining == 0) {
             upToDateMs = checkedMs;
         }
-        return new TopicStatus(nowMs, remaining, invalid, null, remaining > 0 && isThrottled(client));
+        return new TopicStatus(nowMs, remaining, invalid, null, remaining > 0 && isThrottled(client), mirrored);
     }
 
     /** Kafka keeps the maximum for at least 30 seconds by default. */
