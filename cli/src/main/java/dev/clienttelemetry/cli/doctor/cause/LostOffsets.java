@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.Finding;
@@ -163,8 +164,8 @@ public final class LostOffsets {
                                 ? "The group is consuming these records again."
                                 : "The group has skipped these records, unless the application stores its own positions.")
                 .remedy("Find out whether the group or its offsets were deleted, or whether the offsets expired"
-                        + " (offsets.retention.minutes). To return to the old position, stop the consumers and run"
-                        + " 'kafka-consumer-groups.sh --reset-offsets'. The last committed offset of " + first.getKey()
-                        + " was " + (long) first.getValue().from() + ".");
+                        + " (offsets.retention.minutes). The last committed offset of " + first.getKey() + " was "
+                        + (long) first.getValue().from() + ". If the group should continue from there, "
+                        + Remedies.resetOffset(first.getKey(), first.getValue().from()));
     }
 }

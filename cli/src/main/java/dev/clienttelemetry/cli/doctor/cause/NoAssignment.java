@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -57,9 +58,7 @@ final class NoAssignment implements Cause {
                                 "The group consumes " + partition.id().topic() + ", but no member is assigned"
                                         + " partition "
                                         + partition.id().partition() + ".",
-                                "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. If it stays"
-                                        + " unassigned, restart a member. If the group uses a custom assignor, check"
-                                        + " that too. " + skipRisk(partition))
+                                remedy(partition))
                         .at(partition))
                 .or(() -> beforeFirstCommit(symptoms));
     }
@@ -93,11 +92,22 @@ final class NoAssignment implements Cause {
         return partition.owner().isPresent() && partition.committed().isEmpty() && !pushesLag;
     }
 
+    private static String remedy(ConsumedPartition unassigned) {
+        String restart =
+                "If the partition stays unassigned, restart a member. If the group uses a custom assignor, check that too. ";
+        return unassigned.committed().isEmpty()
+                ? "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. " + restart
+                        + skipRisk(unassigned)
+                : restart + "The group will resume at its committed offset "
+                        + (long) unassigned.committed().latest() + ".";
+    }
+
     private static String skipRisk(ConsumedPartition partition) {
         return "A consumer with auto.offset.reset=latest, the default, skips the records that arrive before it is assigned"
-                + " the partition. To consume them, stop the consumers and run 'kafka-consumer-groups.sh --reset-offsets"
-                + " --topic " + partition.id().topic() + ":" + partition.id().partition()
-                + " --to-earliest --execute' for the group.";
+                + " the partition. If it has skipped records that you need, and can safely process the later"
+                + " ones again, "
+                + Remedies.resetOffsets("--topic " + partition.id().topic() + ":"
+                        + partition.id().partition() + " --to-earliest");
     }
 
     private static long unassignedSinceMs(ObservedConsumer consumer) {

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.cause;
 
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -35,8 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class OffsetResets {
     private static final String REMEDY =
             "If nobody has reset the offsets on purpose, check whether the application calls seek() or has restored a"
-                    + " checkpoint, and look in its log for an automatic reset (auto.offset.reset). You can restore the"
-                    + " offsets with 'kafka-consumer-groups.sh --reset-offsets'.";
+                    + " checkpoint, and look in its log for an automatic reset (auto.offset.reset).";
 
     private OffsetResets() {}
 
@@ -177,8 +177,22 @@ final class OffsetResets {
                 && topic.configs().getOrDefault("cleanup.policy", "").contains("compact");
         boolean deleted = jump.from() < jump.partition().log().start().latest();
         boolean aborted = snapshot.transactions().values().stream()
-                .anyMatch(each -> each.state() == TransactionState.COMPLETE_ABORT);
+                .anyMatch(each ->
+                        each.state() == TransactionState.COMPLETE_ABORT && mayHaveWritten(snapshot, each.id(), jump));
         return compacted || deleted || aborted;
+    }
+
+    /** Kafka does not list the partitions of a completed transaction, so only its producer's pushes can rule out a topic. */
+    private static boolean mayHaveWritten(Snapshot snapshot, String transactionalId, Jump jump) {
+        List<Instance> producers = snapshot.instances().values().stream()
+                .filter(each -> each.transactionalId().equals(transactionalId))
+                .toList();
+        return producers.stream()
+                        .noneMatch(each -> each.lastMs() >= jump.timeMs() || each.state() == Instance.State.TERMINATED)
+                || producers.stream()
+                        .map(each -> each.byTopic(Signal.TOPIC_RECORDS_SENT))
+                        .anyMatch(topics -> topics.isEmpty()
+                                || topics.containsKey(jump.partition().id().topic()));
     }
 
     /**
@@ -219,7 +233,9 @@ final class OffsetResets {
                                             .mapToDouble(Jump::size)
                                             .sum()),
                                     "record")))
-                    .remedy(REMEDY);
+                    .remedy(REMEDY + " If the group should continue from its old offset in "
+                            + first.partition().id() + ", "
+                            + Remedies.resetOffset(first.partition().id(), first.from()));
         }
     }
 
@@ -231,7 +247,9 @@ final class OffsetResets {
                         + (long) partition.log().end().latest() + ".")
                 .consequence("The group will either skip the records up to that offset, or restart according to"
                         + " auto.offset.reset.")
-                .remedy(
-                        "The topic was probably recreated or truncated. Set the offsets with 'kafka-consumer-groups.sh --reset-offsets'.");
+                .remedy("The topic was probably recreated or truncated. If the group should consume all"
+                        + " records that the partition has now, "
+                        + Remedies.resetOffsets("--topic " + partition.id().topic() + ":"
+                                + partition.id().partition() + " --to-earliest"));
     }
 }

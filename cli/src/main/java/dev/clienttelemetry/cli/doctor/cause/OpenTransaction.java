@@ -59,8 +59,9 @@ final class OpenTransaction implements Cause {
                             minSeverity,
                             "The consumer is blocked at the last stable offset of " + partition.id()
                                     + ", and no open transaction is visible.",
-                            "Look for a hanging transaction with 'kafka-transactions.sh find-hanging', and end it"
-                                    + " with 'kafka-transactions.sh abort'. A transaction is also invisible if the"
+                            "Look for a hanging transaction with 'kafka-transactions.sh find-hanging'. If it lists one"
+                                    + " in this partition, end it with 'kafka-transactions.sh abort', which discards its"
+                                    + " records. A transaction is also invisible if the"
                                     + " doctor's principal is not authorized to describe its transactional id, or if"
                                     + " the cluster cannot list transactions.")
                     .at(partition));

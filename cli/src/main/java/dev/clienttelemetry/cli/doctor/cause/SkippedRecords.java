@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -239,9 +240,9 @@ public final class SkippedRecords {
                         + (single ? "an added partition: the offsets " : "added partitions: at least the offsets ")
                         + HumanFormat.list(ranges) + ".")
                 .consequence("These records have never been consumed, although the group has no lag.")
-                .remedy("To consume them, stop the consumers and run 'kafka-consumer-groups.sh --reset-offsets "
-                        + partitions + " --to-earliest --execute' for the group, which then also consumes the later"
-                        + " records of " + (single ? "that partition" : "those partitions")
-                        + " again. To prevent such a loss, set auto.offset.reset=earliest.");
+                .remedy("If you need these records, and the application can safely process the later records of "
+                        + (single ? "that partition" : "those partitions") + " again, "
+                        + Remedies.resetOffsets(partitions + " --to-earliest")
+                        + " To prevent such a loss, set auto.offset.reset=earliest.");
     }
 }

@@ -51,8 +51,8 @@ final class OfflinePartitions implements Check {
                 .at(ids.get(0), Double.NaN)
                 .evidence("Clients cannot produce to or consume from " + HumanFormat.list(ids) + ".")
                 .remedy("Start a broker that has an in-sync replica; 'kafka-topics.sh --describe"
-                        + " --unavailable-partitions' lists the affected partitions. An unclean leader"
-                        + " election also restores them, but loses records.");
+                        + " --unavailable-partitions' lists the affected partitions. If no such broker"
+                        + " can be recovered, an unclean leader election restores them, but loses records.");
         topics.stream()
                 .flatMap(topic -> examination.activeGroups(topic).stream())
                 .filter(group -> examination.shows(Rule.PARTITION_OFFLINE, Scope.of(group)))

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Assesses the impact on one producer, which means records that fail or are delayed.
@@ -130,6 +131,23 @@ record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
         return producer.transactionalId().isEmpty()
                 && isNearlyAll(Signal.RECORD_RETRIES, producer.series(Signal.RECORDS_SENT))
                 && Trends.keepsRising(producer.series(Signal.RECORD_RETRIES));
+    }
+
+    /**
+     * Returns whether records have failed for lack of buffer memory although the buffer was draining. An outage also fills
+     * the buffer, but then nothing is sent, or batches are retried or expire. Only a failed batch counts for its topic.
+     */
+    boolean overrunsBuffer() {
+        Series exhausted = producer.series(Signal.BUFFER_EXHAUSTED);
+        Series sent = producer.series(Signal.RECORDS_SENT);
+        Series overruns = Trends.rises(exhausted);
+        return fails()
+                && exhausted.increase() >= Limits.NEARLY_ALL * errors().increase()
+                && topic().isEmpty()
+                && !isNearlyAll(Signal.RECORD_RETRIES, sent)
+                && IntStream.range(0, overruns.size())
+                        .mapToLong(overruns::timeMs)
+                        .allMatch(timeMs -> Trends.valueAt(sent, timeMs) > Trends.valueAt(sent, timeMs - 1));
     }
 
     boolean missesMetadata() {

@@ -92,7 +92,7 @@ final class SendCauses {
                         >= impact.errors().increase()
                 || Trends.recent(producer, Signal.BUFFER_EXHAUSTED).increase() > 0;
         return explainIf(
-                impact.fails() ? expire : impact.retriesAll(),
+                impact.fails() ? expire && !impact.overrunsBuffer() : impact.retriesAll(),
                 Rule.SEND_ERRORS,
                 "Records are being retried, or are waiting in the buffer until they expire.",
                 "Look for partitions without a leader or below min.insync.replicas, and for brokers that this host"
@@ -102,11 +102,14 @@ final class SendCauses {
     private static Optional<Explanation> bufferFull(ProducerImpact impact) {
         double share = Trends.recent(impact.producer(), Signal.BUFFER_WAIT_NS).rate() / 1e9;
         return explainIf(
-                share > Limits.BLOCKED_SHARE && !impact.fails(),
+                impact.fails() ? impact.overrunsBuffer() : share > Limits.BLOCKED_SHARE,
                 Rule.PRODUCER_BUFFER_SHORT,
-                "send() waits for buffer memory " + HumanFormat.percent(Math.min(1, share)) + " of the time.",
+                impact.fails()
+                        ? "send() found no free buffer memory within max.block.ms."
+                        : "send() waits for buffer memory " + HumanFormat.percent(Math.min(1, share)) + " of the time.",
                 "The application is producing records faster than the brokers accept them. Use compression"
-                        + " and a larger batch.size. More buffer.memory helps only with bursts.");
+                        + " and a larger batch.size. More buffer.memory helps only with bursts."
+                        + (impact.fails() ? " With a higher max.block.ms, send() waits instead of failing." : ""));
     }
 
     private static Optional<Explanation> rejected(ProducerImpact impact) {

@@ -185,8 +185,9 @@ public final class Lifecycle {
             ended = ended.describedAs(
                     OFFSETS_LOST + " The earlier evidence was: " + worst.evidence(),
                     worst.consequences(),
-                    "If the group is still needed, set its offsets with 'kafka-consumer-groups.sh --reset-offsets' before"
-                            + " you start it. Otherwise it starts according to auto.offset.reset. Its last offset in "
+                    "If the group is still needed, set its offsets before you start it: preview them with"
+                            + " 'kafka-consumer-groups.sh --reset-offsets --dry-run', and if they are right, replace --dry-run"
+                            + " with --execute. Without offsets, the group starts according to auto.offset.reset. Its last offset in "
                             + last.topic() + "-" + last.partition() + " was " + last.offset() + ".");
         }
         open.remove(ended.id());

@@ -14,6 +14,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,5 +84,25 @@ class NoAssignmentTest {
                         second < 30 ? List.of(idleMember("worker")) : List.of(idleMember("worker"), idleMember("new")));
 
         assertThat(story.runUntil(ofSeconds(90)).changes()).containsExactly(warningAt(ofSeconds(75), NO_ASSIGNMENT));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void onlyAPartitionWithoutACommitMayNeedAReset(boolean committed) {
+        story.log("orders", 1);
+        var group = story.group("billing", steady()).members(member("worker").assigned("orders", 0));
+        if (committed) {
+            group.commits("orders", 1, second -> 9000);
+        }
+
+        Finding finding =
+                story.startAt(ofSeconds(1000)).runUntil(ofSeconds(1200)).finding();
+
+        assertThat(finding.rule()).isEqualTo("no-assignment");
+        if (committed) {
+            assertThat(finding.remedy()).contains("offset 9000").doesNotContain("reset", "added partition");
+        } else {
+            assertThat(finding.remedy()).contains("--topic orders:1 --to-earliest --dry-run");
+        }
     }
 }

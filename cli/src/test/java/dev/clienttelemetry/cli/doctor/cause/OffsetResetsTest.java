@@ -239,4 +239,22 @@ class OffsetResetsTest {
                         .findings())
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"tx, payments, 330, 1", "tx, orders, 330, 0", "other, payments, 330, 0", "tx, payments, 315, 0"})
+    void anAbortDoesNotExplainAJumpIfItsProducerWritesOnlyToOtherTopics(
+            String id, String topic, int pushedAt, int expected) {
+        jumping(300, 0);
+        PushBytes push = PushBytes.cumulative(1, ms(pushedAt))
+                .resource("transactional_id", id)
+                .with(Signal.TOPIC_RECORDS_SENT, 300, "topic", topic);
+
+        story.transactions(new Transaction("tx", TransactionState.COMPLETE_ABORT, 1, 0, 0, List.of()))
+                .startAt(ofSeconds(300))
+                .runUntil(ofSeconds(315))
+                .add(Records.of(99, "checkout").at(ms(pushedAt), push.bytes()))
+                .runUntil(ofSeconds(330));
+
+        assertThat(resets()).hasSize(expected);
+    }
 }
