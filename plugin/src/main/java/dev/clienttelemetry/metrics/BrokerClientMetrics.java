@@ -46,6 +46,7 @@ public final class BrokerClientMetrics {
         this.quotas = new BrokerQuotaMetrics(redaction);
         metrics.addHostInstruments(network::register);
         metrics.addHostInstruments(quotas::register);
+        metrics.addHostInstruments(new BrokerWriteMetrics(redaction, network::hasSocketServer)::register);
     }
 
     /** Tracks a new or changed metric of the broker, if it is relevant. */

@@ -32,13 +32,14 @@ final class BrokerNetworkMetrics {
     static final int MAX_SOFTWARE_VERSIONS = 200;
     static final int MAX_VALUE_LENGTH = 128;
     static final AttributeKey<String> REQUEST = AttributeKey.stringKey("client_telemetry.request");
+    static final AttributeKey<String> ERROR = AttributeKey.stringKey(Instrument.ERROR_TYPE);
 
     private static final String GROUP = "socket-server-metrics";
     private static final String NAME_TAG = "clientSoftwareName";
     private static final String VERSION_TAG = "clientSoftwareVersion";
     private static final AttributeKey<String> NAME = AttributeKey.stringKey("client_software_name");
     private static final AttributeKey<String> VERSION = AttributeKey.stringKey("client_software_version");
-    private static final AttributeKey<String> ERROR = AttributeKey.stringKey(Instrument.ERROR_TYPE);
+
     /** No client can claim this name, because Kafka allows no underscore in it. */
     private static final String OVERFLOW = "_OTHER";
 
@@ -82,6 +83,10 @@ final class BrokerNetworkMetrics {
 
     void removed(KafkaMetric metric) {
         connections.remove(metric.metricName(), metric);
+    }
+
+    boolean hasSocketServer() {
+        return hasSocketServer;
     }
 
     void register(Meter meter) {
@@ -161,7 +166,7 @@ final class BrokerNetworkMetrics {
      * Returns the number of responses with an error code. A missing meter counts as 0, because Kafka creates it on the
      * first such response.
      */
-    private static long responses(String request, String error) {
+    static long responses(String request, String error) {
         LinkedHashMap<String, String> tags = new LinkedHashMap<>();
         tags.put("request", request);
         tags.put("error", error);

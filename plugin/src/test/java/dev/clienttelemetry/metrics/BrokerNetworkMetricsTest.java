@@ -6,20 +6,26 @@ package dev.clienttelemetry.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.yammer.metrics.core.Meter;
 import dev.clienttelemetry.core.label.Redaction;
 import dev.clienttelemetry.core.otlp.RejectionReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.MetricName;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.metrics.Gauge;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.network.metrics.RequestMetrics;
+import org.apache.kafka.server.metrics.KafkaMetricsGroup;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,7 +47,8 @@ class BrokerNetworkMetricsTest {
     void removeKafkasMeters() {
         provider.close();
         KafkaYammerMetrics.defaultRegistry().allMetrics().keySet().stream()
-                .filter(name -> name.getGroup().equals("kafka.network"))
+                .filter(name -> name.getGroup().equals("kafka.network")
+                        || name.getType().equals("BrokerTopicMetrics"))
                 .forEach(KafkaYammerMetrics.defaultRegistry()::removeMetric);
     }
 
@@ -123,6 +130,72 @@ class BrokerNetworkMetricsTest {
                     .asString()
                     .contains("Error exporting client metrics");
         }
+    }
+
+    @Test
+    void onlyTheDocumentedProduceErrorsCountAndNoneIsRetriable() throws Exception {
+        connect("kgo", 0, 1);
+        List<String> documented = MetricsDocs.rows("### Errors of Produce").stream()
+                .flatMap(row -> MetricsDocs.codes(row.get(0)).stream())
+                .toList();
+        assertThat(values("produce.errors")).containsOnlyKeys(documented).allSatisfy((error, count) -> assertThat(count)
+                .isZero());
+
+        for (Errors error : Errors.values()) {
+            new RequestMetrics("Produce").markErrorMeter(error, 3);
+            new RequestMetrics("Metadata").markErrorMeter(error, 2);
+        }
+
+        assertThat(values("produce.errors")).containsOnlyKeys(documented).allSatisfy((error, count) -> {
+            assertThat(count).isEqualTo(3);
+            assertThat(Errors.valueOf(error).exception()).isNotInstanceOf(RetriableException.class);
+        });
+        assertThat(values("metadata.denials")).isEqualTo(Map.of("", 2L));
+    }
+
+    @Test
+    void onlyTopicsWithRejectionsAreExportedUnderTheirExactNames() {
+        connect("kgo", 0, 1);
+        topicMeter("BytesRejectedPerSec", "a.b").mark(2000);
+        topicMeter("BytesRejectedPerSec", "healthy");
+        topicMeter("FailedProduceRequestsPerSec", "a_b").mark(2);
+
+        assertThat(values("topic.rejected")).isEqualTo(Map.of("a.b", 2000L));
+        assertThat(values("topic.failures")).isEqualTo(Map.of("a_b", 2L));
+    }
+
+    @Test
+    void oldRejectionsDoNotHideANewOneBeyondTheCap() throws Exception {
+        connect("kgo", 0, 1);
+        // Each tick ages a meter by five seconds.
+        Method tick = Meter.class.getDeclaredMethod("tick");
+        tick.setAccessible(true);
+        for (int topic = 0; topic <= 500; topic++) {
+            Meter meter = topicMeter("BytesRejectedPerSec", "t" + topic);
+            meter.mark(topic < 500 ? 1_000_000 : 1);
+            for (int ticks = topic < 500 ? 720 : 1; ticks > 0; ticks--) {
+                tick.invoke(meter);
+            }
+        }
+
+        assertThat(values("topic.rejected"))
+                .hasSize(BrokerWriteMetrics.MAX_TOPICS)
+                .containsKey("t500");
+    }
+
+    @Test
+    void anExcludedTopicAttributeIsNotExported() {
+        topicMeter("BytesRejectedPerSec", "secret").mark();
+
+        new BrokerWriteMetrics(new Redaction(Set.of("topic")), () -> true).register(provider.get("redacted"));
+
+        assertThat(values("produce.errors")).isNotEmpty();
+        assertThat(values("topic.rejected")).isEmpty();
+    }
+
+    private static Meter topicMeter(String name, String topic) {
+        return new KafkaMetricsGroup("kafka.server", "BrokerTopicMetrics")
+                .newMeter(name, "events", TimeUnit.SECONDS, Map.of("topic", topic));
     }
 
     private KafkaMetric connect(String software, int networkThread, int connections) {
