@@ -27,6 +27,11 @@
 
     <dependencies>
         <dependency>
+            <groupId>dev.clienttelemetry</groupId>
+            <artifactId>kafka-client-telemetry-core</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
             <version>${jackson.version}</version>

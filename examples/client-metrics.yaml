@@ -6,8 +6,9 @@
 # If one Java consumer reads more than 200 partitions, first raise telemetry.max.bytes: see "Large pushes" in subscriptions.md.
 subscriptions:
   # Includes Spring, Kafka Connect, MirrorMaker 2 and Kafka Streams. Omits the many metrics of state stores and processor nodes.
-  # Omits 3.8.0 to 3.9.1, 4.0.0, Confluent's 7.8 to 8.0 and unknown versions: if they are subscribed and cannot load zstd,
-  # poll() and send() fail.
+  # Omits the versions that a subscription can harm:
+  # - 3.7.0, 3.7.1, 3.8.0, and Confluent's 7.7 and 7.8, whose consumers can hang in close() for 30 seconds.
+  # - 3.8.1 to 3.9.1, 4.0.0, Confluent's 7.9 and 8.0, and unknown versions, where poll() and send() fail if zstd cannot be loaded.
   - name: java
     metrics:
       - org.apache.kafka.app.info.start.
@@ -22,10 +23,11 @@ subscriptions:
     interval: 60s
     match:
       client_software_name: apache-kafka-java
-      client_software_version: (?!(3\.8|3\.9\.[01]|4\.0\.0)(?!\d)|(7\.[89]|8\.0)\..*-c(cs|e))\d.*
+      client_software_version: (?!(3\.8|3\.[79]\.[01]|4\.0\.0)(?!\d)|(7\.[7-9]|8\.0)\..*-c(cs|e))\d.*
 
-  # The omitted Java versions. This is safe behind the gateway, or if each of these applications has zstd-jni on its class path and
-  # a java.io.tmpdir that is writable and not mounted with noexec.
+  # The Java versions that need zstd. This is safe behind the gateway, or if each of these applications has zstd-jni on its class
+  # path and a java.io.tmpdir that is writable and not mounted with noexec. Some shaded jars report the version "unknown". Remove
+  # that word if such a jar may contain a version that hangs in close().
   #- name: java-with-zstd
   #  metrics:
   #    - org.apache.kafka.app.info.start.
@@ -40,7 +42,7 @@ subscriptions:
   #  interval: 60s
   #  match:
   #    client_software_name: apache-kafka-java
-  #    client_software_version: (3\.8|3\.9\.[01]|4\.0\.0|7\.[89]|8\.0|unknown)(?!\d).*
+  #    client_software_version: (3\.8\.[1-9]\d?|3\.9\.[01]|4\.0\.0|7\.9|8\.0|unknown)(?!\d).*
 
   # librdkafka 2.10.1 and later: C, C++, Rust, Go and .NET. Older versions can misread a subscription, and then abort or disconnect.
   - name: librdkafka

@@ -477,6 +477,8 @@ tests:
         values: '2x5'
       - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="3.9.2"}'
         values: '2x5'
+      - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="7.9.2-ccs"}'
+        values: '2x5'
       - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="apache-kafka-java",client_software_version="3.8.0"}'
         values: '0x5'
       - series: 'client_telemetry_broker_connections{kafka_cluster_id="c",kafka_node_id="1",client_software_name="confluent-kafka-python",client_software_version="2.6.0-rdkafka-2.6.1"}'
@@ -506,6 +508,9 @@ tests:
           - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '4.2.0'}
             exp_annotations:
               summary: 'apache-kafka-java 4.2.0 is in use and has a known defect'
+          - exp_labels: {severity: info, client_software_name: 'apache-kafka-java', client_software_version: '7.9.2-ccs'}
+            exp_annotations:
+              summary: 'apache-kafka-java 7.9.2-ccs is in use and has a known defect'
           - exp_labels: {severity: info, client_software_name: 'confluent-kafka-python', client_software_version: '2.6.0-rdkafka-2.6.1'}
             exp_annotations:
               summary: 'confluent-kafka-python 2.6.0-rdkafka-2.6.1 is in use and has a known defect'

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.dashboards;
 
+import dev.clienttelemetry.core.client.Software;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,11 +20,6 @@ final class Rules {
             # Generated: see dashboards/README.md in the sources.
             groups:
             """;
-
-    // These patterns match the versions in harmful-versions.txt.
-    static final String JAVA_VERSIONS = "2[.]8[.].*|3[.][0-8][.].*|3[.]9[.][01]|4[.][01][.][01]";
-    static final String STREAMS_VERSIONS = "4[.][01][.].*|4[.][23][.]0";
-    static final String LIBRDKAFKA_VERSIONS = "2[.][5-9][.].*|2[.]10[.]0";
 
     /** Inputs of the alerts that compare with an earlier time. */
     static final List<Rule> RECORDED = List.of(
@@ -211,13 +207,16 @@ final class Rules {
 
     /** Connections include clients that do not push. Applications include clients behind a gateway. */
     private static String harmfulVersions() {
+        String java = VersionPattern.harmful(Software.JAVA, "producer", "consumer");
+        String streams = VersionPattern.harmful(Software.JAVA, "streams");
+        String librdkafka = VersionPattern.harmful(Software.LIBRDKAFKA, "producer", "consumer");
         List<String> terms = new ArrayList<>();
         for (String metric : List.of("@client_telemetry.broker.connections", "@application.instances")) {
-            terms.add(inUse(metric, "apache-kafka-java", JAVA_VERSIONS));
-            terms.add(inUse(metric, "librdkafka|confluent-kafka-(go|dotnet)", LIBRDKAFKA_VERSIONS));
-            terms.add(inUse(metric, ".+", ".*rdkafka-v?(" + LIBRDKAFKA_VERSIONS + ")"));
+            terms.add(inUse(metric, "apache-kafka-java", java));
+            terms.add(inUse(metric, "librdkafka|confluent-kafka-(go|dotnet)", librdkafka));
+            terms.add(inUse(metric, ".+", ".*rdkafka-v?" + librdkafka));
         }
-        terms.add("(" + inUse("@application.instances", "apache-kafka-java", STREAMS_VERSIONS)
+        terms.add("(" + inUse("@application.instances", "apache-kafka-java", streams)
                 + " and on (cluster_id, principal, client_application) @application.stream.thread.process.total)");
         return "group by (client_software_name, client_software_version) (" + String.join(" or ", terms) + ")";
     }

@@ -6,6 +6,8 @@ package dev.clienttelemetry.dashboards;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.core.client.HarmfulVersions;
+import dev.clienttelemetry.core.client.Software;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GeneratedFilesTest {
     private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath();
@@ -181,19 +186,25 @@ class GeneratedFilesTest {
                 .allMatch(value -> value.endsWith(":percentencode}"));
     }
 
-    @Test
-    void theAlertCoversTheHarmfulVersions() throws IOException {
-        Path table = Path.of("../core/src/main/resources/dev/clienttelemetry/core/client/harmful-versions.txt");
+    @ParameterizedTest
+    @CsvSource({
+        "apache-kafka-java, producer, -ccs",
+        "apache-kafka-java, streams, -ce",
+        "apache-kafka-java, consumer, .redhat-00001",
+        "librdkafka, consumer, -RC1"
+    })
+    void theAlertAndTheDoctorAgreeOnHarmfulVersions(String software, String kind, String suffix) {
+        Pattern pattern = Pattern.compile(VersionPattern.harmful(software, kind));
+        Stream<String> minors = Stream.concat(
+                IntStream.range(10, 100).mapToObj(i -> i / 10 + "." + i % 10),
+                Stream.of(software.equals(Software.JAVA) ? "4.10" : "2.10"));
 
-        assertThat(Files.readAllLines(table))
-                .filteredOn(line -> !line.startsWith("#") && !line.contains("| disconnect |"))
-                .isNotEmpty()
-                .allSatisfy(line -> {
-                    String[] cells = line.split(" [|] ");
-                    String java = cells[3].equals("streams") ? Rules.STREAMS_VERSIONS : Rules.JAVA_VERSIONS;
-                    String known = cells[0].equals("librdkafka") ? Rules.LIBRDKAFKA_VERSIONS : java;
-                    assertThat(List.of(cells[1], cells[2])).allMatch(version -> version.matches(known));
-                });
+        assertThat(minors.flatMap(minor ->
+                                Stream.of(".0", ".1", ".2", ".3", ".10").map(minor::concat))
+                        .flatMap(release -> Stream.of(release, release + suffix)))
+                .allMatch(version -> pattern.matcher(version).matches()
+                        != HarmfulVersions.of(new Software(software, version), kind)
+                                .isEmpty());
     }
 
     private static Stream<String> matches(String pattern, String text) {

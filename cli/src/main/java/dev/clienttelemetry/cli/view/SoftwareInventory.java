@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the software that pushes, and the software that the brokers see connected although it does not push. */
 final class SoftwareInventory {
@@ -103,14 +104,15 @@ final class SoftwareInventory {
 
     private static String reason(Software software) {
         Software library = software.library();
-        String omitted = HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).stream()
-                .findFirst()
-                .map(defect -> "the recommended subscriptions omit this version, because it " + defect.text()
-                        + ". To opt in, ")
-                .orElse(null);
+        String omitted = omission(Trigger.SUBSCRIPTION, software);
         if (library.name().equals(Software.JAVA)) {
-            if (omitted != null) {
-                return omitted + "enable java" + HarmfulVersions.OPT_IN_SUFFIX + " in client-metrics.yaml";
+            // The opt-in includes unknown versions.
+            if (omitted != null && !Release.of(library.version()).equals(Release.UNKNOWN)) {
+                return omitted + "Upgrade the client";
+            }
+            String needsZstd = omission(Trigger.ZSTD, software);
+            if (needsZstd != null) {
+                return needsZstd + "To opt in, enable java" + HarmfulVersions.OPT_IN_SUFFIX + " in client-metrics.yaml";
             }
             return isBefore(library, "3.7.0")
                     ? "too old: Java clients push from 3.7"
@@ -120,7 +122,7 @@ final class SoftwareInventory {
         }
         if (library.name().equals(Software.LIBRDKAFKA)) {
             if (omitted != null) {
-                return omitted + "subscribe it only to the prefix 'org.apache.kafka.'";
+                return omitted + "To opt in, subscribe it only to the prefix 'org.apache.kafka.'";
             }
             return isBefore(library, "2.5.0")
                     ? "too old: librdkafka pushes from 2.5, and safely from 2.10.1"
@@ -135,6 +137,13 @@ final class SoftwareInventory {
         return OTHERS_WITH_SUPPORT.contains(library.name())
                 ? "no subscription matches, or the version is too old"
                 : "not known to support KIP-714";
+    }
+
+    private static @Nullable String omission(Trigger trigger, Software software) {
+        return HarmfulVersions.causedBy(trigger, software).stream()
+                .findFirst()
+                .map(defect -> "the recommended subscriptions omit this version, because it " + defect.text() + ". ")
+                .orElse(null);
     }
 
     private static String orDisconnected(Software software) {

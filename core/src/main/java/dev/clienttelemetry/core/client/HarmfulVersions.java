@@ -24,6 +24,8 @@ public final class HarmfulVersions {
         WORK,
         /** A subscription that matches the client. */
         SUBSCRIPTION,
+        /** A subscription that matches a client that cannot load zstd. */
+        ZSTD,
         /** A lost connection. Such a defect affects only the telemetry, so the version does not count as harmful. */
         DISCONNECT;
 

@@ -58,14 +58,9 @@ public final class SubscriptionReview {
      * The librdkafka versions that fail if a subscription requests only metrics that they do not have, or several
      * prefixes.
      */
-    private static final List<String> LIBRDKAFKA_VERSIONS = affectedReleases(Software.LIBRDKAFKA)
+    private static final List<String> LIBRDKAFKA_VERSIONS = affectedReleases(Software.LIBRDKAFKA, Trigger.SUBSCRIPTION)
             .flatMap(release -> Stream.of(release.toString(), "1.0.0-librdkafka-" + release))
             .toList();
-    /** The Java client versions, including vendor builds, that fail if they cannot load zstd. */
-    private static final List<String> ZSTD_VERSIONS = affectedReleases(Software.JAVA)
-            .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
-            .toList();
-
     /** A UUID with or without dashes. */
     private static final Pattern HEXADECIMAL_ID =
             Pattern.compile("\\p{XDigit}{8}(-?\\p{XDigit}{4}){3}-?\\p{XDigit}{12}");
@@ -121,7 +116,7 @@ public final class SubscriptionReview {
         inclusion(subscription);
         allMetrics(subscription);
         librdkafka(subscription);
-        zstd(subscription);
+        javaVersions(subscription);
         streams(subscription);
         load(subscription);
     }
@@ -259,33 +254,41 @@ public final class SubscriptionReview {
         }
     }
 
-    private void zstd(Subscription subscription) {
+    private void javaVersions(Subscription subscription) {
         if (subscription.metrics().isEmpty()
-                || subscription.name().endsWith(HarmfulVersions.OPT_IN_SUFFIX)
                 || !matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_NAME, JAVA_NAME)) {
             return;
         }
-        ZSTD_VERSIONS.stream()
+        javaDefect(subscription, Trigger.SUBSCRIPTION, Kind.JAVA_VERSION, RECOMMENDED + ".");
+        if (!subscription.name().endsWith(HarmfulVersions.OPT_IN_SUFFIX)) {
+            javaDefect(
+                    subscription,
+                    Trigger.ZSTD,
+                    Kind.ZSTD,
+                    RECOMMENDED + ". If all these clients can load zstd, end the subscription's name with '"
+                            + HarmfulVersions.OPT_IN_SUFFIX + "'.");
+        }
+    }
+
+    /** Warns about the first release or vendor build that the subscription matches, and that has a defect with this trigger. */
+    private void javaDefect(Subscription subscription, Trigger trigger, Kind kind, String remedy) {
+        affectedReleases(Software.JAVA, trigger)
+                .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
                 .filter(version -> matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, List.of(version)))
+                .flatMap(version -> HarmfulVersions.causedBy(trigger, new Software(Software.JAVA, version)).stream()
+                        .map(defect ->
+                                "among others, it matches the Java client " + version + ", which " + defect.text()))
                 .findFirst()
-                .ifPresent(version -> warn(
-                        subscription,
-                        Kind.ZSTD,
-                        "among others, it matches the Java client " + version + ", which "
-                                + HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, new Software(Software.JAVA, version))
-                                        .get(0)
-                                        .text(),
-                        RECOMMENDED + ". If all these clients can load zstd, end the subscription's name with '"
-                                + HarmfulVersions.OPT_IN_SUFFIX + "'."));
+                .ifPresent(reason -> warn(subscription, kind, reason, remedy));
     }
 
     /**
      * Returns the releases that a subscription can break, considering the first four patch releases of each minor
      * version.
      */
-    private static Stream<Release> affectedReleases(String software) {
+    private static Stream<Release> affectedReleases(String software, Trigger trigger) {
         return HarmfulVersions.all().stream()
-                .filter(defect -> defect.software().equals(software) && defect.trigger() == Trigger.SUBSCRIPTION)
+                .filter(defect -> defect.software().equals(software) && defect.trigger() == trigger)
                 .flatMap(defect -> IntStream.range(
                                 0, 4 * (Release.of(defect.last()).minor() + 1))
                         .mapToObj(i -> new Release(Release.of(defect.last()).major(), i / 4, i % 4))

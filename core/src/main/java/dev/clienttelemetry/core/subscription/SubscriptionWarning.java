@@ -24,6 +24,8 @@ public record SubscriptionWarning(String subscription, Kind kind, String reason,
         SEVERAL_PREFIXES,
         /** Java clients of some versions fail if they cannot load zstd. */
         ZSTD,
+        /** Java clients of some versions are harmed by any subscription. */
+        JAVA_VERSION,
         /** Some clients treat {@code *} as a literal prefix and push nothing. */
         ALL_METRICS,
         /** Pushes of Kafka Streams may exceed {@code telemetry.max.bytes}. */

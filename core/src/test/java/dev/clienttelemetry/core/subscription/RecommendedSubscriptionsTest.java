@@ -65,12 +65,12 @@ class RecommendedSubscriptionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "3.8.0",
+                "3.8.1",
+                "3.8.10",
                 "3.9.1",
                 "3.9.1-SNAPSHOT",
                 "3.9.1.redhat-00001",
                 "4.0.0",
-                "7.8.2-ce",
                 "7.9.0-ccs",
                 "8.0.3-ccs",
                 "unknown"
@@ -82,17 +82,7 @@ class RecommendedSubscriptionsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {
-                "3.7.2",
-                "3.9.2",
-                "3.9.10",
-                "3.80.0",
-                "4.0.1",
-                "4.0.10",
-                "7.7.1-ccs",
-                "8.1.0-ce",
-                "7.9.0",
-                "10.0.0"
+            strings = {"3.7.2", "3.9.2", "3.9.10", "3.80.0", "4.0.1", "4.0.10", "3.7.10", "8.1.0-ce", "7.9.0", "10.0.0"
             })
     void otherJavaVersionsAreSubscribed(String version) throws Exception {
         assertThat(requested(JAVA, version)).contains("org.apache.kafka.producer.");
@@ -101,6 +91,23 @@ class RecommendedSubscriptionsTest {
     @Test
     void theReviewHasNoWarningAfterOptingIn() throws Exception {
         assertThat(SubscriptionReview.of(optedIn(), 10_000)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.7.0", "3.7.1", "3.7.1.redhat-00001", "3.8.0", "3.8.0-1", "7.7.1-ccs", "7.8.2-ce"})
+    void javaVersionsThatHangInCloseAreNeverSubscribed(String version) throws Exception {
+        assertThat(requested(optedIn(), JAVA, version)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.7.0", "3.7.1", "3.8.0", "7.7.0-ccs", "7.8.0-ccs"})
+    void theReviewWarnsIfTheOptInIsExtendedToAVersionThatHangsInClose(String version) throws Exception {
+        SubscriptionSet extended = optedIn(Files.readString(FILE).replace("|unknown", "|" + version));
+
+        assertThat(SubscriptionReview.of(extended, 1))
+                .singleElement()
+                .asString()
+                .contains(version + ",", "close()");
     }
 
     @Test
@@ -131,13 +138,18 @@ class RecommendedSubscriptionsTest {
     private static void assertOmittedIfHarmed(SubscriptionSet set, Software software) {
         assertThat(requested(set, software.name(), software.version()).isEmpty())
                 .as("%s is omitted", software)
-                .isNotEqualTo(
-                        HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software).isEmpty());
+                .isNotEqualTo(HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, software)
+                                .isEmpty()
+                        && HarmfulVersions.causedBy(Trigger.ZSTD, software).isEmpty());
     }
 
     /** Returns the recommended file with its commented-out subscription enabled. */
     private SubscriptionSet optedIn() throws Exception {
-        String text = Files.readString(FILE).replaceAll("(?m)^  #(- |  )", "  $1");
+        return optedIn(Files.readString(FILE));
+    }
+
+    private SubscriptionSet optedIn(String file) throws Exception {
+        String text = file.replaceAll("(?m)^  #(- |  )", "  $1");
         return SubscriptionFiles.read(Files.writeString(directory.resolve("all.yaml"), text), unterminated -> {});
     }
 

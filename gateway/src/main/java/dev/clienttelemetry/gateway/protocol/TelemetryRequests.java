@@ -117,7 +117,7 @@ public final class TelemetryRequests {
     private static boolean failsWithoutZstd(Client client) {
         Software java = new Software(Software.JAVA, Objects.requireNonNullElse(client.softwareVersion(), ""));
         return Software.JAVA.equals(client.softwareName())
-                && !HarmfulVersions.causedBy(Trigger.SUBSCRIPTION, java).isEmpty();
+                && !HarmfulVersions.causedBy(Trigger.ZSTD, java).isEmpty();
     }
 
     /**

@@ -89,6 +89,7 @@ class TelemetryRequestsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "apache-kafka-java, 3.7.1, false",
         "apache-kafka-java, 3.8.0, true",
         "apache-kafka-java, 3.9.1.redhat-00001, true",
         "apache-kafka-java, 4.0.0, true",
