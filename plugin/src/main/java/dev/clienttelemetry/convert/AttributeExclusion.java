@@ -78,19 +78,21 @@ final class AttributeExclusion {
 
     /** Merges two points, drops one of them, and returns the other. */
     private static PushedPoint merge(MetricKind kind, PushedPoint first, PushedPoint second) {
-        if (!isMeasured(first)
-                || (kind == MetricKind.GAUGE && isMeasured(second) && second.doubleValue() > first.doubleValue())) {
+        if (!isMeasured(kind, first)
+                || (kind == MetricKind.GAUGE
+                        && isMeasured(kind, second)
+                        && second.doubleValue() > first.doubleValue())) {
             first.drop();
             return second;
         }
-        if (kind == MetricKind.SUM && isMeasured(second)) {
+        if (kind == MetricKind.SUM && isMeasured(kind, second)) {
             first.add(second);
         }
         second.drop();
         return first;
     }
 
-    private static boolean isMeasured(PushedPoint point) {
-        return point.hasValue() && !Double.isNaN(point.doubleValue());
+    private static boolean isMeasured(MetricKind kind, PushedPoint point) {
+        return kind == MetricKind.GAUGE ? point.isFinite() : point.hasValue() && !Double.isNaN(point.doubleValue());
     }
 }

@@ -16,6 +16,7 @@ import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PointDropReason;
 import dev.clienttelemetry.metrics.TelemetryMetrics;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Reads a client's push once, for application metrics and for {@link PushConverter}. It skips excluded metrics, removes
@@ -24,6 +25,7 @@ import dev.clienttelemetry.metrics.TelemetryMetrics;
  */
 public final class ClientPushReader {
     private static final Push.Omission[] OMISSIONS = Push.Omission.values();
+    private static final byte[] STREAMS_PREFIX = "org.apache.kafka.stream.".getBytes(StandardCharsets.UTF_8);
 
     private final PushReader reader;
     private final MetricInclusion inclusion;
@@ -71,7 +73,9 @@ public final class ClientPushReader {
         dropped.log(instance, client);
         // A push without points does not reveal the consumer group.
         if (instance.application() == null && !push.metrics().isEmpty()) {
-            ApplicationRules.Match match = rules.match(client.clientId(), push.groupId(), client.principal());
+            boolean streams =
+                    push.metrics().stream().anyMatch(metric -> metric.name().startsWith(STREAMS_PREFIX));
+            ApplicationRules.Match match = rules.match(client.clientId(), push.groupId(), client.principal(), streams);
             instance.nameApplication(match.name(), redaction.hides(match));
         }
         return push;

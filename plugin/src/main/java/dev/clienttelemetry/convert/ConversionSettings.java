@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param brokerId the host's node id
  * @param clusterId the host's cluster id
  * @param temporality how monotonic delta sums are converted
- * @param dropNanGauges whether gauge points that are NaN are dropped
+ * @param dropNanGauges whether gauge points that are NaN or infinite are dropped
  * @param exclusion the metrics and attributes to drop
  * @param applicationRules the source of {@code client_application}
  */

@@ -177,7 +177,7 @@ public final class PushConverter {
         if (metric.isDelta()) {
             return PointDropReason.NON_FINITE;
         }
-        boolean nanGauge = metric.kind() == MetricKind.GAUGE && Double.isNaN(point.doubleValue());
+        boolean nanGauge = metric.kind() == MetricKind.GAUGE && !Double.isFinite(point.doubleValue());
         return nanGauge && settings.dropNanGauges() ? PointDropReason.NAN_GAUGE : null;
     }
 

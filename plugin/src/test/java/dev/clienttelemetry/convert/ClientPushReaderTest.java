@@ -23,6 +23,9 @@ import io.opentelemetry.proto.metrics.v1.MetricsData;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientPushReaderTest {
     private final ConverterFixture fixture = new ConverterFixture();
@@ -63,6 +66,39 @@ class ClientPushReaderTest {
                 push(counter("records", delta(1000, 2000, 2000L), point("a.b", 0), point("a_b", 0), point("c", 0))));
 
         assertThat(totals(converted)).endsWith("2000").hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "enrich-pod-0, enrich-pod",
+        "enrich, enrich",
+        "enrich-7d9f8b6c5d-x2k4p, enrich",
+        "shop-admin, shop-admin",
+        "consumer-stats-1, consumer-stats",
+        "enrich-8e9716e9-3828-4602-80ac-e60d0181612f, enrich"
+    })
+    void allClientsOfKafkaStreamsAreOneApplication(String configuredId, String application) {
+        assertThat(List.of(
+                        applicationOf(configuredId + "-admin", "stream.alive.stream.threads"),
+                        applicationOf(configuredId + "-StreamThread-1-consumer", "stream.thread.poll.rate"),
+                        applicationOf(configuredId + "-StreamThread-1-producer", "producer.record.send.rate")))
+                .containsOnly(application);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"producer.record.send.rate", "admin.client.connection.count", "streaming.viewers"})
+    void otherClientsKeepTheSuffixAdmin(String metric) {
+        assertThat(applicationOf("shop-admin", metric)).isEqualTo("shop-admin");
+    }
+
+    private static String applicationOf(String clientId, String metric) {
+        ConverterFixture host = new ConverterFixture();
+        NumberDataPoint point = ConverterFixture.delta(0, 1, 1);
+        MetricsData push = ConverterFixture.push(
+                ConverterFixture.gauge("org.apache.kafka.app.info.start.time.ms", point),
+                ConverterFixture.gauge("org.apache.kafka." + metric, point));
+        host.convert(host.instance, Client.of(clientId, "apache-kafka-java", "4.4.0"), push.toByteArray());
+        return host.instance.application();
     }
 
     @Test

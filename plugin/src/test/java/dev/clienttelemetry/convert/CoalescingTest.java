@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CoalescingTest {
     private static final NumberDataPoint POINT = delta(0, NOW, 1L);
@@ -296,10 +297,21 @@ class CoalescingTest {
                 .isEqualTo(4);
     }
 
-    @Test
-    void nanGaugesAreKeptIfConfigured() {
+    @ParameterizedTest
+    @ValueSource(doubles = {Double.NaN, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY})
+    void gaugesThatAreNotFiniteAreDroppedAndCounted(double value) {
+        assertThat(metrics(fixture.convert(
+                        push(gauge("a", point(0, NOW).setAsDouble(value).build())))))
+                .isEmpty();
+        assertThat(fixture.metrics.pointsDropped().total(PointDropReason.NAN_GAUGE))
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {Double.NaN, Double.POSITIVE_INFINITY})
+    void gaugesThatAreNotFiniteAreKeptIfConfigured(double value) {
         fixture.dropNanGauges = false;
-        Metric nan = gauge("a", point(0, NOW).setAsDouble(Double.NaN).build());
+        Metric nan = gauge("a", point(0, NOW).setAsDouble(value).build());
         assertThat(metrics(fixture.convert(push(nan)))).containsExactly(nan);
     }
 

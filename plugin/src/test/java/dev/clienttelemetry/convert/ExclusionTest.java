@@ -62,7 +62,8 @@ class ExclusionTest {
                                 counter("c", with("1", delta(10, 20, 3)), with("2", delta(5, 21, 4))),
                                 counter("c", with("3", delta(10, 20, 2.5))),
                                 gauge("g", with("1", delta(0, 20, 3)), with("2", delta(0, 20, 7))),
-                                gauge("g", with("3", delta(0, 20, Double.NaN))))
+                                gauge("g", with("3", delta(0, 20, Double.NaN))),
+                                gauge("g", with("4", delta(0, 20, Double.POSITIVE_INFINITY))))
                         .toByteArray());
 
         assertThat(ConverterFixture.sums(left)).containsExactly("76984-77000:9.5");

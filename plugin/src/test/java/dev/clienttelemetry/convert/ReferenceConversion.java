@@ -350,7 +350,7 @@ final class ReferenceConversion {
             drop(PointDropReason.NON_FINITE);
         } else if (settings.dropNanGauges()
                 && point.metric.hasGauge()
-                && Double.isNaN(DecodedPoints.value(point.data))) {
+                && !Double.isFinite(DecodedPoints.value(point.data))) {
             drop(PointDropReason.NAN_GAUGE);
         } else {
             passedThrough += point.data instanceof NumberDataPoint ? 0 : 1;

@@ -150,6 +150,7 @@ class ClientKindsIT {
         topology.stream("streams-in").foreach((key, value) -> {});
         Properties configuration = new Properties();
         configuration.put("application.id", "streams");
+        configuration.put("client.id", "enrich-pod-0");
         configuration.put("bootstrap.servers", broker.cluster().bootstrapServers());
         configuration.put("default.key.serde", Serdes.StringSerde.class);
         configuration.put("default.value.serde", Serdes.StringSerde.class);
@@ -163,6 +164,11 @@ class ClientKindsIT {
                     .orElseThrow();
 
             awaitCounted(thread, streams::metrics, "stream-thread-metrics", "process-total", () -> {});
+
+            assertThat(broker.awaitPoint(point ->
+                                    "enrich-pod-0-admin".equals(point.resource().get("client_id")))
+                            .resource())
+                    .containsEntry("client_application", "enrich-pod");
         }
     }
 

@@ -97,6 +97,16 @@ public final class ApplicationRules {
 
     /** Derives the application name of a client. An unknown value is treated as empty. */
     public Match match(@Nullable String clientId, @Nullable String groupId, @Nullable String principal) {
+        return match(clientId, groupId, principal, false);
+    }
+
+    /**
+     * Derives the application name of a client that has pushed.
+     *
+     * @param streams whether the push has metrics of Kafka Streams
+     */
+    public Match match(
+            @Nullable String clientId, @Nullable String groupId, @Nullable String principal, boolean streams) {
         List<String> inputs = List.of(
                 cut(clientId, MAX_INPUT_LENGTH), cut(groupId, MAX_INPUT_LENGTH), cut(principal, MAX_INPUT_LENGTH));
         MatchBudget budget = new MatchBudget(MatchSelector.MAX_STEPS);
@@ -106,7 +116,7 @@ public final class ApplicationRules {
                 return new Match(name, rule.text, rule.sources);
             }
         }
-        return new BuiltInRules().match(inputs.get(0), inputs.get(1), inputs.get(2));
+        return new BuiltInRules().match(inputs.get(0), inputs.get(1), inputs.get(2), streams);
     }
 
     private static Rule parseRule(String rule) {

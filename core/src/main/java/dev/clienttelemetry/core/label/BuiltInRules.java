@@ -29,6 +29,7 @@ final class BuiltInRules {
     private static final String POD = "-(?=\\d*[a-f])[0-9a-f]{8,10}-[a-z0-9]{5}|(?:-[0-9bcdf]{6,10})?-" + GENERATED;
 
     private static final String WITHOUT_SUFFIX = "(.+?)(?:[-_.:]?" + UUID + "|" + POD + ")?(?:-\\d+)?";
+    private static final String ADMIN = "-admin";
     private static final String STREAMS_CLIENT =
             "(?:StreamThread-\\d+|StateUpdater-\\d+|GlobalStreamThread)(?:-.+)?|global-consumer";
 
@@ -82,8 +83,13 @@ final class BuiltInRules {
     private final MatchBudget budget = new MatchBudget(MAX_STEPS);
 
     /** Derives the application name of one client. */
-    Match match(String clientId, String groupId, String principal) {
-        Match byId = byClientId(clientId, groupId);
+    Match match(String clientId, String groupId, String principal, boolean streams) {
+        // Only its metrics distinguish the admin client of Kafka Streams from an application such as shop-admin. It is
+        // named as if it were one of the threads.
+        String id = streams && clientId.endsWith(ADMIN)
+                ? clientId.substring(0, clientId.length() - ADMIN.length()) + "-StreamThread-1-consumer"
+                : clientId;
+        Match byId = byClientId(id, groupId);
         if (byId != null && !byId.name().isBlank()) {
             return byId;
         }
