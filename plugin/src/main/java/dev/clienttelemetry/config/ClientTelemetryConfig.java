@@ -204,6 +204,11 @@ public final class ClientTelemetryConfig extends AbstractConfig {
                 getInt(Keys.REQUESTS_IN_FLIGHT_MAX));
     }
 
+    /** Returns how many short-lived instances an application may have per hour. Only the {@code otlp} exporter has a limit. */
+    public int maxChurnPerHour() {
+        return getList(Keys.EXPORTERS).contains(OTLP) ? getInt(Keys.INSTANCES_CHURN_MAX) : Integer.MAX_VALUE;
+    }
+
     /** Returns the predicate that selects the instances that the {@code otlp} exporter sends individually. */
     public BiPredicate<ClientInstance, Client> exportedInstances() {
         return exportedInstances;

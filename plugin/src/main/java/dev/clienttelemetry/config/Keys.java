@@ -55,6 +55,7 @@ final class Keys {
     static final String APPLICATION_RULES = ApplicationRules.CONFIG_KEY;
     static final String NAN_GAUGES = PREFIX + "nan.gauges";
     static final String INSTANCES_EXPORT = PREFIX + "instances.export";
+    static final String INSTANCES_CHURN_MAX = PREFIX + "instances.churn.max";
     static final String INSTANCES_MATCH = PREFIX + "instances.match";
     static final String METRICS_INCLUDE = IncludedMetrics.KEY;
     static final String METRICS_EXCLUDE = PREFIX + "metrics.exclude";
@@ -145,8 +146,8 @@ final class Keys {
                     "drop",
                     in("drop", "pass"),
                     LOW,
-                    "Whether gauges without a measurement (NaN) are dropped or sent. If they are sent, sums across"
-                            + " clients become NaN.")
+                    "Whether gauges without a measurement (NaN or infinite) are dropped or sent. If they are sent,"
+                            + " sums across clients become NaN.")
             .define(
                     INSTANCES_EXPORT,
                     STRING,
@@ -163,6 +164,14 @@ final class Keys {
                     MEDIUM,
                     "The client instances to export if instances.export=selected, in the syntax of a"
                             + " subscription's match selectors, for example client_id=orders-.*")
+            .define(
+                    INSTANCES_CHURN_MAX,
+                    INT,
+                    20,
+                    atLeast(1),
+                    LOW,
+                    "How many short-lived client instances an application may have per hour. Beyond that,"
+                            + " the otlp exporter skips the first five minutes of its new instances.")
             .define(
                     METRICS_INCLUDE,
                     LIST,

@@ -210,7 +210,8 @@ public final class ClientInstances {
         return budget;
     }
 
-    private long now() {
+    /** Returns the nanoseconds since the table was created. */
+    long now() {
         return nanoClock.getAsLong() - origin;
     }
 

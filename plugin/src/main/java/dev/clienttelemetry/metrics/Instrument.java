@@ -134,7 +134,7 @@ public enum Instrument {
             InstrumentKind.COUNTER,
             InstrumentSource.EXPORTER,
             "{push}",
-            "Accepted pushes that client.telemetry.instances.export does not select"),
+            "Accepted pushes that client.telemetry.instances.export does not select, or that exceed the churn limit"),
     SNAPSHOTS_DELIVERED(
             "ClientMetricsSnapshotDeliveredCount",
             "client_telemetry.snapshot.delivered",

@@ -28,7 +28,7 @@ public enum PointDropReason {
     BASELINE,
     /** A metric without data. */
     NO_DATA,
-    /** A gauge that is NaN, which means that there is no measurement. */
+    /** A gauge that is NaN or infinite, which means that there is no measurement. */
     NAN_GAUGE,
     /** A NaN, infinite or missing value of a sum, or a delta that would make its total infinite. */
     NON_FINITE,

@@ -20,6 +20,7 @@ import dev.clienttelemetry.export.otlp.LibraryLogs;
 import dev.clienttelemetry.export.otlp.OtelProperties;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.export.queue.MetricsSnapshot;
+import dev.clienttelemetry.instance.ChurnLimit;
 import dev.clienttelemetry.instance.ClientInstances;
 import dev.clienttelemetry.instance.HostClock;
 import dev.clienttelemetry.memory.StateBudget;
@@ -330,6 +331,7 @@ public final class Pipeline implements AutoCloseable {
         metrics.provide(Instrument.SERIES, () -> PushConverter.series(instances));
 
         Timestamps timestamps = new Timestamps(clock);
+        ChurnLimit churn = new ChurnLimit(instances, config.maxChurnPerHour());
         List<Worker> created = new ArrayList<>();
         for (int number = 0; number < WORKERS; number++) {
             PushProcessor processor = new PushProcessor(
@@ -338,6 +340,7 @@ public final class Pipeline implements AutoCloseable {
                     new ClientPushReader(conversion, metrics),
                     new PushConverter(conversion, metrics, timestamps),
                     config.exportedInstances(),
+                    churn,
                     exporters.buffer);
             created.add(new Worker(
                     number,
@@ -350,7 +353,11 @@ public final class Pipeline implements AutoCloseable {
         }
         workers = List.copyOf(created);
         timer.every(Duration.ofSeconds(1), () -> {
-            instances.expire(exporters.intake::ended);
+            instances.expire(instance -> {
+                churn.ended(instance);
+                exporters.intake.ended(instance);
+            });
+            churn.expire();
             firstPush.check();
             exporters.logDrops();
         });

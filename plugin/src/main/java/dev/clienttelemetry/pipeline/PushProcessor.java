@@ -15,6 +15,7 @@ import dev.clienttelemetry.export.queue.ExportBuffer;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.export.queue.OutgoingPush;
 import dev.clienttelemetry.export.queue.ReceivedPush;
+import dev.clienttelemetry.instance.ChurnLimit;
 import dev.clienttelemetry.instance.ClientInstance;
 import dev.clienttelemetry.instance.ClientInstances;
 import java.util.function.BiPredicate;
@@ -34,6 +35,7 @@ final class PushProcessor {
     private final ClientPushReader reader;
     private final PushConverter converter;
     private final BiPredicate<ClientInstance, Client> selected;
+    private final ChurnLimit churn;
     private final ExportBuffer buffer;
     private final RateLimitedLog limitedLog = new RateLimitedLog(LOG, System::nanoTime);
 
@@ -44,6 +46,7 @@ final class PushProcessor {
             ClientPushReader reader,
             PushConverter converter,
             BiPredicate<ClientInstance, Client> selected,
+            ChurnLimit churn,
             ExportBuffer buffer) {
 
         this.instances = instances;
@@ -51,6 +54,7 @@ final class PushProcessor {
         this.reader = reader;
         this.converter = converter;
         this.selected = selected;
+        this.churn = churn;
         this.buffer = buffer;
     }
 
@@ -65,8 +69,12 @@ final class PushProcessor {
 
     private @Nullable OutgoingPush process(ReceivedPush push, Push content) {
         ClientInstance instance = push.instance();
-        ExportItem.Kind kind =
-                selected.test(instance, push.client()) ? ExportItem.Kind.PUSH : ExportItem.Kind.UNSELECTED_PUSH;
+        ExportItem.Kind kind = selected.test(instance, push.client()) && churn.admits(instance)
+                ? ExportItem.Kind.PUSH
+                : ExportItem.Kind.UNSELECTED_PUSH;
+        if (push.terminating()) {
+            churn.ended(instance);
+        }
         try {
             applications.add(instance, push.client(), content);
         } catch (RuntimeException unexpected) {

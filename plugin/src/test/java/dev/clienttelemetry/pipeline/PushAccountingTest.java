@@ -125,6 +125,8 @@ class PushAccountingTest {
                         "http://127.0.0.1:" + receiver.httpPort(),
                         "otel.exporter.otlp.timeout",
                         "60s",
+                        "client.telemetry.instances.churn.max",
+                        "1000000",
                         "client.telemetry.batch.linger.ms",
                         "0",
                         "client.telemetry.batch.max.bytes",

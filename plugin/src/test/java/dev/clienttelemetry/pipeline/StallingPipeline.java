@@ -109,7 +109,9 @@ final class StallingPipeline implements AutoCloseable {
             if (!workersRun.isDone() && isCalledBy(PushProcessor.class)) {
                 workersRun.join();
             }
-            return kind == ExportItem.Kind.PUSH || kind == ExportItem.Kind.INSTANCE_END;
+            return kind == ExportItem.Kind.PUSH
+                    || kind == ExportItem.Kind.UNSELECTED_PUSH
+                    || kind == ExportItem.Kind.INSTANCE_END;
         }
 
         private static boolean isCalledBy(Class<?> caller) {

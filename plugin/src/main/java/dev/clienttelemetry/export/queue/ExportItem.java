@@ -11,7 +11,7 @@ import dev.clienttelemetry.memory.Owner;
 public sealed interface ExportItem permits OutgoingPush, MetricsSnapshot {
     /** The content of an item. Exporters choose their items by it. */
     enum Kind {
-        /** A push of an instance that {@code client.telemetry.instances.export} selects. */
+        /** A push of an instance that {@code client.telemetry.instances.export} selects and the churn limit admits. */
         PUSH,
         /** A push of any other instance. */
         UNSELECTED_PUSH,
