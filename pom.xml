@@ -40,7 +40,7 @@
         <module>core</module>
         <module>plugin</module>
         <module>examples</module>
-        <!-- These start after the plugin, in this order: the slow ones first. -->
+        <!-- Maven starts these modules in this order once the plugin is built, so the slowest come first. -->
         <module>cli</module>
         <module>gateway</module>
         <module>dashboards</module>
@@ -49,33 +49,36 @@
     </modules>
 
     <properties>
-        <!-- Alerts link to it: after a change, regenerate them as dashboards/README.md says. -->
+        <!-- The alerts link to this address. After changing it, regenerate them as dashboards/README.md says. -->
         <repository.url>https://github.com/clienttelemetry/kafka-client-telemetry</repository.url>
 
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- Test classes that run at a time: many mostly wait, for brokers, clients and timeouts. 1 is for measuring. -->
+        <!-- The number of test JVMs that run in parallel. It can exceed the number of cores, because the tests mostly
+             wait for brokers and clients. Set both to 1 to measure how long a test takes. -->
         <test.forks>2</test.forks>
         <it.forks>4</it.forks>
-        <!-- These save CPU time in a short-lived JVM. CONTRIBUTING.md has the measurements. -->
+        <!-- These options save CPU time in a short-lived JVM. CONTRIBUTING.md has the measurements. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
         <!-- Modules that count their memory are tested with Kafka's default collector, and with the region size of its
              default heap of 1 GiB. Without the last option, a full collection leaves some garbage in place. -->
         <test.g1>-XX:-UseSerialGC -XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MarkSweepDeadRatio=0</test.g1>
-        <!-- Kafka's versions for MatrixIT, directories of more JDKs for them, and the page that it writes. -->
+        <!-- What the compatibility tests cover: broker versions, directories of additional JDKs, and client versions.
+             If matrix.page is set, they write their results to that page. The profile "matrix" tests all versions. -->
         <matrix>3.7.2,4.4.0</matrix>
         <matrix.jdks/>
         <matrix.clients>3.9.1,4.4.0</matrix.clients>
         <matrix.page/>
         <matrix.full>false</matrix.full>
 
-        <!-- -Dtest names a test of one module. The summary at the end of the build fails if no module has it. -->
+        <!-- A test that -Dtest names exists in only one module, so the other modules must not fail. The summary at
+             the end of the build fails if no module has run the test. -->
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <test.summary.phase>verify</test.summary.phase>
-        <!-- Surefire and Failsafe read this. The profiles that select tests in another way clear it. -->
+        <!-- Surefire and Failsafe skip the tests with this tag, unless a profile clears the property. -->
         <excludedGroups>extended</excludedGroups>
         <skipTests>false</skipTests>
         <unit.tests.skip>${skipTests}</unit.tests.skip>
@@ -90,7 +93,7 @@
         <slf4j.version>1.7.36</slf4j.version>
         <yammer.version>2.2.0</yammer.version>
 
-        <!-- Bundled and relocated. -->
+        <!-- Bundled in the plugin's jar, with relocated packages. -->
         <okhttp.version>5.5.1</okhttp.version>
         <okio.version>3.18.2</okio.version>
         <kotlin-stdlib.version>2.5.0</kotlin-stdlib.version>
@@ -109,11 +112,12 @@
         <picocli.version>4.7.7</picocli.version>
         <slf4j2.version>2.0.20</slf4j2.version>
         <snappy-java.version>1.1.10.12</snappy-java.version>
-        <!-- Assets has the version in a path. With 1.6.31 or later, remove uPlot from .grype.yaml and SECURITY.md. -->
+        <!-- Change this version in cli.web.Assets too, where it is part of a resource path.
+             With 1.6.31 or later, remove uPlot from .grype.yaml and SECURITY.md. -->
         <uplot.version>1.6.30</uplot.version>
         <zstd-jni.version>1.6.0-2</zstd-jni.version>
 
-        <!-- Tests, examples, benchmarks. -->
+        <!-- Used only by tests, examples and benchmarks. -->
         <archunit.version>1.5.0</archunit.version>
         <assertj.version>3.27.7</assertj.version>
         <axe-core.version>4.10.2</axe-core.version>
@@ -128,13 +132,14 @@
         <pitest-junit5.version>1.2.3</pitest-junit5.version>
         <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
         <protobuf.version>4.36.2</protobuf.version>
-        <!-- Only its classes, for a test. Those of 1.2 need JDK 21. -->
+        <!-- StrimziResourcesTest parses the examples with Strimzi's model classes. Strimzi 1.2 requires JDK 21, and the
+             build must run on JDK 17. -->
         <strimzi.version>0.51.0</strimzi.version>
         <!-- The version that Strimzi's classes use. -->
         <fabric8.version>7.5.2</fabric8.version>
         <log4j.version>2.25.5</log4j.version>
 
-        <!-- The gateway's host. -->
+        <!-- The proxy in which the gateway runs. -->
         <kroxylicious.version>0.12.0</kroxylicious.version>
 
         <!-- The newest Error Prone that runs on JDK 17. -->
@@ -225,7 +230,7 @@
                 <artifactId>okhttp-tls</artifactId>
                 <version>${okhttp.version}</version>
             </dependency>
-            <!-- OkHttp would bring older versions of these three. -->
+            <!-- The next three dependencies are pinned, because OkHttp depends on older versions of them. -->
             <dependency>
                 <groupId>com.squareup.okio</groupId>
                 <artifactId>okio-jvm</artifactId>
@@ -351,12 +356,12 @@
                     <version>3.5.5</version>
                     <configuration>
                         <forkCount>${it.forks}</forkCount>
-                        <!-- The output has its own file. The summary parses the XML reports. -->
+                        <!-- Keeps the tests' output out of the XML reports, which the test summary parses. -->
                         <enableOutErrElements>false</enableOutErrElements>
                         <runOrder>alphabetical</runOrder>
                         <systemPropertyVariables>
-                            <!-- The tests fetch Kafka with Maven: from where this build fetches what it needs. Alone,
-                                 the first would be a File, which is refused here. -->
+                            <!-- The tests download Kafka with this build's Maven settings and local repository. The prefix
+                                 "file:" makes the value a string, because Failsafe does not accept a File here. -->
                             <maven.settings>file:${session.request.userSettingsFile}</maven.settings>
                             <maven.repo.local>${settings.localRepository}</maven.repo.local>
                             <plugin.jar>${maven.multiModuleProjectDirectory}/plugin/target/kafka-client-telemetry-${project.version}.jar</plugin.jar>
@@ -376,7 +381,7 @@
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>3.5.0</version>
                     <configuration>
-                        <!-- A jar that was shaded before must not be shaded again. -->
+                        <!-- Always rebuilds the jar, so that a repeated build does not shade an already shaded jar. -->
                         <forceCreation>true</forceCreation>
                         <archive>
                             <manifest>
@@ -455,7 +460,7 @@
                                 <goal>makeBom</goal>
                             </goals>
                             <configuration>
-                                <!-- The command line needs its bill of materials, although it is not for Maven Central. -->
+                                <!-- The command line needs its bill of materials, although it is not deployed to Maven Central. -->
                                 <skipNotDeployed>false</skipNotDeployed>
                                 <outputFormat>json</outputFormat>
                                 <outputName>${project.build.finalName}-bom</outputName>
@@ -577,7 +582,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- -Dextended adds the tests with that tag. -->
+            <!-- -Dextended adds the tests with the tag "extended". -->
             <id>extended</id>
             <activation>
                 <property>
@@ -618,7 +623,7 @@
             </build>
         </profile>
         <profile>
-            <!-- What takes too long for each build: every version of Kafka. -->
+            <!-- Tests every supported Kafka version, which takes too long for a normal build. -->
             <id>matrix</id>
             <properties>
                 <matrix.page>${maven.multiModuleProjectDirectory}/src/site/markdown/compatibility.md</matrix.page>
@@ -631,7 +636,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- What Maven Central asks for beside the jars: see RELEASING.md. -->
+            <!-- Adds the sources, Javadoc and signatures that Maven Central requires. See RELEASING.md. -->
             <id>release</id>
             <build>
                 <plugins>
@@ -674,7 +679,7 @@
                         </executions>
                     </plugin>
                     <plugin>
-                        <!-- "mvn deploy" uploads; a person then publishes. -->
+                        <!-- "mvn deploy" only uploads the release. A maintainer then publishes it in the portal. -->
                         <groupId>org.sonatype.central</groupId>
                         <artifactId>central-publishing-maven-plugin</artifactId>
                         <version>0.12.0</version>

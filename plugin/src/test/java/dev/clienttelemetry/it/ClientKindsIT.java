@@ -217,7 +217,7 @@ class ClientKindsIT {
         }
     }
 
-    /** franz-go itself cannot run here, so the test replays its recorded pushes to the broker. */
+    /** Running franz-go would need a Go toolchain, so the test replays its recorded pushes to the broker. */
     @Test
     void franzGo() throws Exception {
         String orders = "my.app.orders.total";
