@@ -21,7 +21,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -141,16 +143,18 @@ public record TerminalTables(int width, long nowMs) {
     public List<String> topics(List<TopicRow> topics) {
         record Line(String name, Flow flow) {}
         List<Line> lines = new ArrayList<>();
+        NavigableMap<Integer, String> notes = new TreeMap<>();
         for (TopicRow topic : topics) {
             lines.add(new Line(topic.topic(), withoutApplication(topic.recordsPerSecond())));
             topic.producers().forEach(flow -> lines.add(new Line("  written by " + flow.application(), flow)));
+            topic.unreportedNote().ifPresent(note -> notes.put(lines.size(), "  " + note));
             topic.activeConsumers().forEach(flow -> lines.add(new Line("  read by    " + flow.application(), flow)));
             int inactive = topic.consumers().size() - topic.activeConsumers().size();
             if (inactive > 0) {
                 lines.add(new Line("  inactive groups: " + inactive, withoutApplication(Double.NaN)));
             }
         }
-        return new TextTable<Line>()
+        List<String> table = new ArrayList<>(new TextTable<Line>()
                 .name("TOPIC", Line::name)
                 .name("PRINCIPAL", line -> line.flow().principal())
                 .name("GROUP", line -> line.flow().groupId())
@@ -159,7 +163,11 @@ public record TerminalTables(int width, long nowMs) {
                 .number("LAG", line -> line.flow().lag())
                 .seconds("BEHIND", line -> line.flow().lagSeconds())
                 .hideFirst("PRINCIPAL", "BYTES/S")
-                .lines(lines, width);
+                .lines(lines, width));
+        // A note spans the columns, so that it does not widen the first one. The heading takes one line.
+        notes.descendingMap()
+                .forEach((row, note) -> table.add(row + 1, note.substring(0, Math.min(note.length(), width))));
+        return table;
     }
 
     private static Flow withoutApplication(double recordsPerSecond) {

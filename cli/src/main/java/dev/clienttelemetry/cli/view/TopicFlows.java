@@ -39,6 +39,7 @@ final class TopicFlows {
     private static final int MAX_UNLISTED_TOPICS = 1_000;
 
     private final Snapshot snapshot;
+    private final UnreportedRates unreported;
     private final Set<String> unlisted = new HashSet<>();
     private int pushedFlows;
     private final Map<String, Map<Participant, Flow>> producers = new HashMap<>();
@@ -62,6 +63,7 @@ final class TopicFlows {
 
     private TopicFlows(Snapshot snapshot) {
         this.snapshot = snapshot;
+        this.unreported = new UnreportedRates(snapshot);
     }
 
     static List<TopicRow> of(Snapshot snapshot) {
@@ -202,6 +204,7 @@ final class TopicFlows {
                 name,
                 partitions.size(),
                 rate,
+                topic == null ? Double.NaN : unreported.of(topic),
                 reading.stream()
                         .filter(flow -> !flow.inactive())
                         .mapToDouble(Flow::lag)

@@ -4,7 +4,11 @@
  */
 package dev.clienttelemetry.cli.view;
 
+import dev.clienttelemetry.cli.finding.HumanFormat;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A topic with the applications that produce to it and consume from it.
@@ -12,10 +16,26 @@ import java.util.List;
  * @param partitions 0 if the cluster does not list the topic
  * @param recordsPerSecond the growth of the end offsets; until they have been sampled twice, the sum of the producers'
  *     rates
+ * @param unreportedRecordsPerSecond the part of that rate that no producer has counted; 0 unless the excess is clear, and
+ *     NaN if it is unknown
  * @param lag the highest lag of a consumer that is not inactive
  */
 public record TopicRow(
-        String topic, int partitions, double recordsPerSecond, double lag, List<Flow> producers, List<Flow> consumers) {
+        String topic,
+        int partitions,
+        double recordsPerSecond,
+        double unreportedRecordsPerSecond,
+        double lag,
+        List<Flow> producers,
+        List<Flow> consumers) {
+    /** Describes the records of unknown producers, if the topic has any. */
+    public Optional<String> unreportedNote() {
+        return Optional.of(unreportedRecordsPerSecond)
+                .filter(rate -> rate > 0 && Double.isFinite(rate))
+                .map(rate -> new BigDecimal(rate, new MathContext(2)).doubleValue())
+                .map(rate -> "about " + HumanFormat.count(rate, "record") + "/s from producers that report no counts");
+    }
+
     /** Returns the consumers that tables show. */
     public List<Flow> activeConsumers() {
         return consumers.stream().filter(flow -> !flow.inactive()).toList();

@@ -12,6 +12,7 @@ import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.terminal.TerminalText;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.TopicRow;
+import dev.clienttelemetry.cli.view.UnreportedRates;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class TopicsCommand implements Callable<Integer> {
         Snapshot snapshot;
         try (FleetReader reader = fleet.open(FleetSettings.of(FleetSettings.DEFAULT_WINDOW), SAMPLE_PERIOD)) {
             snapshot = fleet.load(reader);
-            if (needsSecondSample(snapshot)) {
+            for (int samples = 1; needsAnotherSample(snapshot, samples); samples++) {
                 snapshot = reader.nextSample();
             }
         }
@@ -77,11 +78,18 @@ public final class TopicsCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Returns whether a consumer does not push its rate, so that its rate must come from committed offsets. */
-    private boolean needsSecondSample(Snapshot snapshot) {
-        return rows(snapshot).stream()
-                .flatMap(row -> row.activeConsumers().stream())
-                .anyMatch(each -> Double.isNaN(each.recordsPerSecond()) && !Double.isNaN(each.lag()));
+    /** Returns whether a consumer or a producer may not push its rate, so that the rate must come from offsets. */
+    private boolean needsAnotherSample(Snapshot snapshot, int samples) {
+        List<TopicRow> rows = rows(snapshot);
+        if (snapshot.coverage().topic().current()
+                && rows.stream()
+                        .anyMatch(row -> row.partitions() > 0 && Double.isNaN(row.unreportedRecordsPerSecond()))) {
+            return samples <= UnreportedRates.PERIODS;
+        }
+        return samples == 1
+                && rows.stream()
+                        .flatMap(row -> row.activeConsumers().stream())
+                        .anyMatch(each -> Double.isNaN(each.recordsPerSecond()) && !Double.isNaN(each.lag()));
     }
 
     private List<TopicRow> rows(Snapshot snapshot) {
