@@ -20,6 +20,7 @@ public enum Rule {
     RETENTION_RISK("Retention deletes records before the group consumes them"),
     PARTITION_OFFLINE("Partitions have no leader"),
     SEND_ERRORS("A producer cannot deliver records"),
+    WRITES_REJECTED("The brokers keep rejecting requests"),
     OPEN_TRANSACTION("A transaction has been open for a long time"),
     PRODUCER_FENCED("Producers share a transactional id"),
     CONSUMER_HUNG("A consumer has stopped polling"),

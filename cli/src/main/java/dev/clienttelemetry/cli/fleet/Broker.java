@@ -19,13 +19,32 @@ import java.util.stream.Stream;
  * @param connections the open connections by client software, including those of brokers
  * @param throttles the average throttle time in milliseconds, for each quota that was exceeded in the three minutes
  *     before the last record
+ * @param rejections the totals of rejected requests. A total that has not risen within the window has only its last value
  */
 public record Broker(
         int nodeId,
         long lastMs,
         Map<Counter, Series> counters,
         Map<Software, Integer> connections,
-        Map<Quota, Series> throttles) {
+        Map<Quota, Series> throttles,
+        Map<Rejection, Series> rejections) {
+    /**
+     * Identifies a counter of rejected requests.
+     *
+     * @param name the error code or the topic; empty for denied Metadata requests
+     */
+    public record Rejection(Kind kind, String name) {
+        /** The metrics that count rejections. */
+        public enum Kind {
+            PRODUCE_ERROR,
+            METADATA_DENIAL,
+            /** Counts the bytes of oversized batches. */
+            TOO_LARGE_FOR_TOPIC,
+            /** Counts invalid batches, but also some retriable errors. */
+            FAILED_IN_TOPIC
+        }
+    }
+
     /**
      * Identifies a quota. An empty user or client id means that all users or all client ids share the quota.
      *

@@ -27,6 +27,7 @@ public enum Signal {
     BUFFER_WAIT_NS(Prefix.PRODUCER + "bufferpool.wait.time.ns.total", Form.COUNTER),
     RECORD_ERRORS(Prefix.PRODUCER + "record.error.total", Form.COUNTER),
     RECORD_RETRIES(Prefix.PRODUCER + "record.retry.total", Form.COUNTER),
+    BATCH_SPLITS(Prefix.PRODUCER + "batch.split.total", Form.COUNTER),
     PRODUCE_THROTTLE(Prefix.PRODUCER + "produce.throttle.time.avg", Form.PLAIN),
     PRODUCER_LATENCY(Prefix.PRODUCER + "request.latency.avg", Form.PLAIN),
     METADATA_AGE(Prefix.PRODUCER + "metadata.age", Form.PLAIN),

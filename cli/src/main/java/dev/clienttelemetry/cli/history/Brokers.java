@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.history;
 import dev.clienttelemetry.cli.fleet.Broker;
 import dev.clienttelemetry.cli.fleet.Broker.Counter;
 import dev.clienttelemetry.cli.fleet.Broker.Quota;
+import dev.clienttelemetry.cli.fleet.Broker.Rejection;
 import dev.clienttelemetry.cli.fleet.ClientStrings;
 import dev.clienttelemetry.cli.fleet.Payloads;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -20,8 +21,6 @@ import dev.clienttelemetry.core.otlp.PushedMetric;
 import dev.clienttelemetry.core.otlp.PushedPoint;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,6 +36,7 @@ final class Brokers {
     private static final Set<String> REJECTIONS = Set.of("INVALID_RECORD", "TELEMETRY_TOO_LARGE");
     private static final int MAX_SOFTWARE = 256;
     private static final int MAX_QUOTAS = 256;
+    private static final int MAX_COUNTERS = 128;
     private static final long QUOTA_MEMORY_MS = 180_000;
 
     private final Map<Integer, Entry> entries = new LinkedHashMap<>();
@@ -45,11 +45,40 @@ final class Brokers {
     private final long maxBytes;
     private long bytes;
 
-    private record Entry(Broker broker, Map<Counter, Double> pushed) {
+    /** The totals of some counters, and the raw values in the broker's last record. */
+    private static final class Totals<K> {
+        private final Map<K, Series> series = new HashMap<>();
+        private final Map<K, Double> pushed = new HashMap<>();
+        private boolean deltas;
+
+        void add(@Nullable K key, PushedMetric metric, PushedPoint point) {
+            if (key != null && pushed.size() < MAX_COUNTERS) {
+                pushed.merge(key, point.doubleValue(), Double::sum);
+                deltas = metric.isDelta();
+            }
+        }
+
+        void continueFrom(Totals<K> previous, long timeMs, Downsampling downsampling) {
+            pushed.forEach((key, value) -> {
+                Series totals = previous.series.getOrDefault(key, Series.EMPTY);
+                double before = previous.pushed.getOrDefault(key, 0.0);
+                // A total falls if the broker has restarted.
+                double increase = deltas || value < before ? value : value - before;
+                series.put(key, downsampling.append(totals, timeMs, totals.isEmpty() ? 0 : totals.latest() + increase));
+            });
+        }
+    }
+
+    private record Entry(Broker broker, Totals<Counter> counters, Totals<Rejection> rejections) {
         long bytes() {
-            return 512
+            return 1024
                     + broker.counters().values().stream()
                             .mapToLong(Series::bytes)
+                            .sum()
+                    + broker.rejections().entrySet().stream()
+                            .mapToLong(each -> 160
+                                    + each.getValue().bytes()
+                                    + ClientStrings.bytes(each.getKey().name()))
                             .sum()
                     + broker.connections().keySet().stream()
                             .mapToLong(each -> 80 + ClientStrings.bytes(each.name(), each.version()))
@@ -93,8 +122,8 @@ final class Brokers {
     }
 
     private Entry read(TelemetryRecord record, @Nullable Entry previous) throws MalformedPushException {
-        Map<Counter, Double> pushed = new EnumMap<>(Counter.class);
-        Set<Counter> deltas = EnumSet.noneOf(Counter.class);
+        Totals<Counter> counters = new Totals<>();
+        Totals<Rejection> rejections = new Totals<>();
         Map<Software, Integer> connections = new TreeMap<>(VersionOrder.SOFTWARE);
         Map<Quota, Series> throttles =
                 new HashMap<>(previous == null ? Map.of() : previous.broker().throttles());
@@ -107,13 +136,9 @@ final class Brokers {
                     continue;
                 }
                 Map<String, String> attributes = Payloads.attributes(point);
-                Counter counter = counter(name, attributes);
-                if (counter != null) {
-                    pushed.merge(counter, point.doubleValue(), Double::sum);
-                    if (metric.isDelta()) {
-                        deltas.add(counter);
-                    }
-                } else if (name.equals(PREFIX + "broker.connections")
+                counters.add(counter(name, attributes), metric, point);
+                rejections.add(rejection(name, attributes), metric, point);
+                if (name.equals(PREFIX + "broker.connections")
                         && point.doubleValue() > 0
                         && connections.size() < MAX_SOFTWARE) {
                     connections.put(software(attributes), (int) point.doubleValue());
@@ -129,25 +154,21 @@ final class Brokers {
                 }
             }
         }
-        Map<Counter, Series> counters = new EnumMap<>(Counter.class);
-        pushed.forEach((counter, value) -> {
-            Series totals = previous == null ? Series.EMPTY : previous.broker().series(counter);
-            double before = previous == null ? 0 : previous.pushed().getOrDefault(counter, 0.0);
-            // A total falls if the broker has restarted.
-            double increase = deltas.contains(counter) || value < before ? value : value - before;
-            counters.put(
-                    counter,
-                    downsampling.append(
-                            totals, record.receivedMs(), totals.isEmpty() ? 0 : totals.latest() + increase));
-        });
+        counters.continueFrom(
+                previous == null ? new Totals<>() : previous.counters(), record.receivedMs(), downsampling);
+        rejections.continueFrom(
+                previous == null ? new Totals<>() : previous.rejections(), record.receivedMs(), downsampling);
+        rejections.series.replaceAll((key, totals) -> totals.increase() > 0 ? totals : totals.last(1));
         return new Entry(
                 new Broker(
                         record.nodeId(),
                         record.receivedMs(),
-                        Map.copyOf(counters),
+                        Map.copyOf(counters.series),
                         Collections.unmodifiableMap(connections),
-                        Map.copyOf(throttles)),
-                pushed);
+                        Map.copyOf(throttles),
+                        Map.copyOf(rejections.series)),
+                counters,
+                rejections);
     }
 
     private static @Nullable Counter counter(String name, Map<String, String> attributes) {
@@ -161,6 +182,18 @@ final class Brokers {
                     case "GetTelemetrySubscriptions" -> Counter.GET_SUBSCRIPTIONS;
                     default -> null;
                 };
+            default -> null;
+        };
+    }
+
+    private static @Nullable Rejection rejection(String name, Map<String, String> attributes) {
+        String topic = attributes.getOrDefault("topic", "");
+        return switch (name) {
+            case PREFIX + "broker.produce.errors" ->
+                new Rejection(Rejection.Kind.PRODUCE_ERROR, attributes.getOrDefault("error.type", ""));
+            case PREFIX + "broker.metadata.denials" -> new Rejection(Rejection.Kind.METADATA_DENIAL, "");
+            case PREFIX + "broker.topic.rejected" -> new Rejection(Rejection.Kind.TOO_LARGE_FOR_TOPIC, topic);
+            case PREFIX + "broker.topic.failures" -> new Rejection(Rejection.Kind.FAILED_IN_TOPIC, topic);
             default -> null;
         };
     }

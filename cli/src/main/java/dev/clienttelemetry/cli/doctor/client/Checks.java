@@ -12,6 +12,7 @@ public final class Checks {
     private static final List<Check> ALL = List.of(
             new OfflinePartitions(),
             new SendErrors(),
+            new RejectedWrites(),
             new ProduceQuotas(),
             new OldTransactions(),
             new SlowBrokers(),

@@ -21,6 +21,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.MemberSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.source.Transaction;
 import dev.clienttelemetry.core.label.Label;
@@ -69,8 +70,8 @@ final class Scene {
         }
     }
 
-    void add(ClusterSample sample) {
-        fleet.add(sample);
+    void add(Observation observation) {
+        fleet.add(observation);
     }
 
     void sample(long second, List<TopicSample> topics, List<GroupSample> groups, Transaction... transactions) {
