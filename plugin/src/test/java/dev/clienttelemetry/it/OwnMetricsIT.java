@@ -264,6 +264,7 @@ class OwnMetricsIT {
     @Test
     @Order(5)
     void theDocumentedTableMatchesTheBrokersMetrics() throws Exception {
+        rejectWrites();
         Metric delay = exceedAQuota();
         Set<String> documentedMBeans = new TreeSet<>();
         Map<String, Set<String>> documentedOtel = new TreeMap<>();
@@ -287,7 +288,9 @@ class OwnMetricsIT {
                                 .toList());
             }
         }
-        for (List<String> row : MetricsDocs.rows("## Clients that do not push")) {
+        List<List<String>> ofKafka = new ArrayList<>(MetricsDocs.rows("## Clients that do not push"));
+        ofKafka.addAll(MetricsDocs.rows("## Rejected writes"));
+        for (List<String> row : ofKafka) {
             documentedOtel.put(
                     MetricsDocs.codes(row.get(0)).get(0) + " in "
                             + MetricsDocs.codes(row.get(2)).get(0),
@@ -302,6 +305,20 @@ class OwnMetricsIT {
 
         assertThat(jmx.ours()).isEqualTo(documentedMBeans);
         assertThat(exposed).isEqualTo(documentedOtel);
+    }
+
+    /** Sends an oversized record and one without a key, because the metrics of a topic exist only after a rejection. */
+    private static void rejectWrites() throws Exception {
+        try (Admin admin = broker.admin();
+                var producer = broker.producer("rejected", Map.of("enable.metrics.push", false))) {
+            admin.createTopics(List.of(new NewTopic("strict", 1, (short) 1)
+                            .configs(Map.of("max.message.bytes", "200", "cleanup.policy", "compact"))))
+                    .all()
+                    .get();
+            for (String value : List.of("x".repeat(300), "x")) {
+                assertThat(producer.send(new ProducerRecord<>("strict", value))).failsWithin(BrokerWithPlugin.ARRIVAL);
+            }
+        }
     }
 
     /** Returns the metric of the delay, which exists only while a quota is exceeded. */
