@@ -79,6 +79,15 @@ class ConsoleTest {
     }
 
     @Test
+    void theTopicPageShowsRecordsThatNoProducerHasCounted() throws Exception {
+        console.update(fleet.run(5));
+
+        assertThat(viewer.page("topic?name=ledger.events").text())
+                .contains("about 40 records/s from producers that report no counts");
+        assertThat(viewer.page("topic?name=checkout.events").text()).doesNotContain("report no counts");
+    }
+
+    @Test
     void isUnhealthyIfUpdatesStop() throws Exception {
         console.update(fleet.run(1));
 
