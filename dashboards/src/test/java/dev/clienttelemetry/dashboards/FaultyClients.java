@@ -33,8 +33,8 @@ import org.apache.kafka.streams.StreamsBuilder;
 
 /**
  * Clients of one cluster: a producer, a consumer, a share consumer and a Streams application without faults, a consumer that
- * hangs, and producers that fail, are throttled or run out of buffer. Versions and libraries that cannot run here are simulated by
- * recorded pushes.
+ * hangs, and producers that fail, are throttled or run out of buffer. Other client versions and libraries are simulated by
+ * recorded pushes, because each would need its own class path or runtime.
  */
 final class FaultyClients implements AutoCloseable {
     static final int OVERSIZED_RECORDS = 25;
