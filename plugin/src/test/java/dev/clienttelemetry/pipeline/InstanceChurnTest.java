@@ -34,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,7 @@ class InstanceChurnTest {
 
     /** After a broker's restart, all instances are new, as in the first of these deployments. */
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({"500, true", "500, false", "2000, true"})
     void repeatedDeploymentsLoseNoPush(int instances, boolean closes) {
         for (int deployment = 0; deployment < 3; deployment++) {
