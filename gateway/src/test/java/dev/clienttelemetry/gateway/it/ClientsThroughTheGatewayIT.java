@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.header.Header;
@@ -145,7 +146,12 @@ class ClientsThroughTheGatewayIT {
     }
 
     /** Reads the telemetry topic until it has records of both clients of an application. */
-    private static void awaitInTheTopic(KafkaCluster upstream, String app) {
+    private static void awaitInTheTopic(KafkaCluster upstream, String app) throws Exception {
+        String kafkasId;
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", upstream.bootstrapServers()))) {
+            kafkasId = admin.describeCluster().clusterId().get();
+        }
+
         Set<String> clients = new HashSet<>();
         try (KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(
                 Map.of(
@@ -160,6 +166,10 @@ class ClientsThroughTheGatewayIT {
             consumer.subscribe(List.of("client-telemetry"));
             await().until(() -> {
                 for (ConsumerRecord<byte[], byte[]> record : consumer.poll(Duration.ofMillis(100))) {
+                    assertThat(record.headers().lastHeader("origin_cluster_id").value())
+                            .asString(StandardCharsets.UTF_8)
+                            .as("the origin, whatever the gateway's clusterId is")
+                            .isEqualTo(kafkasId);
                     Header client = record.headers().lastHeader("client_id");
                     if (client != null) {
                         clients.add(new String(client.value(), StandardCharsets.UTF_8));
