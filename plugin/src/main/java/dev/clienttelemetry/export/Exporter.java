@@ -8,6 +8,8 @@ import dev.clienttelemetry.export.queue.Batch;
 import dev.clienttelemetry.export.queue.ExportItem;
 import dev.clienttelemetry.metrics.ServiceIdentity;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,14 @@ public interface Exporter extends AutoCloseable {
 
     /** Returns the same value at each call. */
     Descriptor descriptor();
+
+    /**
+     * Returns the time after which a request is abandoned, from which the delivery derives its congestion window. It is
+     * empty for an exporter that has its own flow control, as a Kafka producer does.
+     */
+    default Optional<Duration> requestTimeout() {
+        return Optional.empty();
+    }
 
     /** Prepares the exporter, before the first item is queued. Does not block, and does not fail if the backend is down. */
     default void start(ServiceIdentity identity) {}

@@ -166,7 +166,8 @@ public final class Reachability {
         timedOut = result.errorType().equals("timeout");
         state = State.UNREACHABLE;
         String consequence = result.outcome() == ExportResult.Outcome.ENDPOINT_REJECTS
-                ? "Pushes sent to it are dropped until this is corrected"
+                ? "Until this is corrected, it is probed with single pushes, which are dropped,"
+                        + " and the others wait in the buffer"
                 : "Pushes are kept and retried, within the limits of client.telemetry.buffer.max.bytes and"
                         + " client.telemetry.batch.max.age.ms";
         String end = result.detail().endsWith("?") ? " " : ". ";

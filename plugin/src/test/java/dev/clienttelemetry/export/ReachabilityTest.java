@@ -70,7 +70,7 @@ class ReachabilityTest {
 
         assertThat(log.lines()).hasSize(3);
         assertThat(log.lines().get(1)).contains("does the endpoint speak TLS? Pushes are kept");
-        assertThat(log.lines().get(2)).contains("HTTP 401. Pushes sent to it are dropped until this is corrected");
+        assertThat(log.lines().get(2)).contains("HTTP 401. Until this is corrected, it is probed with single pushes");
     }
 
     @Test

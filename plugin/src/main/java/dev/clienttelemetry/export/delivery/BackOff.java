@@ -39,8 +39,8 @@ final class BackOff {
     /** Negative while failures continue with an empty bucket. */
     private int tokens = MAX_TOKENS;
 
+    private boolean rejecting;
     private int failuresInARow;
-    private int failuresBeforeLastSuccess;
     private int usualFailures;
     private long sentNanos;
     private long intervalNanos;
@@ -57,13 +57,13 @@ final class BackOff {
         return Math.max(0, Math.max(paced, requestedResumeNanos - now));
     }
 
-    /** Returns whether even requests at the longest interval keep failing, for longer than is usual. */
+    /** Returns whether the endpoint rejects requests, or has failed them at the longest interval for longer than is usual. */
     boolean isBackendDown() {
-        return tokens == -DOWN_FAILURES && failuresInARow > 2 * usualFailures;
+        return rejecting || (tokens == -DOWN_FAILURES && failuresInARow > 2 * usualFailures);
     }
 
     /**
-     * Returns how many failures preceded each of the last two successes. A tight rate limit fails this many requests
+     * Returns how many failures preceded the last success. A tight rate limit fails this many requests
      * whatever they contain, so only further failures say something about a batch or the backend.
      */
     int usualFailures() {
@@ -75,11 +75,11 @@ final class BackOff {
         intervalNanos = withJitter(MAX_INTERVAL_NANOS);
     }
 
-    /** Records an answer that is not retried. */
+    /** Records that the backend has processed a request, even if it rejected the content. */
     void succeeded() {
-        usualFailures = Math.min(MAX_USUAL_FAILURES, Math.min(failuresInARow, failuresBeforeLastSuccess));
-        failuresBeforeLastSuccess = failuresInARow;
+        usualFailures = Math.min(MAX_USUAL_FAILURES, failuresInARow);
         failuresInARow = 0;
+        rejecting = false;
         tokens = Math.min(MAX_TOKENS, Math.max(0, tokens) + TOKENS_PER_SUCCESS);
     }
 
@@ -88,6 +88,12 @@ final class BackOff {
         failuresInARow++;
         tokens = Math.max(-DOWN_FAILURES, tokens - 1);
         requestedResumeNanos = now + Math.max(requestedResumeNanos - now, requestedNanos);
+    }
+
+    /** Records that the endpoint has rejected a request. Its content is lost, so only probes follow until one succeeds. */
+    void rejected(long now) {
+        failed(0, now);
+        rejecting = true;
     }
 
     /** Ends the back-off, except for a delay that the backend has requested. */

@@ -16,6 +16,7 @@ import dev.clienttelemetry.metrics.Instrument;
 import dev.clienttelemetry.metrics.PushDropReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,6 +39,9 @@ public final class DeliveryLoop {
     /** The part of the shutdown timeout that is reserved for counting undelivered items. */
     private static final long ABANDON_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
+    private static final Set<Outcome> BACKEND_FAILURES =
+            Set.of(Outcome.RETRY, Outcome.TIMEOUT, Outcome.ENDPOINT_REJECTS);
+
     private final DeliverySettings settings;
     private final SendQueue queue;
     private final Exporter exporter;
@@ -47,6 +51,7 @@ public final class DeliveryLoop {
     private final DoubleSupplier random;
     private final RateLimitedLog limitedLog;
     private final BackOff backOff;
+    private final CongestionWindow window;
     private final ResultPolicy policy;
     private final Thread thread = new Thread(this::run);
     private final List<Attempt> inFlight = new CopyOnWriteArrayList<>();
@@ -66,6 +71,7 @@ public final class DeliveryLoop {
         private final BatchDelivery delivery;
         private final long startNanos;
         private final long oldestCreatedNanos;
+        private final long acceptedBytesBefore = window.acceptedBytes();
         private final AtomicReference<@Nullable ExportResult> result = new AtomicReference<>();
 
         Attempt(BatchDelivery delivery, long startNanos) {
@@ -104,7 +110,8 @@ public final class DeliveryLoop {
         this.random = random;
         this.limitedLog = new RateLimitedLog(log, nanoClock);
         this.backOff = new BackOff(random, nanoClock.getAsLong());
-        this.policy = new ResultPolicy(settings, exporter, queue, backOff, limitedLog);
+        this.window = new CongestionWindow(exporter.requestTimeout().orElse(Duration.ZERO));
+        this.policy = new ResultPolicy(settings, exporter, queue, backOff, window, limitedLog);
     }
 
     /** Starts the thread. Call this only once. */
@@ -227,7 +234,8 @@ public final class DeliveryLoop {
         return hasGivenUp()
                 || inFlight.size() >= settings.requestsInFlightMax()
                 || (!inFlight.isEmpty()
-                        && queue.inFlightBytes() >= queue.buffer().inFlightMaxBytes());
+                        && queue.inFlightBytes()
+                                >= Math.min(window.bytes(), queue.buffer().inFlightMaxBytes()));
     }
 
     /**
@@ -323,19 +331,20 @@ public final class DeliveryLoop {
             if (result != null) {
                 inFlight.remove(attempt);
                 currentBatch = attempt.delivery.batch;
-                count(attempt, result, now);
-                failedWhileClosing |=
-                        flushRequested && (result.outcome() == Outcome.RETRY || result.outcome() == Outcome.TIMEOUT);
+                measure(attempt, result, now);
+                failedWhileClosing |= flushRequested && BACKEND_FAILURES.contains(result.outcome());
                 policy.apply(attempt.delivery, result, now);
                 currentBatch = null;
             }
         }
     }
 
-    private void count(Attempt attempt, ExportResult result, long now) {
+    private void measure(Attempt attempt, ExportResult result, long now) {
         if (result.outcome() == Outcome.ACCEPTED) {
+            window.accepted(attempt.delivery.batch.size(), attempt.acceptedBytesBefore, now - attempt.startNanos, now);
             metrics.requestTime().record(now - attempt.startNanos);
         } else if (result.outcome() != Outcome.CANCELLED) {
+            window.failed(now - attempt.startNanos, now);
             metrics.requestErrors().of(result.errorType()).record(now - attempt.startNanos);
             metrics.attemptFailed(result.errorType());
             attempt.delivery.batch.failed(result.errorType());

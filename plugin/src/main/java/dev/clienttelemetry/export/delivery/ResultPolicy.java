@@ -31,21 +31,25 @@ final class ResultPolicy {
     /** After this many failures, the content of a batch may be the cause. A lower number would split batches by chance. */
     private static final int SPLIT_FAILURES = 5;
 
-    /** The parts of a split batch are split sooner, because the healthy sources in them are waiting. */
-    private static final int SPLIT_AGAIN_FAILURES = 3;
-
     private final DeliverySettings settings;
     private final Exporter exporter;
     private final SendQueue queue;
     private final ExporterMetrics metrics;
     private final BatchSize batchSize;
     private final BackOff backOff;
+    private final CongestionWindow window;
     private final RateLimitedLog log;
 
     /** The batches that wait to be retried apart from other items, sorted by due time. */
     private final List<BatchDelivery> separate = new ArrayList<>();
 
-    ResultPolicy(DeliverySettings settings, Exporter exporter, SendQueue queue, BackOff backOff, RateLimitedLog log) {
+    ResultPolicy(
+            DeliverySettings settings,
+            Exporter exporter,
+            SendQueue queue,
+            BackOff backOff,
+            CongestionWindow window,
+            RateLimitedLog log) {
         this.settings = settings;
         this.exporter = exporter;
         this.queue = queue;
@@ -54,12 +58,13 @@ final class ResultPolicy {
         this.batchSize =
                 new BatchSize(Math.min(settings.batchMaxBytes(), queue.buffer().maxBytes() / 8));
         this.backOff = backOff;
+        this.window = window;
         this.log = log;
     }
 
     /** Returns the maximum size of a batch in bytes. A backend that is down is probed with single items. */
     long batchBytes(long now) {
-        return backOff.isBackendDown() ? 1 : batchSize.max(now);
+        return backOff.isBackendDown() ? 1 : Math.min(batchSize.max(now), window.batchBytes());
     }
 
     /** Removes the separate batch that has been due longest, if any. It is within {@link #batchBytes}. */
@@ -104,7 +109,9 @@ final class ResultPolicy {
             retrySeparately(delivery, now);
             return;
         }
-        if (!result.outcome().isRetried()) {
+        if (result.outcome() == Outcome.ENDPOINT_REJECTS) {
+            backOff.rejected(now);
+        } else if (!result.outcome().isRetried()) {
             backOff.succeeded();
         }
         if (result.outcome() == Outcome.ACCEPTED
@@ -177,17 +184,17 @@ final class ResultPolicy {
                 Math.min(result.retryAfterNanos(), ExportResult.MAX_RETRY_AFTER_NANOS),
                 TimeUnit.MILLISECONDS.toNanos(settings.batchMaxAgeMs()));
         backOff.failed(requested, now);
+        if (backOff.isBackendDown()) {
+            window.reset();
+        }
         batchSize.failed(batch.size(), now);
         int failures = batch.countRetry();
         long due = now + backOff.retryDelayNanos(failures);
-        boolean keepsFailing =
-                failures - backOff.usualFailures() >= (delivery.separate ? SPLIT_AGAIN_FAILURES : SPLIT_FAILURES);
+        boolean keepsFailing = failures - backOff.usualFailures() >= SPLIT_FAILURES;
         boolean single = batch.itemCount() == 1;
         String item = batch.first().describe();
-        // A failed probe must make way for another source. The topic's records cannot be merged.
-        delivery.separate |= keepsFailing
-                || backOff.isBackendDown()
-                || !exporter.descriptor().batching();
+        // The topic's records cannot be merged.
+        delivery.separate |= keepsFailing || !exporter.descriptor().batching();
         delivery.failedSeparately = delivery.separate;
         if (keepsFailing && !single) {
             split(delivery, due, now);

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import okhttp3.Dns;
 import okhttp3.HttpUrl;
@@ -59,6 +61,11 @@ public final class OtlpExporter implements Exporter {
         HttpUrl url = settings.url();
         return new Descriptor(
                 "otlp", settings.toString(), InetSocketAddress.createUnresolved(url.host(), url.port()), true, 0);
+    }
+
+    @Override
+    public Optional<Duration> requestTimeout() {
+        return Optional.of(settings.timeout());
     }
 
     @Override

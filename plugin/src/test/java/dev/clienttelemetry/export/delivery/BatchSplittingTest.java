@@ -189,15 +189,17 @@ class BatchSplittingTest extends DeliveryFixture {
 
     @Test
     void aClientsPushesAreHalvedAfterTimeoutsAndStayInOrderWithoutIsolation() {
+        exporter = exporter(100, 8, 900_000);
         push("a1", "a2", "a3", "a4");
         stepAfter(LINGER_MS);
-        timeOut(8);
+        timeOut(10);
         for (int i = 0; i < 4; i++) {
             requests.answerAll(any -> true, ACCEPTED);
             exporter.step();
         }
 
-        assertThat(requests.sent).endsWith("a1 a2 a3 a4", "a1 a2", "a1 a2", "a1 a2", "a1", "a2 a3 a4");
+        assertThat(requests.sent)
+                .endsWith("a1 a2 a3 a4", "a1 a2", "a1 a2", "a1 a2", "a1 a2", "a1 a2", "a1", "a2 a3 a4");
         stepAfter(TimeUnit.MINUTES.toMillis(10));
         push("a5", "b1");
         stepAfter(LINGER_MS);

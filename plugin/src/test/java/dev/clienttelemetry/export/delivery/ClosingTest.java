@@ -77,6 +77,25 @@ class ClosingTest extends DeliveryFixture {
     }
 
     @Test
+    void closingTriesAnEndpointThatKeepsRejectingOnlyOnce() {
+        ExportResult rejected = ExportResult.of(ExportResult.Outcome.ENDPOINT_REJECTS, "401", "HTTP 401");
+        reachability.answered(rejected, 0, false);
+        clock.advanceMillis(10_000);
+        reachability.answered(rejected, 0, false);
+        exporter = exporter(100, 1);
+        push("a1");
+        exporter.start("client-telemetry-sender-test");
+        CompletableFuture<Void> closed = closeWithin(Duration.ofDays(1));
+        await().until(() -> requests.open.size() == 1);
+        push("b1");
+
+        requests.next().answer(rejected.outcome());
+
+        assertThat(closed).succeedsWithin(Duration.ofSeconds(60));
+        assertThat(requests.sent).containsExactly("a1");
+    }
+
+    @Test
     void closingReservesTimeToCountDrops() {
         DeliveryLoop.close(List.of(exporter), Duration.ofSeconds(4));
         clock.advanceMillis(3000);

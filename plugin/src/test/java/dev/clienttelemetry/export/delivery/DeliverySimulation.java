@@ -17,19 +17,22 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.slf4j.helpers.NOPLogger;
 
 /**
  * Runs the delivery of one broker on a simulated clock. Each client pushes 10 KB a minute, and a round trip takes 150 to
- * 300 ms. The simulation fails if a client's pushes arrive out of order or twice.
+ * 300 ms. The simulation fails if a client's pushes are acknowledged out of order or twice.
  */
 final class DeliverySimulation {
     static final int PUSH_BYTES = 10_000;
@@ -39,7 +42,7 @@ final class DeliverySimulation {
     private static final int STEP_MS = 25;
     private static final int MINUTE_MS = 60_000;
 
-    record Push(int client, long createdMs) {}
+    record Push(int client, long createdMs, byte[] bytes) {}
 
     /** A request, with a random number from 0 to 1 for backends that fail by chance. */
     record Request(List<Push> pushes, long sentMs, double chance) {
@@ -49,7 +52,26 @@ final class DeliverySimulation {
     }
 
     /** Decides the result of a request when it is sent. */
-    interface Backend extends Function<Request, ExportResult> {}
+    interface Backend extends Function<Request, ExportResult> {
+        /** Returns how long the backend takes for the request that it has just accepted. This can exceed the timeout. */
+        default long responseMs(Request request) {
+            return 0;
+        }
+
+        default Backend taking(ToLongFunction<Request> millis) {
+            return new Backend() {
+                @Override
+                public ExportResult apply(Request request) {
+                    return Backend.this.apply(request);
+                }
+
+                @Override
+                public long responseMs(Request request) {
+                    return millis.applyAsLong(request);
+                }
+            };
+        }
+    }
 
     /** What was sent in a period, including the requests that failed. */
     record Traffic(int requests, int pushes) {}
@@ -61,6 +83,10 @@ final class DeliverySimulation {
     private final OneExporter buffer;
     private final List<Response> responses = new ArrayList<>();
     private final List<Duration> delays = new ArrayList<>();
+
+    /** The arrays of delivered pushes are reused, because allocating them would take much of the run time. */
+    private final ArrayDeque<byte[]> spareArrays = new ArrayDeque<>();
+
     private final int clients;
     private final int timeoutMs;
     private final int[] delivered;
@@ -72,11 +98,17 @@ final class DeliverySimulation {
     private Traffic traffic = new Traffic(0, 0);
     private long nowMs;
     private long pushed;
+    private long acceptedTooLate;
 
     DeliverySimulation(int clients, DeliverySettings settings, boolean batching, long seed) {
+        // The topic's producer has a longer timeout.
+        this(clients, settings, batching, batching ? 10_000 : 15_000, seed);
+    }
+
+    DeliverySimulation(int clients, DeliverySettings settings, boolean batching, int timeoutMs, long seed) {
         this.clients = clients;
-        // The topic's producer has a longer timeout, and takes a quarter of the buffer.
-        this.timeoutMs = batching ? 10_000 : 15_000;
+        this.timeoutMs = timeoutMs;
+        // The topic's producer takes a quarter of the buffer.
         this.buffer = new OneExporter((batching ? 64 : 48) << 20, new TelemetryMetrics(), clock);
         this.delivered = new int[clients];
         this.latestCreatedMs = new long[clients];
@@ -119,14 +151,19 @@ final class DeliverySimulation {
                 .orElseThrow();
     }
 
+    /** Returns the pushes that the backend stored after their request had timed out, as a percentage of all pushes. */
+    double duplicatesPercent() {
+        return 100.0 * acceptedTooLate / pushed;
+    }
+
     /** Returns the time within which 99 % of the pushes that have been delivered so far arrived. */
     Duration delayP99() {
         return delays.stream().sorted().toList().get(delays.size() * 99 / 100);
     }
 
     private void push(int client) {
-        byte[] bytes =
-                ByteBuffer.allocate(PUSH_BYTES).putInt(client).putLong(nowMs).array();
+        byte[] bytes = spareArrays.isEmpty() ? new byte[PUSH_BYTES] : spareArrays.pop();
+        ByteBuffer.wrap(bytes).putInt(client).putLong(nowMs);
         buffer.memory.add(Pushes.of(instances.instance(client), bytes, 1, clock.getAsLong()), clock.getAsLong());
     }
 
@@ -151,6 +188,7 @@ final class DeliverySimulation {
         }
         latestCreatedMs[push.client()] = push.createdMs();
         delivered[push.client()]++;
+        spareArrays.push(push.bytes());
         delays.add(Duration.ofMillis(nowMs - push.createdMs()));
     }
 
@@ -162,6 +200,11 @@ final class DeliverySimulation {
         }
 
         @Override
+        public Optional<Duration> requestTimeout() {
+            return descriptor().batching() ? Optional.of(Duration.ofMillis(timeoutMs)) : Optional.empty();
+        }
+
+        @Override
         public void export(Batch batch, Consumer<ExportResult> onResult) {
             List<Push> content = new ArrayList<>();
             try {
@@ -169,7 +212,7 @@ final class DeliverySimulation {
                     @Override
                     public void write(byte[] item) {
                         ByteBuffer bytes = ByteBuffer.wrap(item);
-                        content.add(new Push(bytes.getInt(), bytes.getLong()));
+                        content.add(new Push(bytes.getInt(), bytes.getLong(), item));
                     }
                 });
             } catch (IOException e) {
@@ -178,6 +221,14 @@ final class DeliverySimulation {
             Request request = new Request(content, nowMs, random.nextDouble());
             ExportResult result = backend.apply(request);
             long durationMs = result.equals(TIMEOUT) ? timeoutMs : random.nextInt(150, 301);
+            if (result.equals(ACCEPTED)) {
+                durationMs += backend.responseMs(request);
+            }
+            if (durationMs > timeoutMs) {
+                acceptedTooLate += content.size();
+                durationMs = timeoutMs;
+                result = TIMEOUT;
+            }
             responses.add(new Response(request, nowMs + durationMs, result, onResult));
             traffic = new Traffic(traffic.requests() + 1, traffic.pushes() + content.size());
         }

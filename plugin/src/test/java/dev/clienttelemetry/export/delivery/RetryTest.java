@@ -276,6 +276,21 @@ class RetryTest extends DeliveryFixture {
         assertThat(buffer.bytes()).isZero();
     }
 
+    @Test
+    void afterTheFirstRejectionOnlySinglePushesAreSentUntilOneIsAccepted() {
+        push("a1");
+        stepAfter(LINGER_MS);
+        push("b1", "c1", "d1");
+
+        requests.next().answer(ENDPOINT_REJECTS);
+        stepAfter(5000);
+        requests.next().answer(ACCEPTED);
+        push("e1", "f1");
+        stepAfter(3 * LINGER_MS);
+
+        assertThat(requests.sent).containsExactly("a1", "b1", "c1", "d1", "e1 f1");
+    }
+
     private void failEverythingFor(int seconds) {
         for (int i = 0; i < 10 * seconds; i++) {
             stepAfter(100);

@@ -73,6 +73,11 @@ class StrugglingBackendTest {
                 new Case("33 % hang, small batches", 3000, fails(0.33, TIMEOUT)).with("batch.max.bytes", 500_000),
                 new Case("33 % hang, one request at a time", 300, fails(0.33, TIMEOUT))
                         .with("requests.in.flight.max", 1),
+                new Case("answers after 9 s", 3000, answersAfter(9, 9)),
+                new Case("answers after 9 s, after an outage", 1200, answersAfter(9, 9)).afterOutageMinutes(2),
+                new Case("answers after 7 s, and 25 % hang", 1200, answersAfter(7, 7)).behind(fails(0.25, TIMEOUT)),
+                new Case("answers after 8 s, and 10 % get 503", 1200, answersAfter(8, 8)).behind(fails(0.1, HTTP_503)),
+                new Case("answers after 1 to 12 s", 1200, answersAfter(1, 12)).afterOutageMinutes(2),
                 new Case("67 % get 503", 3000, fails(0.67, HTTP_503)),
                 new Case("80 % get 503", 300, fails(0.8, HTTP_503)),
                 new Case("33 % get 429", 3000, fails(0.33, retryAfter(5))),
@@ -111,6 +116,7 @@ class StrugglingBackendTest {
                         .catchesUpWithinMinutes(15),
                 new Case("times out above 200 KB", 1200, timesOutAbove(200_000)).afterOutageMinutes(1),
                 new Case("times out above 200 KB", 3000, timesOutAbove(200_000)),
+                new Case("times out above 200 KB after an outage", 3000, timesOutAbove(200_000)).afterOutageMinutes(1),
                 Case.failsClients("one of three partitions offline", 1320, 3, TIMEOUT)
                         .topic(),
                 Case.failsClients("one of two partitions lacks replicas", 1320, 2, NOT_ENOUGH_REPLICAS)
@@ -204,6 +210,11 @@ class StrugglingBackendTest {
         return request -> request.chance() < probability ? failure : ACCEPTED;
     }
 
+    /** Returns a backend whose response time does not depend on its load, so that sending less does not help. */
+    private static Backend answersAfter(int minSeconds, int maxSeconds) {
+        return HEALTHY.taking(request -> (long) (1000 * (minSeconds + request.chance() * (maxSeconds - minSeconds))));
+    }
+
     private static Backend upForTenSecondsIn(int seconds, ExportResult failure) {
         return request -> request.sentMs() / 1000 % seconds < 10 ? ACCEPTED : failure;
     }
@@ -286,10 +297,11 @@ class StrugglingBackendTest {
         /** Puts a second fault in front of the first. */
         Case behind(Backend front) {
             Backend back = backend;
-            backend = request -> {
+            Backend both = request -> {
                 ExportResult result = front.apply(request);
                 return result.equals(ACCEPTED) ? back.apply(request) : result;
             };
+            backend = both.taking(back::responseMs);
             return this;
         }
 
