@@ -36,6 +36,10 @@
             <artifactId>jackson-databind</artifactId>
             <version>${jackson.version}</version>
         </dependency>
+        <dependency>
+            <groupId>org.snakeyaml</groupId>
+            <artifactId>snakeyaml-engine</artifactId>
+        </dependency>
 
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
@@ -58,11 +62,6 @@
                     <artifactId>rocksdbjni</artifactId>
                 </exclusion>
             </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>org.snakeyaml</groupId>
-            <artifactId>snakeyaml-engine</artifactId>
-            <scope>test</scope>
         </dependency>
         <!-- Built first, because the integration tests install its jar in a broker. -->
         <dependency>

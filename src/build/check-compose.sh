@@ -27,9 +27,9 @@ await() {
 # Prints the queries of a dashboard with every variable set to "All". Like ComposeIT, it keeps zeros and omits what the stack lacks.
 queries() {
     request "/api/dashboards/uid/client-telemetry-$1" | jq --exit-status --raw-output '
-        .dashboard.panels[].targets[]?.expr
-        | select(test("kafka_stream_|zone!=|broker_throttle|acknowledgements|records_lag.* unless") | not)
-        | gsub("[$]__(range|rate_interval)"; "5m") | gsub("[$]__interval"; "5s") | gsub("[$][a-z]+"; ".*") | gsub("[)] > 0"; ") >= 0")'
+        .dashboard.panels[] | (., .panels[]?) | .targets[]?.expr | gsub("\\s+"; " ")
+        | select(test("kafka_stream_|zone!=|broker_throttle|acknowledgements|(records_lag|consumed_total).* unless|is not running") | not)
+        | gsub("[$]__(range|rate_interval)"; "5m") | gsub("[$]__interval"; "5s") | gsub("[$][a-z]+"; ".*") | gsub("[)] > [0-9.]+"; ") >= 0")'
 }
 
 has_data() {

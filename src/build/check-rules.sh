@@ -7,13 +7,14 @@ set -euo pipefail
 promtool=$(cd "$1" && pwd)/promtool
 cd "$(dirname "$0")/../.."
 
-for naming in prometheus utf8; do
-    "$promtool" check rules "examples/prometheus/client-telemetry-$naming.rules.yaml"
-done
+"$promtool" check rules examples/prometheus/client-telemetry-prometheus.rules.yaml
 
 # promtool compares all annotations. The links are removed, because they depend on the repository's address.
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 grep -v runbook_url: examples/prometheus/client-telemetry-prometheus.rules.yaml >"$copy/rules.yaml"
+# The backticks are Markdown's fences.
+# shellcheck disable=SC2016
+sed -n '/<!-- recipe: application-stopped -->/,/^```$/p' src/site/markdown/operations.md | sed '1,2d;$d' >"$copy/example.yaml"
 cp dashboards/src/test/prometheus/rules.test.yaml "$copy"
 "$promtool" test rules "$copy/rules.test.yaml"

@@ -4,6 +4,7 @@
 # Tests each alert with series for which it must fire and series for which it must not. Run by src/build/check-rules.sh.
 rule_files:
   - rules.yaml
+  - example.yaml
 evaluation_interval: 1m
 group_eval_order: [client_telemetry_recorded, client_telemetry_plugin, client_telemetry_clients]
 tests:
@@ -431,6 +432,76 @@ tests:
           - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'restless', group_id: 'restless'}
             exp_annotations:
               summary: 'Group restless has rebalanced repeatedly for 45 minutes'
+  - name: KafkaWritesRejected
+    interval: 1m
+    input_series:
+      - series: 'client_telemetry_broker_produce_errors_total{kafka_cluster_id="c",kafka_node_id="1",error_type="TOPIC_AUTHORIZATION_FAILED"}'
+        values: '0+5x20 100x10'
+      - series: 'client_telemetry_broker_produce_errors_total{kafka_cluster_id="c",kafka_node_id="2",error_type="TOPIC_AUTHORIZATION_FAILED"}'
+        values: '0+1x20 20x10'
+      # A single burst, and errors from long ago.
+      - series: 'client_telemetry_broker_produce_errors_total{kafka_cluster_id="c",kafka_node_id="1",error_type="MESSAGE_TOO_LARGE"}'
+        values: '0x10 80x20'
+      - series: 'client_telemetry_broker_produce_errors_total{kafka_cluster_id="c",kafka_node_id="1",error_type="INVALID_RECORD"}'
+        values: '7x30'
+    alert_rule_test:
+      - eval_time: 13m
+        alertname: KafkaWritesRejected
+        exp_alerts:
+          - exp_labels: {severity: warning, kafka_cluster_id: 'c', error_type: 'TOPIC_AUTHORIZATION_FAILED'}
+            exp_annotations:
+              summary: 'The brokers of cluster c have been rejecting writes with TOPIC_AUTHORIZATION_FAILED'
+      - eval_time: 26m
+        alertname: KafkaWritesRejected
+        exp_alerts: []
+  - name: Jobs are not rebalance storms
+    interval: 1m
+    input_series:
+      # These jobs start every two minutes. The first and the last are too short to be counted as instances.
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="job",group_id="job",broker_id="1"}'
+        values: '0+0.5x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_connection_creation_total{cluster_id="c",principal="User:a",client_application="job",group_id="job",broker_id="1"}'
+        values: '0+2.5x60'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="job",broker_id="1"}'
+        values: '0x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="parallel",group_id="parallel",broker_id="1"}'
+        values: '0+4.5x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_connection_creation_total{cluster_id="c",principal="User:a",client_application="parallel",group_id="parallel",broker_id="1"}'
+        values: '0+7.5x60'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="parallel",broker_id="1"}'
+        values: '3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0 3 0'
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_latency_total{cluster_id="c",principal="User:a",client_application="python",group_id="python",broker_id="1"}'
+        values: '0+1500x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_connection_creation_total{cluster_id="c",principal="User:a",client_application="python",group_id="python",broker_id="1"}'
+        values: '0+1x60'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="python",broker_id="1"}'
+        values: '0x60'
+      # One member keeps restarting, while two others stay connected to another broker.
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="crashing",group_id="crashing",broker_id="1"}'
+        values: '0+3x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_connection_creation_total{cluster_id="c",principal="User:a",client_application="crashing",group_id="crashing",broker_id="1"}'
+        values: '0+5x60'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="crashing",broker_id="1"}'
+        values: '0x60'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="crashing",broker_id="2"}'
+        values: '2x60'
+      # The only member exceeds max.poll.interval.ms, and does not push until it rejoins.
+      - series: 'kafka_application_org_apache_kafka_consumer_coordinator_rebalance_total{cluster_id="c",principal="User:a",client_application="late",group_id="late",broker_id="1"}'
+        values: '0+0.1x60'
+      - series: 'kafka_application_org_apache_kafka_consumer_connection_creation_total{cluster_id="c",principal="User:a",client_application="late",group_id="late",broker_id="1"}'
+        values: '5x60'
+      - series: 'kafka_application_instances{cluster_id="c",principal="User:a",client_application="late",broker_id="1"}'
+        values: '1x7 0 1x7 0 1x7 0 1x7 0 1x7 0 1x7 0'
+    alert_rule_test:
+      - eval_time: 50m
+        alertname: KafkaConsumerRebalanceStorm
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'crashing', group_id: 'crashing'}
+            exp_annotations:
+              summary: 'Group crashing has rebalanced repeatedly for 45 minutes'
+          - exp_labels: {severity: warning, cluster_id: 'c', principal: 'User:a', client_application: 'late', group_id: 'late'}
+            exp_annotations:
+              summary: 'Group late has rebalanced repeatedly for 45 minutes'
   - name: Share consumers and librdkafka
     interval: 1m
     input_series:

@@ -6,7 +6,6 @@ package dev.clienttelemetry.dashboards;
 
 import static dev.clienttelemetry.dashboards.ClientMetric.COMMIT_LATENCY;
 import static dev.clienttelemetry.dashboards.ClientMetric.CONNECTIONS;
-import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED;
 import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED_BY_TOPIC;
 import static dev.clienttelemetry.dashboards.ClientMetric.DROPPED_BY_STREAMS;
 import static dev.clienttelemetry.dashboards.ClientMetric.FAILED;
@@ -59,7 +58,7 @@ final class ApplicationDashboard {
     static Dashboard dashboard() {
         Table findings = Console.findings(
                 Applications.KEY,
-                Applications.KNOWN,
+                Console.SEVERITY,
                 Link.APPLICATION_IN_CONSOLE,
                 Status.CRITICAL,
                 Status.WARNING,
@@ -81,11 +80,11 @@ final class ApplicationDashboard {
                         .value("max(" + Applications.status() + ")"),
                 stat("Instances (click to list)", COUNT)
                         .about("Client instances that push. A stopped instance counts for up to three push intervals.")
-                        .value("sum" + Applications.instances())
+                        .value("sum(%s) or 0 * group(last_over_time(%<s[$__range]))".formatted(Applications.INSTANCES))
                         .link(Link.INSTANCES),
                 stat("Committed lag", COUNT)
-                        .about("The records between the committed offsets and the end offsets, over all topics.")
-                        .value("sum(" + highest(Console.GROUP, Console.LAG) + ")"),
+                        .about(Applications.LAG_DESCRIPTION)
+                        .value("sum(" + Applications.committedLag() + ")"),
                 stat("Time since last poll", TIME_SINCE_POLL)
                         .about(LAST_POLL.description())
                         .value(highest("", LAST_POLL.ofApplications()) + " >= 0"),
@@ -100,7 +99,7 @@ final class ApplicationDashboard {
     private static Dashboard.Row progress() {
         return row(
                 7,
-                Applications.lag().shades("blue").link(Link.INSTANCES),
+                Applications.lag().link(Link.INSTANCES),
                 againstLimit("Time lag", Console.TIME_LAG, Console.TIME_LAG_LIMIT)
                         .about("The estimated age of the oldest record that the group has not committed. Above the"
                                 + " limit, a growing lag is critical."),
@@ -110,12 +109,13 @@ final class ApplicationDashboard {
     }
 
     private static Graph againstLimit(String title, String signal, String limit) {
-        String values = peak(Console.GROUP, signal);
-        return detail(title, SECONDS)
+        String values = Console.peakByGroup(signal);
+        return graph(title, SECONDS)
+                .link(Link.INSTANCES)
                 .ifEmpty(Console.NO_LAG)
                 .top("{{group_id}}", values)
                 .reference(
-                        "alert limit of {{group_id}}", peak(Console.GROUP, limit) + " and " + Promql.topSeries(values));
+                        "alert limit of {{group_id}}", Console.peakByGroup(limit) + " and " + Promql.topSeries(values));
     }
 
     /** Compares consumption with its input, which reveals a stuck or slow consumer even without the console. */
@@ -125,9 +125,14 @@ final class ApplicationDashboard {
         return graph("Records consumed", PER_SECOND)
                 .link(Link.INSTANCES)
                 .ifEmpty("None reported")
-                .about(CONSUMED.description() + " The dashed line is what all Java producers that push send to the"
+                .about(Applications.CONSUMED_DESCRIPTION
+                        + " The dashed line is what all Java producers that push send to the"
                         + " topic. A group that stays below it is falling behind.")
-                .top("{{topic}} consumed by {{group_id}}", consumed)
+                .top("{{topic}} committed by {{group_id}}", Console.commitRate())
+                .lines(
+                        "{{topic}} fetched by {{group_id}}",
+                        "%s unless on (cluster_id, group_id) last_over_time(%s[$__rate_interval])"
+                                .formatted(Promql.top(consumed), Console.COMMIT_RATE))
                 .reference(
                         "{{topic}} incoming",
                         "%s and on (cluster_id, topic) %s".formatted(input, Promql.topSeries(consumed)));
@@ -173,7 +178,8 @@ final class ApplicationDashboard {
                         7,
                         highestInstance("Commit latency", MILLISECONDS, COMMIT_LATENCY),
                         events("Rebalances of Java clients", PER_MINUTE, REBALANCES),
-                        events("Rebalancing time per minute", MILLISECONDS, REBALANCE_TIME)));
+                        events("Rebalancing time per minute", MILLISECONDS, REBALANCE_TIME)),
+                row(5, Applications.groups()));
     }
 
     private static Dashboard.Section producers() {

@@ -5,16 +5,11 @@
 package dev.clienttelemetry.dashboards;
 
 import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED;
-import static dev.clienttelemetry.dashboards.ClientMetric.FAILED;
-import static dev.clienttelemetry.dashboards.ClientMetric.IDLE_RATIO;
-import static dev.clienttelemetry.dashboards.ClientMetric.LAST_POLL;
 import static dev.clienttelemetry.dashboards.ClientMetric.REPORTED_LAG;
 import static dev.clienttelemetry.dashboards.ClientMetric.SENT_BY_TOPIC;
-import static dev.clienttelemetry.dashboards.ClientMetric.THROTTLING;
 import static dev.clienttelemetry.dashboards.Format.COUNT;
 import static dev.clienttelemetry.dashboards.Format.MILLISECONDS;
 import static dev.clienttelemetry.dashboards.Graph.graph;
-import static dev.clienttelemetry.dashboards.Promql.firstOf;
 import static dev.clienttelemetry.dashboards.Promql.highest;
 import static dev.clienttelemetry.dashboards.Promql.peak;
 import static dev.clienttelemetry.dashboards.Promql.rate;
@@ -29,79 +24,64 @@ final class Applications {
 
     static final String INSTANCES = "@application.instances";
 
-    /** This is also the console's default for {@code no-poll-seconds}. */
-    static final int NOT_POLLING_SECONDS = 120;
+    static final String STATUS_DESCRIPTION = "The status is the console's worst finding. Without the console it is"
+            + " Unknown, because a stuck consumer can report normal metrics.";
 
-    static final int THROTTLED_MILLIS = 1;
+    static final String LAG_DESCRIPTION =
+            "The lag is that of the committed offsets, without retired groups, such as the old group of a blue/green deployment.";
 
-    /** Selects the applications that have pushed within the time range, or whose lag the console reads. */
-    static final String KNOWN = firstOf("last_over_time(" + INSTANCES + "[$__range])", Console.LAG);
-
-    static final String STATUS_DESCRIPTION = "The status is the console's worst finding, or else the worst symptom."
-            + " Without the console, an application without symptoms is Unknown, because it can still be stuck.";
+    static final String CONSUMED_DESCRIPTION =
+            "The consumed rate is that of the committed offsets if the console knows it."
+                    + " Otherwise it is what Java consumers report. " + ClientMetric.WHOLE_FETCHES;
 
     /** The brokers' series have no application, and name their cluster with a different label. */
     static final String BROKER_THROTTLING = "@client_telemetry.broker.throttle.time{kafka.cluster.id=~\"$cluster|\"}";
 
     static final String QUOTA = "kafka.cluster.id, client_telemetry.request, user, client_id";
 
-    /** Selects the applications whose symptoms the principal filter hides, although their lag is still shown. */
-    private static final String OF_OTHER_PRINCIPALS =
-            INSTANCES + "{cluster_id=~\"$cluster|\",principal!~\"$principal|\"}";
+    private static final String UNLESS_RETIRED = "unless on (cluster_id, group_id) " + Console.RETIRED + " == 1";
 
     private Applications() {}
 
-    /** Returns the worst {@link Status} of each application. */
+    /** Returns the console's verdict on each application, or else the {@link Status} that says why there is none. */
     static String status() {
-        String worst = firstOf(
-                Status.CRITICAL.where(KEY, Console.open(Status.CRITICAL)),
-                Status.WARNING.where(KEY, Console.open(Status.WARNING)),
-                Status.SEND_ERRORS.where(KEY, rate(KEY, FAILED.ofApplications()) + " > 0"),
-                Status.NOT_POLLING.where(KEY, highest(KEY, LAST_POLL.ofApplications()) + " >= " + NOT_POLLING_SECONDS),
-                Status.STALLED.where(KEY, Console.STALL_TIME + " > " + Console.STALL_TIME_LIMIT),
-                Status.THROTTLED.where(KEY, highest(KEY, THROTTLING.ofApplications()) + " >= " + THROTTLED_MILLIS),
-                // This is only an estimate, so the console's verdict takes precedence.
-                Status.FALLING_BEHIND.where(
-                        KEY, fallingBehind() + " unless on (cluster_id) " + Console.SEES_EVERYTHING),
-                Status.EARLIER_ERRORS.where(KEY, Promql.total(KEY, FAILED.ofApplications()) + " > 0"),
-                Status.NOT_REPORTING.where(KEY, instances() + " == 0"),
-                Status.NO_FINDINGS.where(
-                        KEY,
-                        "%s and on (cluster_id) %s unless on (%s) %s"
-                                .formatted(KNOWN, Console.SEES_EVERYTHING, KEY, OF_OTHER_PRINCIPALS)),
-                Status.UNKNOWN.where(KEY, KNOWN));
-        // The findings about a broker or a topic have no application.
-        return worst + " unless on (client_application) vector(0)";
+        return String.join(
+                " or ",
+                Status.WARNING.rank() + " * " + Console.verdict(),
+                Status.UNKNOWN.where(KEY, INSTANCES + " or " + Console.RETIRED + " == 0"),
+                Status.NOT_REPORTING.where(KEY, "last_over_time(" + INSTANCES + "[$__range])"),
+                Status.RETIRED.where(KEY, Console.RETIRED));
     }
 
-    /**
-     * Selects the groups that consume over 10% less than is produced, while a member is less than 5% idle. The rates alone
-     * would not do, because they fluctuate with the timing of pushes.
-     */
-    private static String fallingBehind() {
-        return "(%s < on (cluster_id, topic) group_left () 0.9 * %s) and on (%s) %s < 0.05"
+    /** Returns each application's committed lag, without its retired groups. */
+    static String committedLag() {
+        return "sum by (%s) (%s)".formatted(KEY, highest(Console.GROUP, Console.unlessRetired(Console.LAG)));
+    }
+
+    /** Returns the rate at which each application consumes. For each group, committed offsets take precedence over pushes. */
+    static String consumed() {
+        return "sum by (%s) ((%s or on (%s) %s) %s)"
                 .formatted(
-                        rate(Console.GROUP + ", topic", CONSUMED.ofApplications()),
-                        producedToTopics(),
+                        KEY,
+                        Console.commitRate(),
                         Console.GROUP,
-                        Promql.trough(Console.GROUP, IDLE_RATIO.ofApplications()));
+                        rate(Console.GROUP, CONSUMED.ofApplications()),
+                        UNLESS_RETIRED);
     }
 
     /** Returns the rate at which each application would have to consume to keep up with its topics. */
     static String incoming() {
-        return "sum by (%s) (0 * %s + on (cluster_id, topic) group_left () %s)"
-                .formatted(KEY, rate(Console.GROUP + ", topic", CONSUMED.ofApplications()), producedToTopics());
+        return "sum by (%s) (0 * %s + on (cluster_id, topic) group_left () %s %s)"
+                .formatted(
+                        KEY,
+                        rate(Console.GROUP + ", topic", CONSUMED.ofApplications()),
+                        producedToTopics(),
+                        UNLESS_RETIRED);
     }
 
     /** Returns the rate at which all applications together produce to each topic. */
     static String producedToTopics() {
         return Filter.apply(List.of(Filter.CLUSTER), rate("cluster_id, topic", SENT_BY_TOPIC.ofApplications()));
-    }
-
-    /** Returns the number of instances that push. It is 0 if all have stopped, and absent if none has ever pushed. */
-    static String instances() {
-        return "(sum by (%1$s) (%2$s) or 0 * group by (%1$s) (last_over_time(%2$s[$__range])))"
-                .formatted(KEY, INSTANCES);
     }
 
     /** Returns the graph of committed lag. Reported lag stands in only where the committed lag is unknown. */
@@ -110,9 +90,25 @@ final class Applications {
                 .formatted(peak(Console.GROUP, REPORTED_LAG.ofApplications()), Console.LAG);
         return graph("Lag in records", COUNT)
                 .about("The records between each group's committed offsets and the end offsets, over all its topics. "
-                        + REPORTED_LAG.description())
-                .top("{{group_id}}", peak(Console.GROUP, Console.LAG))
+                        + Console.ENDS_WHEN_RETIRED + " " + REPORTED_LAG.description())
+                .top("{{group_id}}", Console.peakByGroup(Console.LAG))
                 .reportedLag("{{group_id}} (reported, can be too low)", reported)
+                .ifEmpty(Console.NO_LAG);
+    }
+
+    static Table groups() {
+        return table("Consumer groups")
+                .about(
+                        "All groups that the console reads. A retired group has no consumer and is not expected to return,"
+                                + " so its lag is not added to that of its application.")
+                .label("Group", "group_id")
+                .label("Application", "client_application")
+                .link(Link.APPLICATION_OF_ROW)
+                .value("Committed lag", COUNT, highest(Console.GROUP, Console.LAG))
+                .value("Time lag", Format.SECONDS, highest(Console.GROUP, Console.TIME_LAG))
+                .value("State", Format.GROUP_STATE, "min by (%s) (%s)".formatted(Console.GROUP, Console.RETIRED))
+                .label("Cluster", "cluster_id")
+                .sortedBy("Committed lag")
                 .ifEmpty(Console.NO_LAG);
     }
 

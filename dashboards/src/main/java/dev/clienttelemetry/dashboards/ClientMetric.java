@@ -5,6 +5,7 @@
 package dev.clienttelemetry.dashboards;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A measurement of clients, with its name in each kind of client and the explanation that all dashboards show.
@@ -12,6 +13,9 @@ import java.util.List;
  * @param aggregate the suffix of the application metric: the worst instance for a gauge, and usually none for a counter
  */
 record ClientMetric(List<String> names, String aggregate, String description) {
+    static final String WHOLE_FETCHES = "They count a fetch only when all its records have been polled, so a slow"
+            + " consumer can show 0 for minutes and then a spike.";
+
     static final ClientMetric SENT = counter("producer.record.send.total")
             .about("Records that Java producers send, including retries. librdkafka does not report record counts.");
     static final ClientMetric SENT_BY_TOPIC =
@@ -33,7 +37,8 @@ record ClientMetric(List<String> names, String aggregate, String description) {
             .about("The unused part of buffer.memory. When it reaches 0, send() blocks.");
 
     static final ClientMetric CONSUMED = counter(consumers("fetch.manager.records.consumed.total"))
-            .about("Records that Java consumers and share consumers receive. librdkafka does not report them.");
+            .about("Records that Java consumers and share consumers receive. " + WHOLE_FETCHES
+                    + " librdkafka does not report records.");
 
     /** A consumer pushes its count both with and without a topic, and a share consumer only without. */
     static final ClientMetric CONSUMED_BY_TOPIC = counter(
@@ -63,10 +68,11 @@ record ClientMetric(List<String> names, String aggregate, String description) {
                     "consumer.share.fetch.manager.acknowledgements.error.total")
             .about("Records that share consumers failed to acknowledge. They can be delivered again.");
 
+    static final ClientMetric PRODUCE_THROTTLING = maximum("producer.produce.throttle.time.avg");
+    static final ClientMetric FETCH_THROTTLING = maximum(consumers("fetch.manager.fetch.throttle.time.avg"));
     static final ClientMetric THROTTLING = maximum(
-                    "producer.produce.throttle.time.avg",
-                    "consumer.fetch.manager.fetch.throttle.time.avg",
-                    "consumer.share.fetch.manager.fetch.throttle.time.avg")
+                    Stream.concat(PRODUCE_THROTTLING.names.stream(), FETCH_THROTTLING.names.stream())
+                            .toArray(String[]::new))
             .about("The average time by which a quota delays a request, as the clients report it.");
     static final ClientMetric CONNECTIONS = counter(
                     "producer.connection.creation.total", "consumer.connection.creation.total")

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 final class Console {
     static final String READY = "@client_metrics.console.ready";
     static final String FINDINGS = "@client_metrics.findings";
+    static final String SEVERITY = "@client_metrics.application.severity";
+    static final String RETIRED = "@client_metrics.group.retired";
+    static final String COMMIT_RATE = "@client_metrics.group.committed.offsets_per_second";
     static final String LAG = "@client_metrics.group.lag.records";
     static final String TIME_LAG = "@client_metrics.group.lag.seconds";
     static final String TIME_LAG_LIMIT = "@client_metrics.group.lag.limit.seconds";
@@ -31,6 +34,7 @@ final class Console {
               unless ignoring (url, kind) @client_metrics.console.gaps{FILTERS,kind=~"unavailable|denied"})""";
 
     static final String NO_LAG = "Needs a consumer group and the console";
+    static final String ENDS_WHEN_RETIRED = "A line ends when its group is retired.";
 
     private static final String FINDING = "cluster_id, client_application, rule, subject";
 
@@ -43,15 +47,22 @@ final class Console {
      * @param examined a query with at least one series for each of them
      */
     static Table findings(String labels, String examined, Link details, Status... severities) {
-        String findings = firstOf(Stream.of(severities)
-                .map(severity -> severity.where(FINDING, open(severity)))
+        String ranked = firstOf(Stream.of(severities)
+                .map(severity -> "%s * sgn(%s)".formatted(severity.rank(), withSeverity(severity)))
                 .toArray(String[]::new));
-        String rows = firstOf(withAddress(orNotes(findings, labels, examined)), noteWithoutConsole(labels, examined));
+        String healthy = withLabel(
+                Status.NO_FINDINGS.where(labels, examined + " and on (cluster_id) " + SEES_EVERYTHING),
+                "rule",
+                "No warnings or critical findings.");
+        String rows = withAddress("(max by (%s) (%s and %s) or on (%s) %s)"
+                .formatted(FINDING, ranked, latest(FINDINGS), labels, healthy));
         return table("Open findings")
                 .about("The findings of client-metrics console, which shows the evidence and the"
                         + " remedy for each. A finding without an application can affect any application.")
                 .value("Severity", STATUS, rows)
                 .width(135)
+                .ifMissing(Status.UNKNOWN.text())
+                .rows("Clusters without a verdict", clustersWithoutVerdict())
                 .label("Application", "client_application")
                 .width(200)
                 .link(Link.APPLICATION_OF_ROW)
@@ -67,25 +78,18 @@ final class Console {
                 .sortedBy("Severity");
     }
 
-    private static String orNotes(String findings, String labels, String examined) {
-        String healthy = note(
-                Status.NO_FINDINGS.where(labels, examined + " and on (cluster_id) " + SEES_EVERYTHING),
-                "The console has no warning or critical finding.");
-        String degraded = note(
-                Status.UNKNOWN.where(labels, examined + " unless on (cluster_id) " + SEES_EVERYTHING),
-                "The console is starting, or cannot read the whole cluster.");
-        return "(%s or on (%s) %s or %s)".formatted(findings, labels, healthy, degraded);
-    }
-
-    private static String noteWithoutConsole(String labels, String examined) {
-        return note(
-                Status.UNKNOWN.where(labels, examined + " unless on (cluster_id) " + READY),
-                "The console is not running. Connect client-metrics console to this backend for findings,"
-                        + " committed lag and time lag.");
-    }
-
-    private static String note(String rows, String text) {
-        return withLabel(rows, "rule", text);
+    private static String clustersWithoutVerdict() {
+        String degraded = "group by (cluster_id) (%s unless on (cluster_id) %s)".formatted(READY, SEES_EVERYTHING);
+        // A console that has never been ready may not know its cluster, so it counts only while it is running.
+        String unwatched = "group by (cluster_id) (%s or max_over_time(%s[$__range]) == 1) unless on (cluster_id) %<s"
+                .formatted(Applications.INSTANCES, READY);
+        return withLabel(degraded, "rule", "The console is starting, or cannot read the whole cluster.")
+                + " or "
+                + withLabel(
+                        unwatched,
+                        "rule",
+                        "The console is not running. Connect client-metrics console to this backend for findings,"
+                                + " committed lag and time lag.");
     }
 
     /** Adds the label {@code url} of one console, and drops the rows of clusters that have no console. */
@@ -96,18 +100,42 @@ final class Console {
 
     /** Returns the number of open findings. It is absent rather than 0 if no console can tell. */
     static String count(Status severity) {
-        return "count(group by (%s) (%s)) or 0 * group(%s)".formatted(FINDING, open(severity), SEES_EVERYTHING);
+        return "count(group by (%s) (%s)) or 0 * group%s"
+                .formatted(FINDING, latest(withSeverity(severity)), SEES_EVERYTHING);
+    }
+
+    /** Returns each application's severity. It is 0 only if a console can read the whole cluster. */
+    static String verdict() {
+        return "max by (%s) ((%s > 0 or %<s and on (cluster_id) %s) and %s)"
+                .formatted(Applications.KEY, SEVERITY, SEES_EVERYTHING, latest(SEVERITY));
+    }
+
+    private static String withSeverity(Status severity) {
+        return FINDINGS + "{FILTERS,severity=\"" + severity.text().toLowerCase(Locale.ROOT) + "\"}";
     }
 
     /**
-     * Returns the findings in each console's latest export. OTLP has no staleness markers, so a plain selector would
+     * Selects the series in each console's latest export. OTLP has no staleness markers, so a plain selector would
      * keep a resolved finding for five minutes.
      */
-    static String open(Status severity) {
+    private static String latest(String metric) {
         return """
-                (timestamp(@client_metrics.findings{FILTERS,severity="%s"}) + 1
-                  > ignoring (client_application, rule, severity, subject) group_left ()
-                  max without (url) (timestamp(@client_metrics.console.ready)))""".formatted(severity.text().toLowerCase(Locale.ROOT));
+                timestamp(%s) + 1 > ignoring (client_application, rule, severity, subject) group_left ()
+                  max without (url) (timestamp(%s))""".formatted(metric, READY);
+    }
+
+    static String unlessRetired(String gauge) {
+        return "%s unless %s == 1".formatted(gauge, RETIRED);
+    }
+
+    /** Returns a line for each group, which ends when the group is retired. */
+    static String peakByGroup(String gauge) {
+        return Promql.highest(GROUP, unlessRetired("(" + Promql.PEAK_IN_STEP.formatted(gauge) + ")"));
+    }
+
+    /** Returns the rate of committed offsets by group and topic, over the same window as the rates of clients. */
+    static String commitRate() {
+        return "max by (%s, topic) (avg_over_time(%s[$__rate_interval]))".formatted(GROUP, COMMIT_RATE);
     }
 
     /** PromQL cannot compare two labels, so this query builds the pairs of equal zones and removes them. */

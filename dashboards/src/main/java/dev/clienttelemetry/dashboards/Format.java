@@ -13,6 +13,7 @@ enum Format {
     COUNT("locale", 0),
     ERROR_COUNT("locale", 0, 1, "red"),
     WARNING_COUNT("locale", 0, 1, "orange"),
+    ERROR_RATE("suffix:/min", null, 0.001, "red"),
     NUMBER("short", null),
     PER_SECOND("suffix:/s", null),
     PER_MINUTE("suffix:/min", null),
@@ -21,9 +22,13 @@ enum Format {
     SECONDS("s", null),
     MILLISECONDS("ms", null),
     RATIO("percentunit", null),
-    THROTTLE_TIME("ms", null, Applications.THROTTLED_MILLIS, "orange"),
-    TIME_SINCE_POLL("s", null, Applications.NOT_POLLING_SECONDS, "orange"),
+    THROTTLE_TIME("ms", null, 1, "orange"),
+    /** The threshold is the console's default for {@code no-poll-seconds}. */
+    TIME_SINCE_POLL("s", null, 120, "orange"),
+    BUSY_RATIO("percentunit", 0, 0.95, "orange"),
+    REBALANCE_RATE("suffix:/min", 1, 1, "orange"),
     STATUS("none", 0),
+    GROUP_STATE("none", 0),
     YES_OR_NO("none", 0);
 
     /** Grafana's name for the colour of ordinary text. */
@@ -31,14 +36,14 @@ enum Format {
 
     private final String unit;
     private final @Nullable Integer decimals;
-    private final int threshold;
+    private final double threshold;
     private final String colorFromThreshold;
 
     Format(String unit, @Nullable Integer decimals) {
         this(unit, decimals, 0, NEUTRAL);
     }
 
-    Format(String unit, @Nullable Integer decimals, int threshold, String colorFromThreshold) {
+    Format(String unit, @Nullable Integer decimals, double threshold, String colorFromThreshold) {
         this.unit = unit;
         this.decimals = decimals;
         this.threshold = threshold;
@@ -72,6 +77,9 @@ enum Format {
                         .put("text", status.text())
                         .put("color", status.color());
             }
+        } else if (this == GROUP_STATE) {
+            names.putObject("0").put("text", "In use");
+            names.putObject("1").put("text", "Retired");
         } else if (this == YES_OR_NO) {
             names.putObject("0").put("text", "No").put("color", "red");
             names.putObject("1").put("text", "Yes").put("color", "green");

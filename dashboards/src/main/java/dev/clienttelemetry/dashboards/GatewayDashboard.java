@@ -95,7 +95,8 @@ final class GatewayDashboard {
                         .shades("red"));
     }
 
+    /** Brokers export some of the same names, but without the label {@code gateway}. */
     private static String metric(String name) {
-        return "client_telemetry_" + name + "{FILTERS}";
+        return "client_telemetry_" + name + "{FILTERS,gateway!=\"\"}";
     }
 }

@@ -11,10 +11,17 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.Dump;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.common.FlowStyle;
 
 /** Generates the files in {@code examples/grafana} and {@code examples/prometheus}, and the rules for Strimzi. */
 public final class GeneratedFiles {
@@ -22,6 +29,13 @@ public final class GeneratedFiles {
             .writer(new DefaultPrettyPrinter()
                     .withObjectIndenter(new DefaultIndenter("  ", "\n"))
                     .withArrayIndenter(new DefaultIndenter("  ", "\n")));
+
+    private static final String YAML_HEADER = """
+            # Copyright Kafka Client Telemetry authors.
+            # SPDX-License-Identifier: Apache-2.0
+            #
+            # Generated: see dashboards/README.md in the sources.
+            """;
 
     private GeneratedFiles() {}
 
@@ -55,7 +69,7 @@ public final class GeneratedFiles {
         for (Naming naming : Naming.values()) {
             files.put(
                     "prometheus/client-telemetry-" + naming.directory() + ".rules.yaml",
-                    Rules.yaml(naming, repository));
+                    yaml(Map.of("groups", Rules.entries(naming, repository))));
             for (Dashboard dashboard : dashboards()) {
                 String json = JSON.writeValueAsString(GrafanaJson.of(dashboard, naming)) + "\n";
                 // A dashboard that is identical for several namings is only in the directory of the first.
@@ -67,28 +81,35 @@ public final class GeneratedFiles {
         files.put(
                 "strimzi/prometheus-rule.yaml",
                 prometheusRule(
-                        Rules.yaml(Naming.PROMETHEUS, repository),
+                        Rules.entries(Naming.PROMETHEUS, repository),
                         Files.readString(examples.resolve("prometheus/console.rules.yaml"))));
         return files;
     }
 
-    /** Returns a resource for the Prometheus Operator that contains the groups of all the rule files. */
-    private static String prometheusRule(String... ruleFiles) {
-        StringBuilder resource = new StringBuilder("""
-                # Generated from the rule files in ../prometheus: see dashboards/README.md in the sources.
-                apiVersion: monitoring.coreos.com/v1
-                kind: PrometheusRule
-                metadata:
-                  name: client-telemetry
-                spec:
-                  groups:
-                """);
-        for (String file : ruleFiles) {
-            file.lines().dropWhile(line -> !line.equals("groups:")).skip(1).forEach(line -> resource.append(
-                            ("  " + line).stripTrailing())
-                    .append('\n'));
-        }
-        return resource.toString();
+    /** Returns a resource for the Prometheus Operator that contains the generated groups and those of a rule file. */
+    private static String prometheusRule(List<?> generated, String ruleFile) {
+        Map<?, ?> file = (Map<?, ?>) new Load(LoadSettings.builder().build()).loadFromString(ruleFile);
+        List<Object> groups = new ArrayList<>(generated);
+        groups.addAll((List<?>) Objects.requireNonNull(file.get("groups")));
+        return yaml(new TreeMap<>(Map.of(
+                "apiVersion",
+                "monitoring.coreos.com/v1",
+                "kind",
+                "PrometheusRule",
+                "metadata",
+                Map.of("name", "client-telemetry"),
+                "spec",
+                Map.of("groups", groups))));
+    }
+
+    static String yaml(Map<String, ?> document) {
+        DumpSettings settings = DumpSettings.builder()
+                .setDefaultFlowStyle(FlowStyle.BLOCK)
+                .setIndicatorIndent(2)
+                .setIndentWithIndicator(true)
+                .setSplitLines(false)
+                .build();
+        return YAML_HEADER + new Dump(settings).dumpToString(document);
     }
 
     private static String repositoryUrl(Path parentPom) throws IOException {

@@ -79,15 +79,20 @@ final class GrafanaJson {
                 .put("sort", 1)
                 // Grafana escapes a value for a regular expression only if several values can be selected.
                 .put("multi", true)
-                .put("includeAll", filter.offersAll())
-                // This extracts the value from query_result, because label_values accepts no label with dots.
-                .put("regex", "/=\"(.+)\"/");
+                .put("includeAll", filter.offersAll());
         if (filter.offersAll()) {
             json.put("allValue", ".*").putObject("current").put("text", "All").put("value", "$__all");
         }
         List<Filter> before = dashboard.filters().subList(0, dashboard.filters().indexOf(filter));
-        String values = naming.translate(Filter.apply(before, filter.values()));
-        json.putObject("query").put("query", "query_result(" + values + ")").put("refId", filter.name());
+        String selector = filter.selector(before, naming);
+        String label = naming.groupedLabels(filter.label());
+        String query = "label_values(%s, %s)".formatted(selector, label);
+        // label_values reads only the index, but not every version of Grafana accepts a label with dots in it.
+        if (label.contains(".")) {
+            query = "query_result(group by (%s) (last_over_time(%s[$__range])))".formatted(label, selector);
+            json.put("regex", "/=\"(.+)\"/");
+        }
+        json.putObject("query").put("query", query).put("refId", filter.name());
         return json.set("datasource", dataSource());
     }
 
@@ -136,7 +141,9 @@ final class GrafanaJson {
         for (Panel.Query query : panel.queries()) {
             targets.add(Json.object()
                     .put("refId", Panel.Query.refId(targets.size()))
-                    .put("expr", naming.translate(Filter.apply(dashboard.filters(), query.expression())))
+                    .put(
+                            "expr",
+                            QueryLayout.of(naming.translate(Filter.apply(dashboard.filters(), query.expression()))))
                     .put("legendFormat", naming.legend(query.legend()))
                     .put("interval", "$push_interval")
                     .put("editorMode", "code")

@@ -88,7 +88,7 @@ final class Graph implements Panel {
         return lines(legend, expression);
     }
 
-    /** Draws all lines in shades of one colour. Grafana's palette starts with green, which would suggest health. */
+    /** Draws errors or a single line in one colour, instead of the green with which Grafana's palette starts. */
     Graph shades(String color) {
         defaults.putObject("color").put("mode", "shades").put("fixedColor", color);
         return this;

@@ -11,10 +11,12 @@ import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED_BY_TOPIC;
 import static dev.clienttelemetry.dashboards.ClientMetric.DROPPED_BY_STREAMS;
 import static dev.clienttelemetry.dashboards.ClientMetric.FAILED;
 import static dev.clienttelemetry.dashboards.ClientMetric.FETCH_LATENCY;
+import static dev.clienttelemetry.dashboards.ClientMetric.FETCH_THROTTLING;
 import static dev.clienttelemetry.dashboards.ClientMetric.FREE_BUFFER;
 import static dev.clienttelemetry.dashboards.ClientMetric.IDLE_RATIO;
 import static dev.clienttelemetry.dashboards.ClientMetric.LAST_POLL;
 import static dev.clienttelemetry.dashboards.ClientMetric.PROCESS_RATIO;
+import static dev.clienttelemetry.dashboards.ClientMetric.PRODUCE_THROTTLING;
 import static dev.clienttelemetry.dashboards.ClientMetric.QUEUE_TIME;
 import static dev.clienttelemetry.dashboards.ClientMetric.REPORTED_LAG;
 import static dev.clienttelemetry.dashboards.ClientMetric.REQUEST_LATENCY;
@@ -73,7 +75,7 @@ final class InstancesDashboard {
                 "max by (%s) (%s)".formatted(INSTANCE, union("timestamp(%s)", List.of(CONNECTIONS.ofInstances())));
         return table("Instances")
                 .about("The producers and consumers that have pushed in the last five minutes, or have failed records"
-                        + " in the time range. " + IDLE_RATIO.description())
+                        + " in the time range. " + CONSUMED.description() + " " + IDLE_RATIO.description())
                 .label("Client id", "client_id")
                 .width(200)
                 .label("Host", "client_source_address")
@@ -129,11 +131,12 @@ final class InstancesDashboard {
      * The series of those two programs have no application, and are left out.
      */
     private static String committedLag(String format) {
-        String scraped = "kafka_consumergroup_lag{FILTERS,client_application!=\"\",consumergroup=~\"$group|\"}";
-        String sent = "@kafka.consumer_group.lag{FILTERS,client_application!=\"\",group=~\"$group|\"}";
-        return """
-                max by (%s) (label_replace(%s, "group_id", "$1", "consumergroup", "(.+)")
-                  or label_replace(%s, "group_id", "$1", "group", "(.+)"))""".formatted(PARTITION, format.formatted(scraped), format.formatted(sent));
+        String lag = "{__name__=~\"kafka.consumer_?group.lag(_ratio)?\",FILTERS,client_application!=\"\","
+                + "consumergroup=~\"$group|\",group=~\"$group|\"}";
+        return "max by (%s) (label_join(%s, \"group_id\", \"\", \"consumergroup\", \"group\"))"
+                .formatted(
+                        PARTITION,
+                        format.formatted(Filter.apply(List.of(Filter.CLUSTER, Filter.APPLICATION, Filter.TOPIC), lag)));
     }
 
     private static Dashboard.Row lagAndThroughput() {
@@ -175,12 +178,15 @@ final class InstancesDashboard {
                 .about("If this is near 1 for a busy producer, increase linger.ms and batch.size.")
                 .bottom(INSTANCE_NAME, trough(INSTANCE, "@producer.records.per.request.avg"))
                 .legendAtRight();
+        Graph throttling = comparison("Throttling", MILLISECONDS, THROTTLING)
+                .nonZero(INSTANCE_NAME, peak(INSTANCE, PRODUCE_THROTTLING.ofInstances()))
+                .nonZero(INSTANCE_NAME, peak(INSTANCE, FETCH_THROTTLING.ofInstances()));
         return collapsed(
                 "Producers and quotas: the top 10 of the time range",
                 row(9, sent, events("Failed records", FAILED).shades("red")),
                 row(9, peaks("Request latency", MILLISECONDS, REQUEST_LATENCY), brokers),
                 row(9, peaks("Queue time", MILLISECONDS, QUEUE_TIME), troughs("Free buffer", BYTES, FREE_BUFFER)),
-                row(9, batching, peaks("Throttling", MILLISECONDS, THROTTLING)));
+                row(9, batching, throttling));
     }
 
     private static Dashboard.Section streams() {

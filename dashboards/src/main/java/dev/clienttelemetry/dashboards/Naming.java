@@ -48,13 +48,6 @@ enum Naming {
         String groupedLabels(String expression) {
             return replace(expression, label -> label.replace(".", "\\."));
         }
-    },
-    /** The same names in PromQL, for Prometheus with {@code translation_strategy: NoTranslation}. */
-    UTF8("utf8") {
-        @Override
-        String groupedLabels(String expression) {
-            return replace(expression, label -> '"' + label + '"');
-        }
     };
 
     static final Pattern METRIC = Pattern.compile("@([a-z0-9_.]+)(?:#([a-z]+))?(?:\\{([^}]*)})?");
@@ -83,6 +76,7 @@ enum Naming {
     /** Counters whose name does not end in {@code total}. */
     private static final Set<String> COUNTERS = Set.of(
             "client_metrics.traffic.bytes",
+            "client_telemetry.broker.produce.errors",
             "client_telemetry.broker.push.errors",
             "client_telemetry.broker.requests",
             "client_telemetry.data_point.dropped",
@@ -119,6 +113,11 @@ enum Naming {
             end = metric.end();
         }
         return translated.append(groupedLabels(expression.substring(end))).toString();
+    }
+
+    /** Returns the value of {@code __name__} for a metric without a selector. */
+    String nameOf(String metric) {
+        return translate(metric).replaceAll("[{\"}]", "");
     }
 
     private static String fullName(String name) {

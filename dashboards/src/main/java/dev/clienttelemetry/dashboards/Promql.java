@@ -5,6 +5,7 @@
 package dev.clienttelemetry.dashboards;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Builds the PromQL idioms that all dashboards share. The parameter {@code labels} is the content of a {@code by} clause,
@@ -13,6 +14,9 @@ import java.util.List;
 final class Promql {
     /** The format that {@link #peak} applies to each gauge. */
     static final String PEAK_IN_STEP = "max_over_time(%s[$__interval]) or %<s";
+
+    /** Matches the fallback with which {@link #peak} and {@link #trough} fill a step that has no sample. */
+    private static final Pattern GAP_FILLER = Pattern.compile("(_over_time[(](\\S+)\\[[$]__interval][)]) or \\2");
 
     private static final int MAX_SERIES = 10;
 
@@ -71,9 +75,12 @@ final class Promql {
         return "label_replace(%s, \"%s\", \"%s\", \"\", \"\")".formatted(expression, label, value);
     }
 
-    /** Keeps the series with the highest peaks in the time range. A plain {@code topk} selects others at each step. */
+    /**
+     * Keeps the series with the highest peaks in the time range. A plain {@code topk} selects others at each step. The
+     * expression must have no {@code or} outside of parentheses.
+     */
     static String top(String expression) {
-        return "(%s) and %s".formatted(expression, topSeries(expression));
+        return "%s and %s".formatted(expression, topSeries(expression));
     }
 
     /** Returns the label sets that {@link #top} keeps, at every step. */
@@ -82,14 +89,15 @@ final class Promql {
     }
 
     static String topAboveZero(String expression) {
-        return "(%s) and topk(%s, max_over_time(%s) > 0)".formatted(expression, MAX_SERIES, wholeRange(expression));
+        return "%s and topk(%s, max_over_time(%s) > 0)".formatted(expression, MAX_SERIES, wholeRange(expression));
     }
 
     static String bottom(String expression) {
-        return "(%s) and bottomk(%s, min_over_time(%s))".formatted(expression, MAX_SERIES, wholeRange(expression));
+        return "%s and bottomk(%s, min_over_time(%s))".formatted(expression, MAX_SERIES, wholeRange(expression));
     }
 
+    /** Returns all steps of the time range. Filling their gaps would not change the extremes, but would read the samples again. */
     private static String wholeRange(String expression) {
-        return "(" + expression + ")[$__range:$__interval] @ end()";
+        return "(" + GAP_FILLER.matcher(expression).replaceAll("$1") + ")[$__range:$__interval] @ end()";
     }
 }

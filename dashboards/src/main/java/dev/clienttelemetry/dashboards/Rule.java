@@ -4,7 +4,10 @@
  */
 package dev.clienttelemetry.dashboards;
 
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +35,22 @@ record Rule(
         return new Rule(name, expression, hold, severity, summary);
     }
 
-    /** Returns the rule in YAML. An alert links to its runbook in the repository with the given URL. */
-    String yaml(Naming naming, String repository) {
-        String query = "        expr: |-\n          "
-                + naming.translate(expression.strip().replaceAll("\\s+", " ")) + "\n";
-        if (summary == null) {
-            return "      - record: " + name + "\n" + query;
+    /** Returns the rule's entry in a rule file. An alert links to its runbook in the repository with the given URL. */
+    Map<String, Object> entry(Naming naming, String repository) {
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put(summary == null ? "record" : "alert", name);
+        entry.put("expr", QueryLayout.of(naming.translate(expression.strip().replaceAll("\\s+", " "))));
+        if (summary != null) {
+            entry.put("for", hold);
+            entry.put("labels", Map.of("severity", severity));
+            entry.put(
+                    "annotations",
+                    new TreeMap<>(Map.of(
+                            "summary",
+                            naming.labelTemplates(summary),
+                            "runbook_url",
+                            repository + RUNBOOK + name.toLowerCase(Locale.ROOT))));
         }
-        return "      - alert: " + name + "\n" + query + "        for: " + hold
-                + "\n        labels:\n          severity: "
-                + severity + "\n        annotations:\n          summary: '" + naming.labelTemplates(summary)
-                + "'\n          runbook_url: " + repository + RUNBOOK + name.toLowerCase(Locale.ROOT) + "\n";
+        return entry;
     }
 }

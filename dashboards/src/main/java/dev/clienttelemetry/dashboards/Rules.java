@@ -7,19 +7,21 @@ package dev.clienttelemetry.dashboards;
 import dev.clienttelemetry.core.client.Software;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The recording rules and the alerts. Each alert has a section in {@code operations.md}. */
 final class Rules {
     /** A group of rules, which Prometheus evaluates in order. */
-    record Group(String name, List<Rule> rules) {}
-
-    private static final String HEAD = """
-            # Copyright Kafka Client Telemetry authors.
-            # SPDX-License-Identifier: Apache-2.0
-            #
-            # Generated: see dashboards/README.md in the sources.
-            groups:
-            """;
+    record Group(String name, List<Rule> rules) {
+        Map<String, Object> entry(Naming naming, String repository) {
+            return new TreeMap<>(Map.of(
+                    "name",
+                    name,
+                    "rules",
+                    rules.stream().map(rule -> rule.entry(naming, repository)).toList()));
+        }
+    }
 
     /** Inputs of the alerts that compare with an earlier time. */
     static final List<Rule> RECORDED = List.of(
@@ -30,13 +32,7 @@ final class Rules {
             Rule.record(
                     "client_telemetry:pushing_share:ratio",
                     "sum by (kafka.cluster.id) (@client_telemetry.active_instances) / (sum by"
-                            + " (kafka.cluster.id) (@client_telemetry.instances) > 0)"),
-            Rule.record(
-                    "client_telemetry:application:active",
-                    "group by (cluster_id, principal, client_application)"
-                            + " (increase(@application.producer.record.send.total[10m]) > 0"
-                            + " or increase(@application.consumer.fetch.manager.records.consumed.total[10m]) > 0"
-                            + " or increase(@application.consumer.share.fetch.manager.records.consumed.total[10m]) > 0)"));
+                            + " (kafka.cluster.id) (@client_telemetry.instances) > 0)"));
 
     /** Alerts on the delivery of telemetry. */
     static final List<Rule> PLUGIN = List.of(
@@ -154,6 +150,13 @@ final class Rules {
                     "sum by (cluster_id, principal, client_application)"
                             + " (increase(@application.producer.record.error.total[10m])) > 0"),
             Rule.alert(
+                    "KafkaWritesRejected",
+                    "warning",
+                    "10m",
+                    "The brokers of cluster {{ $labels.kafka.cluster.id }} have been rejecting writes with"
+                            + " {{ $labels.error.type }}",
+                    "sum by (kafka.cluster.id, error.type) (rate(@client_telemetry.broker.produce.errors[5m])) > 0"),
+            Rule.alert(
                     "KafkaClientThrottled",
                     "warning",
                     "10m",
@@ -169,10 +172,16 @@ final class Rules {
                     "45m",
                     "Group {{ $labels.group_id }} has rebalanced repeatedly for 45 minutes",
                     // librdkafka does not count its rebalances, but reports their total duration.
-                    "group by (cluster_id, principal, client_application, group_id)"
-                            + " (increase(@application.consumer.coordinator.rebalance.total[10m]) > 0"
-                            + " or increase(@application.consumer.coordinator.rebalance.latency.total[10m]) > 0"
-                            + " or increase(@application.consumer.share.coordinator.rebalance.total[10m]) > 0)"),
+                    // A job has no instances between its runs, and opens new connections for each.
+                    """
+                    group by (cluster_id, principal, client_application, group_id)
+                      (increase(@application.consumer.coordinator.rebalance.total[10m]) > 0
+                      or increase(@application.consumer.coordinator.rebalance.latency.total[10m]) > 0
+                      or increase(@application.consumer.share.coordinator.rebalance.total[10m]) > 0)
+                    unless on (cluster_id, principal, client_application)
+                      (min_over_time((sum by (cluster_id, principal, client_application) (@application.instances))[10m:1m]) == 0
+                      and on (cluster_id, principal, client_application)
+                      increase(@application.consumer.connection.creation.total[10m]) > 0)"""),
             Rule.alert(
                     "KafkaProducerBufferExhausted",
                     "warning",
@@ -181,15 +190,6 @@ final class Rules {
                             + " }} records in 10 minutes because its buffer was full",
                     "sum by (cluster_id, principal, client_application)"
                             + " (increase(@application.producer.buffer.exhausted.total[10m])) > 0"),
-            Rule.alert(
-                    "KafkaApplicationStopped",
-                    "warning",
-                    "0m",
-                    "{{ $labels.client_application }} of {{ $labels.principal }} has not produced or consumed"
-                            + " a record for 10 minutes",
-                    "last_over_time(client_telemetry:application:active"
-                            + "{client_application=~\"my-spark-job|my-producer\"}[1h])"
-                            + " unless client_telemetry:application:active"),
             Rule.alert(
                     "KafkaClientHarmfulVersion",
                     "info",
@@ -232,13 +232,8 @@ final class Rules {
                 new Group("client_telemetry_clients", CLIENTS));
     }
 
-    /** Returns a file of rules for a backend. */
-    static String yaml(Naming naming, String repository) {
-        StringBuilder yaml = new StringBuilder(HEAD);
-        for (Group group : groups()) {
-            yaml.append("  - name: ").append(group.name()).append("\n    rules:\n");
-            group.rules().forEach(rule -> yaml.append(rule.yaml(naming, repository)));
-        }
-        return yaml.toString();
+    /** Returns the groups of a backend's rule file. */
+    static List<Map<String, Object>> entries(Naming naming, String repository) {
+        return groups().stream().map(group -> group.entry(naming, repository)).toList();
     }
 }

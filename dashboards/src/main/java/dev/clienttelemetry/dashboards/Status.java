@@ -6,19 +6,15 @@ package dev.clienttelemetry.dashboards;
 
 /** The status of an application or the severity of a finding. Queries return its rank, by which tables are sorted. */
 enum Status {
-    CRITICAL(11, "Critical", "red"),
-    WARNING(10, "Warning", "orange"),
-    SEND_ERRORS(9, "Send errors", "orange"),
-    NOT_POLLING(8, "Not polling", "orange"),
-    STALLED(7, "Stalled", "orange"),
-    THROTTLED(6, "Throttled", "orange"),
-    FALLING_BEHIND(5, "Falling behind", "orange"),
-    EARLIER_ERRORS(4, "Earlier errors", Format.NEUTRAL),
-    /** This is neither good nor bad, because a job that has finished stops pushing too. */
-    NOT_REPORTING(3, "Not reporting", Format.NEUTRAL),
+    CRITICAL(6, "Critical", "red"),
+    /** The console's severities 0, 1 and 2 become ranks when they are multiplied by this rank. */
+    WARNING(3, "Warning", "orange"),
     UNKNOWN(2, "Unknown", Format.NEUTRAL),
-    ADVICE(1, "Advice", Format.NEUTRAL),
-    NO_FINDINGS(0, "No findings", "green");
+    /** This is neither good nor bad, because a job that has finished stops pushing too. */
+    NOT_REPORTING(1, "Not reporting", Format.NEUTRAL),
+    NO_FINDINGS(0, "No findings", "green"),
+    RETIRED(-1, "Retired", Format.NEUTRAL),
+    ADVICE(-2, "Advice", Format.NEUTRAL);
 
     private final int rank;
     private final String text;

@@ -56,6 +56,19 @@ final class Table implements Panel {
         return column(heading, field, options);
     }
 
+    /** Adds the rows of a query, of which only the labels are shown. */
+    Table rows(String name, String expression) {
+        json.withObject("/transformations/1/options/excludeByName").put("Value #" + Query.refId(queries.size()), true);
+        queries.add(new Query(name, expression));
+        return this;
+    }
+
+    /** Sets the text for the cells of the last column that have no value. */
+    Table ifMissing(String text) {
+        lastColumn().put("noValue", text);
+        return this;
+    }
+
     private Table column(String heading, String field, ObjectNode options) {
         columns.add(new Column(field, options.put("displayName", heading).put("noValue", NO_VALUE)));
         return this;

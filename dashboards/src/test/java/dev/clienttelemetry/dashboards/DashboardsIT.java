@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
@@ -108,7 +110,8 @@ class DashboardsIT {
                     Backend.of(underscores, Naming.PROMETHEUS),
                     new Backend("scrape", Naming.PROMETHEUS, false, prometheus::query));
             for (Backend backend : backends) {
-                eventually(() -> assertThat(backend.column("Failed records")).containsEntry("oversized-writer", 0.0));
+                eventually(() -> assertThat(backend.panel("oversized-writer", "Failed records in range", ""))
+                        .containsExactly(0.0));
             }
             clients.sendOversizedRecords();
             for (Backend backend : backends) {
@@ -169,20 +172,21 @@ class DashboardsIT {
     private static void assertOverview(Backend backend) throws Exception {
         assertThat(backend.column("Status"))
                 .as(backend.name())
-                .containsEntry("oversized-writer", (double) Status.SEND_ERRORS.rank())
-                .containsEntry("throttled-writer", (double) Status.THROTTLED.rank())
+                .containsEntry("oversized-writer", (double) Status.UNKNOWN.rank())
                 .containsEntry("orders-reader", (double) Status.UNKNOWN.rank())
                 .doesNotContainValue((double) Status.NO_FINDINGS.rank());
+        assertThat(backend.api().query(backend.dashboard("overview").query("Rejected writes")))
+                .containsOnlyKeys(Map.of(backend.naming().legend("error.type"), "MESSAGE_TOO_LARGE"));
         assertThat(backend.column("Instances")).containsEntry("old-writer", 2.0).containsEntry("share-reader", 1.0);
-        assertThat(backend.column("Throttling")).containsEntry("orders-writer", 0.0);
+        assertThat(backend.column("Throttling")).containsKey("throttled-writer").doesNotContainKey("orders-writer");
         assertThat(backend.column("Consumed").get("share-reader")).isPositive();
     }
 
     private static void assertOversizedRecords(Backend backend) throws Exception {
         double sent = FaultyClients.OVERSIZED_RECORDS;
-        assertThat(backend.column("Failed records")).containsEntry("orders-writer", 0.0);
+        assertThat(backend.column("Failed")).doesNotContainKey("orders-writer");
         // Prometheus extrapolates an increase.
-        assertThat(backend.column("Failed records").get("oversized-writer")).isBetween(sent, 1.5 * sent);
+        assertThat(backend.column("Failed").get("oversized-writer")).isBetween(sent, 1.5 * sent);
         assertThat(backend.panel("oversized-writer", ERRORS, "too large")).hasSize(1);
         assertThat(backend.panel("oversized-writer", ERRORS, "{{topic}}")).isEmpty();
         assertThat(backend.panel("failing-writer", ERRORS, "{{topic}}")).hasSize(1);
@@ -206,18 +210,18 @@ class DashboardsIT {
         if (backend.hasInstances()) {
             dashboards.add(InstancesDashboard.dashboard());
         }
-        List<String> empty = new ArrayList<>();
+        Set<String> empty = new TreeSet<>();
         for (Dashboard dashboard : dashboards) {
             GrafanaDashboard file = backend.dashboard(dashboard.name());
             empty.addAll(file.queriesWithZeros());
+            dashboard.expressions().forEach(query -> empty.addAll(metrics(backend, query)));
             dashboard.filters().forEach(filter -> empty.add(file.values(filter.name())));
         }
         // ComposeIT and ExportIT run the queries that read only the console's metrics.
         empty.removeIf(query -> !query.matches(".*(kafka.application|org.apache|client_telemetry).*"));
         Rules.RECORDED.forEach(rule -> empty.add(backend.naming().translate(rule.expression())));
         // An alert is empty while all is well, but its inputs must exist.
-        alerts().flatMap(alert -> Naming.METRIC.matcher(alert.expression()).results())
-                .forEach(metric -> empty.add(backend.naming().translate("@" + metric.group(1))));
+        alerts().forEach(alert -> empty.addAll(metrics(backend, alert.expression())));
         eventually(() -> {
             for (String expression : List.copyOf(empty)) {
                 if (!backend.api().query(expression).isEmpty()) {
@@ -226,6 +230,15 @@ class DashboardsIT {
             }
             assertThat(empty).as("queries without data in %s", backend.name()).isEmpty();
         });
+    }
+
+    /** Returns each metric of a query. The query as a whole has data even if one operand of an {@code or} is misspelled. */
+    private static List<String> metrics(Backend backend, String query) {
+        return Naming.METRIC
+                .matcher(query)
+                .results()
+                .map(metric -> backend.naming().translate(metric.group().replaceAll("[{].*", "")))
+                .toList();
     }
 
     private static void assertAlerts(Backend backend) throws Exception {
@@ -237,6 +250,7 @@ class DashboardsIT {
                 "failing-writer",
                 "full-writer",
                 "oversized-writer");
+        assertAlert(backend, "KafkaWritesRejected", backend.naming().legend("error.type"), "MESSAGE_TOO_LARGE");
         assertAlert(backend, "KafkaProducerBufferExhausted", "client_application", "full-writer");
         assertAlert(backend, "KafkaClientThrottled", "client_application", "throttled-writer");
         assertAlert(backend, "KafkaClientHarmfulVersion", "client_software_version", "4.0.1", "2.6.1");

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,6 +20,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class GeneratedFilesTest {
     private static final Path EXAMPLES = Path.of("../examples").toAbsolutePath();
@@ -57,10 +58,23 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void noTwoFilesAreIdentical() throws IOException {
-        Map<String, String> files = GeneratedFiles.all(EXAMPLES);
+    void aSummaryMayContainTheSyntaxOfYaml() {
+        String summary = "{{ $value }}: the group's \"lag\" # is\nhigh";
+        String file = GeneratedFiles.yaml(
+                Rule.alert("Lag", "info", "0m", summary, "up").entry(Naming.PROMETHEUS, ""));
 
-        assertThat(Set.copyOf(files.values()).size()).isEqualTo(files.size());
+        assertThat(new Load(LoadSettings.builder().build()).loadFromString(file))
+                .extracting("annotations.summary")
+                .isEqualTo(summary);
+    }
+
+    @Test
+    void theLayoutOfAQueryChangesOnlyWhitespaceOutsideOfStrings() {
+        String token = "(\"[^\"]*\"|\\w+|\\S)";
+
+        assertThat(expressions().map(Naming.PROMETHEUS::translate)).allSatisfy(query -> assertThat(
+                        matches(token, QueryLayout.of(query)).toList())
+                .isEqualTo(matches(token, query).toList()));
     }
 
     @Test
@@ -77,24 +91,13 @@ class GeneratedFilesTest {
     }
 
     @Test
-    void utf8NamesAreThoseOfVictoriaMetricsInPromql() {
-        expressions().forEach(expression -> {
-            String metricsQl = Naming.VICTORIAMETRICS.translate(expression);
-            String promQl = Naming.UTF8.translate(expression);
-
-            assertThat(metricsQl.replace("\\.", ".").replaceAll("\"([a-z_.]+)\"", "$1"))
-                    .isEqualTo(promQl.replaceAll("\"([a-z_.]+)\"", "$1"));
-        });
-    }
-
-    @Test
-    void prometheusNamesAreUtf8NamesWithUnderscoresAndSuffixes() {
+    void prometheusNamesHaveUnderscoresAndSuffixes() {
         assertThat(Naming.PROMETHEUS.translate(
                         "sum by (error.type) (rate(@client_telemetry.push.size{error.type!=\"\"}[5m]))"))
                 .isEqualTo("sum by (error_type) (rate(client_telemetry_push_size_bytes_total{error_type!=\"\"}[5m]))");
-        assertThat(Naming.UTF8.translate(
+        assertThat(Naming.VICTORIAMETRICS.translate(
                         "sum by (error.type) (rate(@client_telemetry.push.size{error.type!=\"\"}[5m]))"))
-                .isEqualTo("sum by (\"error.type\") (rate({\"client_telemetry.push.size\",\"error.type\"!=\"\"}[5m]))");
+                .isEqualTo("sum by (error\\.type) (rate({\"client_telemetry.push.size\",\"error.type\"!=\"\"}[5m]))");
         assertThat(Naming.PROMETHEUS.translate("@client_telemetry.request.duration#count"))
                 .isEqualTo("client_telemetry_request_duration_seconds_count");
         assertThat(Naming.PROMETHEUS.translate("@producer.record.send.total"))

@@ -44,6 +44,8 @@ class GeneratedHistoryIT {
     private static final String CLIENT = "kafka_application_org_apache_kafka_";
     private static final String APPLICATIONS = "Applications, worst first";
     private static final String APPLICATION = "client_application";
+    private static final String SEVERITY = "client_metrics_application_severity";
+    private static final String CONSUMED = CLIENT + "consumer_fetch_manager_records_consumed_total";
     private static final StringBuilder SAMPLES = new StringBuilder();
 
     private static Prometheus prometheus;
@@ -57,6 +59,11 @@ class GeneratedHistoryIT {
         clusterWithTwoConsoles();
         clustersWithoutFindings();
         largeFleet();
+        constant("kafka_consumergroup_lag", "cluster_id=main,client_application=stuck,consumergroup=scraped", 1);
+        constant("kafka_consumer_group_lag_ratio", "cluster_id=main,client_application=stuck,group=sent", 2);
+        constant("kafka_consumergroup_lag_sum", "cluster_id=main,client_application=stuck,consumergroup=scraped", 9);
+        constant("client_telemetry_active_instances", "gateway=edge", 2);
+        constant("client_telemetry_active_instances", "kafka_node_id=1", 40);
         prometheus = Prometheus.startWithSamples(Prometheus.binaries(), directory, SAMPLES + "# EOF\n");
         victoria = VictoriaMetrics.start(VictoriaMetrics.binary(), directory);
         victoria.store(
@@ -70,16 +77,24 @@ class GeneratedHistoryIT {
     private static void clusterWithTwoConsoles() {
         for (String console : List.of("cluster_id=main,instance=a", "cluster_id=main,instance=b")) {
             constant("client_metrics_console_ready", console + ",url=http://console/", 1);
-            constant("client_metrics_group_lag_records", console + ",client_application=stuck,group_id=one", 14_000);
-            constant("client_metrics_group_lag_records", console + ",client_application=stuck,group_id=two", 5);
-            constant("client_metrics_group_lag_records", console + ",client_application=sarama,group_id=three", 7);
+            group(console, "stuck", "one", 14_000, 0);
+            group(console, "stuck", "two", 5, 0);
+            group(console, "sarama", "three", 7, 0);
+            group(console, "switched", "blue", 13_539, 1);
+            group(console, "switched", "green", 60, 0);
+            group(console, "debug", "debug", 9000, 1);
+            Map.of("stuck", 2, "slow", 1, "sarama", 0, "switched", 0, "paused", 0, "recovered", 0)
+                    .forEach((name, severity) -> constant(SEVERITY, console + ",client_application=" + name, severity));
+            series(SEVERITY, console + ",client_application=deleted", MINUTES - 1, minute -> 2);
+            series(
+                    "client_metrics_group_committed_offsets_per_second",
+                    console + ",client_application=slow,group_id=slow,topic=orders",
+                    MINUTES,
+                    minute -> minute % 2 == 0 ? 5 : 15);
             constant(
                     "client_metrics_findings",
                     console + ",client_application=stuck,severity=critical,rule=partition-stuck",
                     1);
-            String abandoned = console + ",client_application=abandoned,group_id=four";
-            constant("client_metrics_group_stall_seconds", abandoned, 450);
-            constant("client_metrics_group_stall_limit_seconds", abandoned, 120);
             constant("client_metrics_findings", console + ",severity=warning,rule=slow-broker", 1);
             series(
                     "client_metrics_findings",
@@ -103,7 +118,29 @@ class GeneratedHistoryIT {
                 pushing("main", "paused"),
                 MINUTES,
                 minute -> minute == 40 ? 338 : 0);
+        series(
+                CLIENT + "producer_topic_record_send_total",
+                pushing("main", "switched") + ",topic=bills",
+                MINUTES,
+                minute -> 1800 * minute);
+        for (String group : List.of("blue", "green")) {
+            series(
+                    CONSUMED,
+                    "cluster_id=main,client_application=switched,topic=bills,group_id=" + group,
+                    MINUTES,
+                    minute -> 1800 * minute);
+        }
+        String slow = pushing("main", "slow") + ",topic=orders";
+        series(CONSUMED, slow + ",group_id=slow", MINUTES, minute -> minute / 17 * 10_200);
+        series(CONSUMED, slow, MINUTES, minute -> 120 * minute);
         series("kafka_application_instances", "cluster_id=main,client_application=killed", 30, minute -> 1);
+    }
+
+    private static void group(String console, String application, String id, int lag, int retired) {
+        String labels = console + ",client_application=" + application + ",group_id=" + id;
+        constant("client_metrics_group_lag_records", labels, lag);
+        constant("client_metrics_group_lag_seconds", labels, lag / 30);
+        constant("client_metrics_group_retired", labels, retired);
     }
 
     private static void clustersWithoutFindings() {
@@ -111,8 +148,9 @@ class GeneratedHistoryIT {
         series("client_metrics_console_ready", "url=http://console/", 1, minute -> 0);
         List.of("healthy", "starting", "denied", "unwatched").forEach(cluster -> pushing(cluster, "quiet"));
         constant("client_metrics_console_ready", "cluster_id=healthy,url=http://console/", 1);
-        constant(CLIENT + "consumer_last_poll_seconds_ago_max", pushing("healthy", "hung"), 338);
-        constant("client_metrics_group_lag_records", "cluster_id=healthy,client_application=hung,group_id=five", 0);
+        constant(SEVERITY, "cluster_id=healthy,client_application=quiet", 0);
+        constant(SEVERITY, "cluster_id=denied,client_application=quiet", 0);
+        group("cluster_id=healthy", "quiet", "old", 5000, 1);
         constant("client_metrics_console_ready", "cluster_id=starting,url=http://console/", 0);
         constant("client_metrics_console_ready", "cluster_id=denied,url=http://console/", 1);
         constant("client_metrics_console_gaps", "cluster_id=denied,kind=denied", 1);
@@ -124,21 +162,25 @@ class GeneratedHistoryIT {
                 MINUTES,
                 minute -> 300 * minute);
         consuming("poisoned", 200, 0);
-        consuming("busy", 300, 0);
-        consuming("sampling", 200, 1);
+        consuming("restless", 300, 2);
+        constant(CLIENT + "consumer_poll_idle_ratio_avg_min", "cluster_id=unwatched,client_application=poisoned", 0);
+        constant(CLIENT + "consumer_poll_idle_ratio_avg_min", "cluster_id=unwatched,client_application=quiet", 1);
+        // A short job is never counted as an instance, but must still be sorted by its symptoms.
+        constant("kafka_application_instances", "cluster_id=unwatched,client_application=job", 0);
         String standalone = pushing("unwatched", "throttled");
         constant(CLIENT + "producer_produce_throttle_time_avg_max", standalone, 0);
         constant(CLIENT + "consumer_fetch_manager_fetch_throttle_time_avg_max", standalone, 300);
     }
 
-    private static void consuming(String application, int recordsPerMinute, int idleRatio) {
+    private static void consuming(String application, int recordsPerMinute, int rebalancesPerMinute) {
         String labels = pushing("unwatched", application) + ",group_id=" + application;
+        series(CONSUMED, labels + ",topic=orders", MINUTES, minute -> recordsPerMinute * minute);
         series(
-                CLIENT + "consumer_fetch_manager_records_consumed_total",
-                labels + ",topic=orders",
+                CLIENT + "consumer_coordinator_rebalance_total",
+                labels,
                 MINUTES,
-                minute -> recordsPerMinute * minute);
-        constant(CLIENT + "consumer_poll_idle_ratio_avg_min", labels, idleRatio);
+                minute -> rebalancesPerMinute * minute);
+        constant(CLIENT + "consumer_last_poll_seconds_ago_max", labels, 1);
     }
 
     /** Each application has one peak at a time of its own, and many peaks are equal. */
@@ -162,32 +204,66 @@ class GeneratedHistoryIT {
     }
 
     @Test
-    void eachApplicationOfAnySourceHasItsWorstStatus() throws Exception {
+    void theStatusIsTheConsolesLatestVerdict() throws Exception {
         assertThat(shown(overview("main").query(APPLICATIONS, "Status"), APPLICATION))
                 .containsOnly(
                         status("stuck", Status.CRITICAL),
-                        status("abandoned", Status.STALLED),
+                        status("slow", Status.WARNING),
+                        status("switched", Status.NO_FINDINGS),
+                        status("debug", Status.RETIRED),
                         status("killed", Status.NOT_REPORTING),
                         status("sarama", Status.NO_FINDINGS),
                         status("paused", Status.NO_FINDINGS),
-                        status("recovered", Status.EARLIER_ERRORS));
+                        status("recovered", Status.NO_FINDINGS));
+        assertThat(shown(overview("main").query("Need attention"), "")).containsValue(2L);
+        assertThat(shown(overview("healthy").query("Need attention"), "")).containsValue(0L);
     }
 
     @Test
-    void withoutTheConsoleSymptomsAreShownAndNothingIsHealthy() throws Exception {
+    void aRetiredGroupIsListedButDoesNotCount() throws Exception {
+        GrafanaDashboard application = dashboard("application", "main").set("application", "switched");
+
+        assertThat(shown(application.query("Committed lag"), "")).containsValue(60L);
+        for (String rate : List.of("Incoming", "Consumed")) {
+            assertThat(shown(overview("main").query(APPLICATIONS, rate), APPLICATION))
+                    .containsEntry("switched", 30L);
+        }
+        assertThat(shown(application.query("Lag in records"), "group_id")).containsOnlyKeys("green");
+        assertThat(shown(overview("main").query(APPLICATIONS, "Time lag"), APPLICATION))
+                .containsEntry("switched", 2L)
+                .doesNotContainKey("debug");
+        assertThat(shown(application.query("Consumer groups", "Committed lag"), "group_id"))
+                .containsOnly(entry("blue", 13_539L), entry("green", 60L));
+    }
+
+    @Test
+    void aGroupsRateComesFromItsCommitsAndAStandaloneConsumersFromItsPushes() throws Exception {
+        GrafanaDashboard application = dashboard("application", "main").set("application", "slow");
+
+        assertThat(shown(overview("main").query(APPLICATIONS, "Consumed"), APPLICATION))
+                .containsEntry("slow", 12L);
+        assertThat(shown(application.query("Records consumed", "committed"), "group_id"))
+                .containsOnly(entry("slow", 10L));
+        assertThat(shown(application.query("Records consumed", "fetched"), "group_id"))
+                .containsOnly(entry("", 2L));
+    }
+
+    @Test
+    void withoutTheConsoleSymptomsAreShownButNoVerdict() throws Exception {
         GrafanaDashboard overview = overview("unwatched");
 
-        assertThat(shown(overview.query(APPLICATIONS, "Status"), APPLICATION))
-                .containsOnly(
-                        status("hung", Status.NOT_POLLING),
-                        status("throttled", Status.THROTTLED),
-                        status("poisoned", Status.FALLING_BEHIND),
-                        status("busy", Status.UNKNOWN),
-                        status("sampling", Status.UNKNOWN),
-                        status("slow", Status.UNKNOWN),
-                        status("quiet", Status.UNKNOWN));
+        assertThat(shown(overview.query(APPLICATIONS, "Status"), APPLICATION).values())
+                .hasSize(7)
+                .containsOnly((long) Status.UNKNOWN.rank());
+        assertThat(shown(overview.query(APPLICATIONS, "Last poll"), APPLICATION))
+                .containsOnly(entry("hung", 338L));
+        assertThat(shown(overview.query(APPLICATIONS, "Throttling"), APPLICATION))
+                .containsOnly(entry("throttled", 300L));
+        assertThat(shown(overview.query(APPLICATIONS, "Busy"), APPLICATION)).containsOnlyKeys("poisoned");
+        assertThat(shown(overview.query(APPLICATIONS, "Rebalances"), APPLICATION))
+                .containsOnly(entry("restless", 2L));
         assertThat(shown(overview.query("Critical findings"), "")).isEmpty();
-        assertThat(shown(overview.query("Need attention"), "")).containsValue(3L);
+        assertThat(shown(overview.query("Need attention"), "")).isEmpty();
     }
 
     @Test
@@ -197,18 +273,22 @@ class GeneratedHistoryIT {
                     dashboard(name, "healthy|starting|denied|unwatched").set("application", "quiet");
 
             assertThat(shown(dashboard.query("Open findings"), "cluster_id"))
-                    .containsOnly(
-                            status("healthy", Status.NO_FINDINGS),
-                            status("starting", Status.UNKNOWN),
-                            status("denied", Status.UNKNOWN),
-                            status("unwatched", Status.UNKNOWN));
+                    .containsOnly(status("healthy", Status.NO_FINDINGS));
+            assertThat(shown(dashboard.query("Open findings", "without a verdict"), "cluster_id"))
+                    .containsOnlyKeys("starting", "denied", "unwatched");
         }
+        assertThat(shown(overview(".*").set("application", "quiet").query(APPLICATIONS, "Status"), "cluster_id"))
+                .containsOnly(
+                        status("healthy", Status.NO_FINDINGS),
+                        status("starting", Status.UNKNOWN),
+                        status("denied", Status.UNKNOWN),
+                        status("unwatched", Status.UNKNOWN));
     }
 
     @Test
     void ratesAreRecordsPerSecond() throws Exception {
         assertThat(shown(overview("unwatched").query(APPLICATIONS, "Consumed"), APPLICATION))
-                .containsEntry("busy", 5L);
+                .containsEntry("restless", 5L);
         assertThat(shown(overview("unwatched").query(APPLICATIONS, "Incoming"), APPLICATION))
                 .containsEntry("poisoned", 5L);
         assertThat(shown(
@@ -223,8 +303,8 @@ class GeneratedHistoryIT {
     void twoConsolesAreNotAddedUp() throws Exception {
         GrafanaDashboard overview = overview("main");
 
-        assertThat(shown(overview.query(APPLICATIONS, "Committed lag"), APPLICATION))
-                .containsOnly(entry("stuck", 14_005L), entry("sarama", 7L));
+        assertThat(shown(overview.query(APPLICATIONS, "Lag"), APPLICATION))
+                .containsOnly(entry("stuck", 14_005L), entry("sarama", 7L), entry("switched", 60L));
         assertThat(shown(overview.query("Critical findings"), "")).containsValue(1L);
         assertThat(shown(overview.query("Cross-zone traffic"), APPLICATION)).containsOnly(entry("stuck", 10L));
     }
@@ -251,16 +331,26 @@ class GeneratedHistoryIT {
     }
 
     @Test
-    void anApplicationWhoseSymptomsThePrincipalFilterHidesIsNotHealthy() throws Exception {
-        assertThat(shown(overview("healthy").query(APPLICATIONS, "Status"), APPLICATION))
-                .contains(status("hung", Status.NOT_POLLING));
-        assertThat(shown(overview("healthy").set("principal", "bob").query(APPLICATIONS, "Status"), APPLICATION))
-                .containsOnly(status("hung", Status.UNKNOWN));
+    void thePrincipalFilterDoesNotChangeAVerdict() throws Exception {
+        assertThat(shown(overview("main").set("principal", "bob").query(APPLICATIONS, "Status"), APPLICATION))
+                .contains(status("stuck", Status.CRITICAL), status("slow", Status.WARNING));
     }
 
     @Test
     void theFilterOffersApplicationsThatHaveStoppedOrNeverPushed() throws Exception {
         assertThat(shown(overview("main").values("application"), APPLICATION)).containsKeys("killed", "sarama");
+    }
+
+    @Test
+    void theGatewaysDashboardDoesNotCountTheInstancesOfBrokers() throws Exception {
+        assertThat(shown(dashboard("gateway", ".*").query("Active instances"), ""))
+                .containsValue(2L);
+    }
+
+    @Test
+    void theLagOfPartitionsComesFromScrapesAndFromOtlp() throws Exception {
+        assertThat(shown(dashboard("instances", "main").query("Lag by partition"), "group_id"))
+                .containsOnly(entry("scraped", 1L), entry("sent", 2L));
     }
 
     @Test
@@ -277,8 +367,7 @@ class GeneratedHistoryIT {
         GrafanaDashboard overview =
                 overview("main").set("__range", "7d").set("__interval", "30m").set("__rate_interval", "31m");
 
-        assertThat(shown(overview.query(APPLICATIONS, "Failed records"), APPLICATION))
-                .containsOnly(entry("recovered", 25L));
+        assertThat(shown(overview.query(APPLICATIONS, "Failed"), APPLICATION)).containsOnly(entry("recovered", 25L));
         for (PromqlAnswer lines : drawn(overview.query("Failed records", APPLICATION), Duration.ofDays(7), 30)) {
             assertThat(allValues(lines).mapToDouble(perMinute -> 30 * perMinute).sum())
                     .isCloseTo(25, within(1.0));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,36 @@ class PanelRulesTest {
             assertThat(panel.path("description").asText()).endsWith(".");
             assertThat(panel.get("targets")).isNotEmpty();
         });
+    }
+
+    @Test
+    void queriesAreShortAndTheLongerOnesHaveSeveralLines() {
+        for (Naming naming : Naming.values()) {
+            assertThat(GeneratedFiles.dashboards().stream()
+                            .flatMap(dashboard -> GrafanaJson.of(dashboard, naming).findValuesAsText("expr").stream()))
+                    .allMatch(query -> query.length() <= 1500)
+                    .allMatch(query -> query.lines().allMatch(line -> line.length() <= 400));
+        }
+    }
+
+    @Test
+    void theOverviewsFirstScreenScansTheFleetOverTheWholeRangeOnlyTwice() {
+        Pattern scan = Pattern.compile("kafka_application_[^}]*}\\[[$]__range");
+        JsonNode overview = GrafanaJson.of(OverviewDashboard.dashboard(), Naming.PROMETHEUS);
+
+        assertThat(overview.get("panels")
+                        .valueStream()
+                        .takeWhile(panel -> panel.has("targets"))
+                        .flatMap(panel -> scan.matcher(panel.toString()).results()))
+                .hasSize(2);
+    }
+
+    @Test
+    void groupsAreNotDrawnInShadesOfOneColour() {
+        assertThat(panels("timeseries"))
+                .filteredOn(panel -> legend(panel.at("/targets/0")).contains("group_id"))
+                .isNotEmpty()
+                .noneMatch(panel -> panel.at("/fieldConfig/defaults").has("color"));
     }
 
     @Test
@@ -90,11 +121,11 @@ class PanelRulesTest {
     }
 
     @Test
-    void filtersOfferTheValuesOfTheWholeRange() {
+    void filtersLookUpTheirValuesWithoutReadingSamples() {
         assertThat(dashboards()
                         .flatMap(dashboard -> dashboard.at("/templating/list").valueStream()))
                 .filteredOn(variable -> variable.get("type").asText().equals("query"))
-                .allMatch(variable -> variable.at("/query/query").asText().contains("[$__range]"));
+                .allMatch(variable -> variable.at("/query/query").asText().startsWith("label_values("));
     }
 
     @Test
@@ -168,7 +199,10 @@ class PanelRulesTest {
     }
 
     private static Stream<String> queries(String types) {
-        return targets(types).map(target -> target.get("expr").asText());
+        return targets(types).map(target -> target.get("expr")
+                .asText()
+                .replaceAll("(?<=[(])\\s+|\\s+(?=[)])", "")
+                .replaceAll("\\s+", " "));
     }
 
     private static Stream<JsonNode> targets(String types) {

@@ -193,10 +193,15 @@ class ComposeIT {
                     Map<String, Double> partitions = lagByPartition(admin, group);
                     double lag = partitions.values().stream().reduce(0.0, Double::sum);
 
-                    assertThat(shown(backend, lagQuery("overview", APPLICATIONS, group), ""))
+                    assertThat(shown(backend, lagQuery("application", "Consumer groups", group), ""))
                             .containsValue(lag);
-                    assertThat(shown(backend, lagQuery("application", "Committed lag", group), ""))
-                            .containsValue(lag);
+                    // The other groups are too young to be expected back, so they will be retired.
+                    if (group.equals("invoicing")) {
+                        assertThat(shown(backend, lagQuery("overview", APPLICATIONS, group), ""))
+                                .containsValue(lag);
+                        assertThat(shown(backend, lagQuery("application", "Committed lag", group), ""))
+                                .containsValue(lag);
+                    }
                     assertThat(shown(backend, lagQuery("instances", "Partitions", group), "partition"))
                             .isEqualTo(partitions);
                 });
@@ -207,7 +212,7 @@ class ComposeIT {
     private static String lagQuery(String dashboard, String panel, String application) throws IOException {
         return GrafanaDashboard.example("prometheus", dashboard)
                 .set("application", application)
-                .query(panel, "Committed lag");
+                .query(panel, panel.equals(APPLICATIONS) ? "Lag" : "Committed lag");
     }
 
     private static Map<String, Double> lagByPartition(Admin admin, String group) throws Exception {
@@ -301,8 +306,10 @@ class ComposeIT {
         for (String name : List.of("overview.json", "application.json", "instances.json")) {
             queries.addAll(new GrafanaDashboard(dashboards.resolve(name)).queriesWithZeros());
         }
-        // The stack has no Kafka Streams, zones, quotas or share consumers, and committed lag replaces reported lag.
-        queries.removeIf(Pattern.compile("kafka_stream_|zone!=|broker_throttle|acknowledgements|records_lag.* unless")
+        // The stack has no Kafka Streams, zones, quotas or share consumers.
+        // Its console is running, so committed offsets replace the lag and the rate that consumers report.
+        queries.removeIf(Pattern.compile(
+                        "kafka_stream_|zone!=|broker_throttle|acknowledgements|(records_lag|consumed_total).* unless|is not running")
                 .asPredicate());
         return queries;
     }

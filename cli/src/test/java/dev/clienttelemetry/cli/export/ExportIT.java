@@ -283,8 +283,10 @@ class ExportIT {
             }
             assertThat(queries)
                     .filteredOn(query -> query.contains("client_metrics"))
-                    // Committed lag replaces reported lag. This broker has no rack, so TrafficIT checks the zones.
-                    .filteredOn(query -> !query.matches(".*(records.lag|zone!=).*"))
+                    // The console is running, so committed offsets replace the reported lag and rate.
+                    // This broker has no rack, so TrafficIT checks the zones.
+                    .filteredOn(query ->
+                            !query.matches(".*((records.lag|consumed.total).* unless|is not running|zone!=).*"))
                     .isNotEmpty()
                     .allSatisfy(selecting -> {
                         eventually(() -> {

@@ -63,23 +63,26 @@ public final class GrafanaDashboard {
                 .orElseThrow(() -> new IllegalArgumentException("no query '" + legend + "' in panel '" + title + "'"));
     }
 
-    /** Returns the query for the values of a variable. */
+    /** Returns a PromQL query with one series for each value of a variable. */
     public String values(String variable) {
         return json.at("/templating/list")
                 .valueStream()
                 .filter(each -> each.get("name").asText().equals(variable))
-                .map(each -> fillIn(each.at("/query/query").asText().replace("query_result", "")))
+                .map(each -> fillIn(each.at("/query/query")
+                        .asText()
+                        .replace("query_result", "")
+                        .replaceAll("label_values[(](.*), (.*)[)]", "group by ($2) (last_over_time($1[\\$__range]))")))
                 .findFirst()
                 .orElseThrow();
     }
 
     /**
-     * Returns the queries of all panels in a mutable list. Queries that hide zeros are changed to keep them, so that a test can
-     * check their metric names without causing every kind of error.
+     * Returns the queries of all panels in a mutable list, each on one line. Queries that hide zeros or low values are changed to
+     * keep them, so that a test can check their metric names without causing every kind of error.
      */
     public List<String> queriesWithZeros() {
         return json.findValuesAsText("expr").stream()
-                .map(query -> fillIn(query).replace(") > 0", ") >= 0"))
+                .map(query -> fillIn(query).replaceAll("\\s+", " ").replaceAll("[)] > [0-9.]+", ") >= 0"))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
