@@ -33,7 +33,7 @@ final class Console {
             (@client_metrics.console.ready == 1
               unless ignoring (url, kind) @client_metrics.console.gaps{FILTERS,kind=~"unavailable|denied"})""";
 
-    static final String NO_LAG = "Needs a consumer group and the console";
+    static final String NO_LAG = "Needs an active group and the console";
     static final String ENDS_WHEN_RETIRED = "A line ends when its group is retired.";
 
     private static final String FINDING = "cluster_id, client_application, rule, subject";
@@ -75,7 +75,8 @@ final class Console {
                 .link(details)
                 .label("Cluster", "cluster_id")
                 .width(220)
-                .sortedBy("Severity");
+                .sortedBy("Severity")
+                .ifEmpty("No client is reporting");
     }
 
     private static String clustersWithoutVerdict() {
