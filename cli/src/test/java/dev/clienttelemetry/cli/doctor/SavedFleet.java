@@ -24,8 +24,8 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Describes the cluster from which the resources {@code version-1.state} and {@code version-1.recording} were written,
- * by commit 038fd604. These files must never be regenerated, because they represent the files that users already have.
+ * Describes the cluster from which the resources {@code version-1.state} and {@code version-1.recording} were written.
+ * After the first release, these files must never be regenerated, because they represent the files that users have.
  */
 public final class SavedFleet {
     /** The second at which the state was saved, after three days and three hours. The recording starts 15 s later. */

@@ -51,7 +51,7 @@ class SavedStateTest {
     }
 
     @Test
-    void theFirstStateFileKeepsItsFindingsAndItsDiscardedBaselinesCauseNoAlert() throws IOException {
+    void theFirstStateFileKeepsItsFindingsAndItsBaselines() throws IOException {
         Story story = SavedFleet.story().restartAt(ofSeconds(SAVED + 15), SavedFleet.file("state"));
 
         assertThat(alerts(story.runUntil(ofSeconds(SAVED + 60)).diagnosis().findings()))
@@ -66,16 +66,14 @@ class SavedStateTest {
                 .containsExactly("group recovering critical -450", "group repaired critical -2850");
         assertThat(alerts(story.runUntil(ofSeconds(SAVED + 900)).diagnosis().findings()))
                 .contains("group stuck critical -450", "group gone critical -450")
-                .noneMatch(alert -> alert.matches("group (checkpoints|nightly|blue|debugging) .*"));
+                .anyMatch(alert -> alert.startsWith("group checkpoints critical"))
+                .noneMatch(alert -> alert.matches("group (nightly|blue|debugging) .*"));
     }
 
     @Test
     void everyValueOfTheFirstStateFileIsWrittenAgainUnderItsName() throws IOException {
         doctor.restore(SavedFleet.file("state"));
-        JsonNode original = json(SavedFleet.file("state"));
-        original.findParents("usual").forEach(topic -> ((ObjectNode) topic).remove(List.of("usual", "lags")));
-
-        assertContains(json(doctor.save()), original, "");
+        assertContains(json(doctor.save()), json(SavedFleet.file("state")), "");
     }
 
     private static void assertContains(JsonNode written, JsonNode original, String path) {
@@ -130,21 +128,24 @@ class SavedStateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    /topics/orders        | alarm      | {}
-                    /topics/orders        | alarm      | {"stalls": {"earlier": "x"}, "timeLags": {}}
-                    /topics/orders/usual  | lastCycle  | null
-                    /topics/orders        | usual      | null
-                    /topics/orders/pauses | 0          | null
-                    /topics/orders/pauses | first      | {}
-                    /topics               | orders     | null
-                    ''                    | topics     | 7
+                    /topics/orders              | alert     | {}
+            /topics/orders              | alert     | null
+            /topics/orders/alert/stalls | earlier   | "x"
+            /topics/orders/activity     | lastCycle | null
+            /topics/orders              | activity  | null
+            /topics/orders/partitions   | 0         | null
+            /topics/orders/partitions/0 | lagOfOne  | null
+            /topics/orders/partitions   | first     | {"lagOfOne": {}}
+            /topics                     | orders    | null
+            ''                          | topics    | 7
                     """)
     void onlyTheConsumerThatCannotBeParsedIsDropped(String path, String name, String value) throws IOException {
         JsonNode invalid = JSON.readTree(value);
 
-        doctor.restore(editedState(root -> ((ObjectNode) root.at("/readers/group nightly" + path)).set(name, invalid)));
+        doctor.restore(
+                editedState(root -> ((ObjectNode) root.at("/consumers/group nightly" + path)).set(name, invalid)));
 
-        assertThat(json(doctor.save()).get("readers").fieldNames())
+        assertThat(json(doctor.save()).get("consumers").fieldNames())
                 .toIterable()
                 .contains("group checkpoints")
                 .doesNotContain("group nightly");
@@ -156,7 +157,7 @@ class SavedStateTest {
         unedited.restore(SavedFleet.file("state"));
 
         doctor.restore(editedState(root -> List.of(
-                        "version", "open", "worst", "rule", "topics", "usual", "moves", "mark")
+                        "version", "open", "worst", "rule", "topics", "activity", "moves", "mark")
                 .forEach(name -> root.findParents(name).forEach(parent -> ((ObjectNode) parent).putArray("later")))));
 
         assertThat(json(doctor.save())).isEqualTo(json(unedited.save()));
@@ -207,7 +208,7 @@ class SavedStateTest {
 
         byte[] state = StateFormat.write(new SavedState("", consumers, List.of(), List.of()), omitted::add);
 
-        JsonNode saved = json(state).get("readers");
+        JsonNode saved = json(state).get("consumers");
         System.out.println(
                 "Bytes of JSON: periodic " + saved.get("group 0").toString().length() + ", steady "
                         + saved.get("group 1").toString().length());

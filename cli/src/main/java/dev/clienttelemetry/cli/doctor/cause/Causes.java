@@ -150,7 +150,7 @@ public final class Causes {
                     .evidence(observation(symptoms, partition, explanation))
                     .recovering(partition.verdict().impact() == Impact.RECOVERING)
                     .at(partition.id(), partition.offset())
-                    .since(partition.sampleMs() - partition.ageMs());
+                    .since(partition.sampleMs() - partition.recordAgeMs(partition.offset()));
         });
         Optional.ofNullable(explanation.culprit()).ifPresent(finding::cause);
         if (explanation.culprit() == null) {
@@ -179,14 +179,18 @@ public final class Causes {
         if (verdict.severity() != Severity.ADVICE || verdict.rule() == explanation.rule()) {
             return verdict.evidence();
         }
-        return symptoms.stopped().contains(partition) && !partition.committed().isEmpty() && partition.gapMs() > 0
+        return symptoms.stopped().contains(partition)
+                        && !partition.committed().isEmpty()
+                        && partition.gapStartMs() < partition.sampleMs()
                 ? partition.describeGap()
                 : "";
     }
 
     private static String describe(List<ConsumedPartition> lagging) {
-        long oldestMs =
-                lagging.stream().mapToLong(ConsumedPartition::ageMs).max().orElse(0);
+        long oldestMs = lagging.stream()
+                .mapToLong(each -> each.recordAgeMs(each.offset()))
+                .max()
+                .orElse(0);
         double lag = lagging.stream().mapToDouble(ConsumedPartition::lag).sum();
         return "The lag is " + HumanFormat.count(lag, "record")
                 + " in "

@@ -43,7 +43,7 @@ final class CrashLoop implements Cause {
             return Optional.empty();
         }
         ConsumedPartition partition = symptoms.stopped().get(0);
-        long sinceMs = partition.sampleMs() - partition.ageMs();
+        long sinceMs = partition.sampleMs() - partition.timeLagMs();
         long members = symptoms.consumer().group().stream()
                 .flatMap(group -> group.formerMembers().stream())
                 .mapToLong(Member::firstSeenMs)

@@ -22,11 +22,11 @@ final class EndlessRebalance implements Cause {
         rebalancing.ifPresent(group -> symptoms.suspect());
         return rebalancing
                 .filter(group -> symptoms.hasStopped()
-                        && symptoms.stopped().get(0).gapMs() >= Limits.STANDSTILL_MS
+                        && symptoms.stopped().get(0).timeWithoutProgressMs() >= Limits.STANDSTILL_MS
                         && symptoms.stopped().get(0).owner().isEmpty())
                 .map(group -> new Explanation(
                         Rule.REBALANCES,
-                        symptoms.stopped().get(0).ageMs() >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
+                        symptoms.stopped().get(0).timeLagMs() >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
                                 ? Severity.WARNING
                                 : Severity.ADVICE,
                         "The group is in the state " + group.state() + " and is not committing offsets.",

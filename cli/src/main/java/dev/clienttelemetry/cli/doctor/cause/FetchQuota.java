@@ -102,7 +102,8 @@ final class FetchQuota implements Cause {
     }
 
     private static Explanation explanation(ConsumedPartition partition, Throttle throttle) {
-        boolean blocked = throttle.delayMs() >= Limits.SECOND_MS && partition.gapMs() >= Limits.STANDSTILL_MS;
+        boolean blocked =
+                throttle.delayMs() >= Limits.SECOND_MS && partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS;
         return new Explanation(
                         Rule.THROTTLED_BY_QUOTA,
                         blocked ? Severity.WARNING : Severity.ADVICE,
@@ -159,8 +160,8 @@ final class FetchQuota implements Cause {
     }
 
     private static boolean isOnlySlow(Symptoms symptoms, ConsumedPartition partition) {
-        boolean standsStill =
-                partition.gapMs() >= Limits.STANDSTILL_MS && symptoms.stopped().contains(partition);
+        boolean standsStill = partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS
+                && symptoms.stopped().contains(partition);
         return !symptoms.impacted().isEmpty() && !symptoms.is(Impact.STALLED) && !standsStill;
     }
 
@@ -188,7 +189,7 @@ final class FetchQuota implements Cause {
                 other.committedSinceMs() > sinceMs && other.committed().increase() > 0;
         // A member with a backlog fetches its partitions in turn, so they are all about equally far behind.
         boolean takesTurns = member.id().equals(neighbour.id())
-                && Limits.LIMIT_FACTOR * Limits.SECOND_MS * other.lagSeconds() >= stalled.ageMs();
+                && Limits.LIMIT_FACTOR * Limits.SECOND_MS * other.lagSeconds() >= stalled.timeLagMs();
         return advances && !takesTurns && throttle.isShared(member, neighbour);
     }
 }

@@ -66,10 +66,10 @@ final class HungConsumer implements Cause {
                 && !instance.memberIds().isEmpty()
                 && group.members().stream().noneMatch(member -> instance.id().equals(member.instanceId()));
         // Frameworks poll their internal consumers only when they need them.
-        boolean certain =
-                Limits.SECOND_MS * seconds + Math.min(partition.gapMs(), partition.sampleMs() - instance.lastMs())
-                                >= symptoms.limitMs(Threshold.NO_POLL_SECONDS)
-                        && (group != null || !instance.memberIds().isEmpty());
+        boolean certain = Limits.SECOND_MS * seconds
+                                + Math.min(partition.timeWithoutProgressMs(), partition.sampleMs() - instance.lastMs())
+                        >= symptoms.limitMs(Threshold.NO_POLL_SECONDS)
+                && (group != null || !instance.memberIds().isEmpty());
         // A group evicts a member only after max.poll.interval.ms, which no healthy job exceeds.
         certain &= evicted
                 || symptoms.justifiesWarning(partition, instance.lastMs() - (long) (Limits.SECOND_MS * seconds));

@@ -52,9 +52,9 @@ final class NoAssignment implements Cause {
                                 Rule.NO_ASSIGNMENT,
                                 severity(
                                         symptoms,
-                                        partition.ageMs() >= Limits.LONG_GAP_MS
-                                                ? partition.ageMs()
-                                                : partition.gapMs()),
+                                        partition.timeLagMs() >= Limits.LONG_GAP_MS
+                                                ? partition.timeLagMs()
+                                                : partition.timeWithoutProgressMs()),
                                 "The group consumes " + partition.id().topic() + ", but no member is assigned"
                                         + " partition "
                                         + partition.id().partition() + ".",

@@ -35,13 +35,14 @@ final class NoCommits implements Cause {
     private static Optional<Explanation> lateCommits(Symptoms symptoms) {
         long commitMs = symptoms.limitMs(Threshold.COMMIT_SECONDS);
         return symptoms.stopped().stream()
-                .filter(partition -> partition.isAdvancingWithoutCommits() && partition.ageMs() >= commitMs)
+                .filter(partition ->
+                        partition.isAdvancingWithoutCommits() && partition.recordAgeMs(partition.offset()) >= commitMs)
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.NO_COMMITS,
                                 partition.verdict().overdue() ? Severity.WARNING : Severity.ADVICE,
                                 "The consumer is still consuming, but its committed offsets are behind by about "
-                                        + HumanFormat.duration(partition.ageMs()) + ".",
+                                        + HumanFormat.duration(partition.recordAgeMs(partition.offset())) + ".",
                                 symptoms.consumer().hasMembers()
                                         ? REMEDY
                                         : "The consumer is no longer a member of its group. Check its log to see"
@@ -68,13 +69,14 @@ final class NoCommits implements Cause {
             if (activity.size() < 2
                     || (!lead.isEmpty() && !(Trends.tail(lead, Limits.RECENT_MS).increase() > 0))) {
                 if (lead.isEmpty()
-                        && partition.ageMs(partition.log().end().latest() - 1) < Limits.MINUTE_MS
+                        && partition.recordAgeMs(partition.log().end().latest() - 1) < Limits.MINUTE_MS
                         && partition.log().end().latest() > 0) {
                     symptoms.suspect();
                 }
                 continue;
             }
-            long sinceMs = lead.isEmpty() ? partition.sampleMs() - partition.gapMs() : activity.timeMs(0);
+            long sinceMs =
+                    lead.isEmpty() ? partition.sampleMs() - partition.timeWithoutProgressMs() : activity.timeMs(0);
             Severity minSeverity = partition.sampleMs() - sinceMs >= symptoms.limitMs(Threshold.COMMIT_SECONDS)
                     ? Severity.WARNING
                     : Severity.ADVICE;

@@ -50,7 +50,7 @@ final class OpenTransaction implements Cause {
                 .filter(each -> each.open() && each.partitions().contains(partition.id()))
                 .min(Comparator.comparingLong(Transaction::startMs));
         long openMs = visible.map(each -> partition.sampleMs() - each.startMs())
-                .orElse(partition.gapMs() < Limits.STANDSTILL_MS ? 0 : partition.ageMs());
+                .orElse(partition.timeWithoutProgressMs() < Limits.STANDSTILL_MS ? 0 : partition.timeLagMs());
         Severity minSeverity = openMs >= symptoms.limitMs(Threshold.OPEN_SECONDS) ? Severity.WARNING : Severity.ADVICE;
         if (visible.isEmpty()) {
             symptoms.suspect();

@@ -22,7 +22,7 @@ final class Rereading implements Cause {
     public Optional<Explanation> explain(Symptoms symptoms) {
         return symptoms.stopped().stream()
                 .filter(partition -> !partition.committed().isEmpty()
-                        && partition.gapMs() >= Limits.STANDSTILL_MS
+                        && partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS
                         && symptoms.justifiesWarning(partition)
                         && rereads(symptoms, partition))
                 .findFirst()

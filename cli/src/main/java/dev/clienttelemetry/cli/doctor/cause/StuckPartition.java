@@ -91,7 +91,8 @@ final class StuckPartition implements Cause {
                 partition.lag() >= Limits.FEW_RECORDS || partition.log().end().increase() > 0;
         boolean hasRecords = position.lag().latest() > 0 || (partition.owner().isPresent() && offsetsShowRecords);
         boolean positionStandsStill = frozenMs(partition, position) >= Limits.STANDSTILL_MS;
-        boolean commitsAgree = partition.position() == partition.offset() || partition.gapMs() >= Limits.STANDSTILL_MS;
+        boolean commitsAgree =
+                partition.position() == partition.offset() || partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS;
         return hasRecords && positionStandsStill && commitsAgree && !drainsBacklog(symptoms, partition);
     }
 
@@ -100,8 +101,8 @@ final class StuckPartition implements Cause {
         long pushMs = position.instance().lastMs();
         // A consumer that delays records on purpose waits until the next one is as old as the last one that it read.
         long unchangedMs = partition.sampleMs() - position.lead().unchangedSinceMs();
-        long delayMs = Math.max(0, partition.ageMs(partition.offset() - 1) - unchangedMs);
-        long overdueMs = partition.ageMs() - (partition.sampleMs() - pushMs) - delayMs;
+        long delayMs = Math.max(0, partition.recordAgeMs(partition.offset() - 1) - unchangedMs);
+        long overdueMs = partition.timeLagMs() - (partition.sampleMs() - pushMs) - delayMs;
         return Math.min(overdueMs, pushMs - position.lead().unchangedSinceMs());
     }
 
@@ -152,14 +153,14 @@ final class StuckPartition implements Cause {
         boolean mayBeAdvancing = pushed.lead().size() == 1
                 || Trends.tail(pushed.lead(), Limits.RECENT_MS).increase() > 0;
         long sincePushMs = partition.sampleMs() - pushed.instance().lastMs();
-        long ageByPositionMs = partition.ageMs(partition.position() - 1) - sincePushMs;
-        long ageByLagMs =
-                partition.ageMs(partition.log().end().latest() - pushed.lag().latest());
+        long ageByPositionMs = partition.recordAgeMs(partition.position() - 1) - sincePushMs;
+        long ageByLagMs = partition.recordAgeMs(
+                partition.log().end().latest() - pushed.lag().latest());
         return mayBeAdvancing && Math.max(ageByPositionMs, ageByLagMs) >= Limits.STANDSTILL_MS;
     }
 
     private static boolean movesElsewhere(Symptoms symptoms, ConsumedPartition partition) {
-        long gapMs = partition.gapMs();
+        long gapMs = partition.timeWithoutProgressMs();
         boolean unusuallyLong =
                 gapMs >= Math.max(Limits.STANDSTILL_MS, Limits.LIMIT_FACTOR * partition.baselineGapMs());
         boolean hasRecords = symptoms.is(Impact.STALLED) || partition.lag() >= Limits.FEW_RECORDS;
@@ -167,6 +168,6 @@ final class StuckPartition implements Cause {
             return false;
         }
         return symptoms.ofSameConsumer(partition).stream()
-                .anyMatch(each -> each.movedWithin(Math.min(gapMs, Limits.STANDSTILL_MS)) && each.ageMs() < gapMs);
+                .anyMatch(each -> each.movedWithin(Math.min(gapMs, Limits.STANDSTILL_MS)) && each.timeLagMs() < gapMs);
     }
 }

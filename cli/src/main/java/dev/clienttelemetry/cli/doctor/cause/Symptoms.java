@@ -116,7 +116,7 @@ record Symptoms(
             return impacted.get(0).hasLag();
         }
         return stopped.stream()
-                        .anyMatch(each -> each.ageMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
+                        .anyMatch(each -> each.timeLagMs() >= Limits.STANDSTILL_MS && !each.isAdvancingWithoutCommits())
                 && consumer.partitions().stream().noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS));
     }
 
@@ -146,7 +146,8 @@ record Symptoms(
         }
         boolean startWasSampled = partition.gapStartMs() > log.end().timeMs(0);
         return justifiesWarning(
-                partition, partition.sampleMs() - (startWasSampled ? partition.gapMs() : partition.ageMs()));
+                partition,
+                partition.sampleMs() - (startWasSampled ? partition.timeWithoutProgressMs() : partition.timeLagMs()));
     }
 
     /** Returns the severity of a failure that an instance has pushed. Only a trusted push can page. */

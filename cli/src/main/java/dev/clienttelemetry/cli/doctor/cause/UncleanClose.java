@@ -24,7 +24,7 @@ final class UncleanClose implements Cause {
     public Optional<Explanation> explain(Symptoms symptoms) {
         if (symptoms.consumer().hasMembers()
                 || !symptoms.hasStopped()
-                || symptoms.stopped().get(0).ageMs() < symptoms.limitMs(Threshold.STALL_SECONDS)) {
+                || symptoms.stopped().get(0).timeLagMs() < symptoms.limitMs(Threshold.STALL_SECONDS)) {
             return Optional.empty();
         }
         return symptoms.consumer().instances().stream()

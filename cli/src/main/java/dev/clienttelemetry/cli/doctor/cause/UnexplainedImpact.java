@@ -46,7 +46,7 @@ final class UnexplainedImpact {
             boolean stopped = symptoms.stopped().contains(partition) && !partition.isAdvancingWithoutCommits();
             if (stopped && !partition.hasActiveConsumer()) {
                 if (old
-                        && partition.ageMs() < Limits.LONG_GAP_MS
+                        && partition.timeLagMs() < Limits.LONG_GAP_MS
                         && symptoms.consumer().instances().stream().anyMatch(Instance::isPushing)) {
                     symptoms.suspect();
                 }
@@ -57,12 +57,13 @@ final class UnexplainedImpact {
             }
             if (stopped
                     && !partition.wasActive()
-                    && partition.gapMs() >= Limits.STANDSTILL_MS
+                    && partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS
                     && symptoms.ofSameConsumer(partition).stream()
                             .noneMatch(each -> each.movedWithin(Limits.STANDSTILL_MS))) {
                 return Optional.of(advice(
                                 Rule.PARTITION_STUCK,
-                                "The group has not committed for " + HumanFormat.duration(partition.gapMs())
+                                "The group has not committed for "
+                                        + HumanFormat.duration(partition.timeWithoutProgressMs())
                                         + ", which may be normal for this group.",
                                 "Watch the group for longer, with 'doctor --for 11m' or the console.")
                         .at(partition));

@@ -65,7 +65,7 @@ final class BacklogDetector {
 
     /** Updates the alert and the verdicts, and returns the signals with the limits that are now in effect. */
     TopicSignals judge(StallDetector stalls) {
-        ConsumedPartition stillest = highest(ConsumedPartition::stallMs);
+        ConsumedPartition stillest = highest(StallDetector::unexplainedMs);
         AlertLimit stallLimit = stalls.limit(stillest);
         // A cluster can have thousands of abandoned groups, whose ever-growing signals are not worth remembering.
         if (partitions.stream().anyMatch(ConsumedPartition::isCurrent)
@@ -83,7 +83,9 @@ final class BacklogDetector {
         TopicSignals signals = new TopicSignals(
                 worst.id().topic(),
                 new Measurement(
-                        stillest.stallMs(), stallLimit, alert.limits().stalls().peaks()),
+                        StallDetector.unexplainedMs(stillest),
+                        stallLimit,
+                        alert.limits().stalls().peaks()),
                 new Measurement(
                         worst.timeLagMs(), limit(), alert.limits().timeLags().peaks()));
         // A slow consumer can take a long time to get to a partition, so progress anywhere in the topic counts.
@@ -114,12 +116,12 @@ final class BacklogDetector {
     }
 
     private SignalSample sample() {
-        ConsumedPartition delayed = highest(each -> each.timeLagMs() - each.unchangedMs());
+        ConsumedPartition delayed = highest(each -> each.timeLagMs() - each.timeWithoutProgressMs());
         return new SignalSample(
                 highest(ConsumedPartition::sampleMs).sampleMs(),
-                highest(ConsumedPartition::unchangedMs).unchangedMs(),
+                highest(ConsumedPartition::timeWithoutProgressMs).timeWithoutProgressMs(),
                 worst.timeLagMs(),
-                Math.max(0, delayed.timeLagMs() - delayed.unchangedMs()),
+                Math.max(0, delayed.timeLagMs() - delayed.timeWithoutProgressMs()),
                 highest(each -> each.progress().endedLengthMs()).progress().endedLengthMs(),
                 highest(each -> each.progress().cycleMs()).progress().cycleMs(),
                 partitions.stream().mapToDouble(ConsumedPartition::lag).sum(),
@@ -170,7 +172,7 @@ final class BacklogDetector {
     }
 
     private boolean isNotCatchingUp(ConsumedPartition partition) {
-        boolean hasStopped = partition.gapMs() >= Limits.STANDSTILL_MS;
+        boolean hasStopped = partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS;
         return !pace(partition).isFasterThanInput() && (pace(partition).isKnown() || hasStopped);
     }
 

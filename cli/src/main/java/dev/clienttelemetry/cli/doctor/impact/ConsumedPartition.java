@@ -96,15 +96,16 @@ public final class ConsumedPartition {
 
     /**
      * Returns the estimated age of the record at an offset. For a record that is older than the known history of end
-     * offsets, the result is the length of that history, which is a lower bound.
+     * offsets, the result is the length of that history, which is a lower bound. The first unconsumed record is at least
+     * as old as the time for which the offset has not changed.
      */
-    public long ageMs(double offset) {
-        return offsets.ageMs(offset);
+    public long recordAgeMs(double offset) {
+        return Math.max(offsets.recordAgeMs(offset), offset == offset() ? progress.lengthMs() : 0);
     }
 
     /** Returns whether the oldest unconsumed record is at least this old, or its age is unknown. */
     public boolean mayBeAsOldAs(long ms) {
-        return ageMs() >= ms || isUndated();
+        return recordAgeMs(offset()) >= ms || isUndated();
     }
 
     /** Returns whether the oldest unconsumed record is older than the known history, so that its age is only a lower bound. */
@@ -112,21 +113,31 @@ public final class ConsumedPartition {
         return Double.isNaN(log().ageSeconds(offset()));
     }
 
-    /** Returns the time lag, which is the estimated age of the oldest unconsumed record. */
-    public long ageMs() {
-        return Math.max(ageMs(offset()), progress.lengthMs());
+    /**
+     * Returns how long the partition has had lag while the consumer's offset did not change. Like the time lag, it follows the pushed
+     * position instead if the commits are overdue and that position is advancing.
+     */
+    public long timeWithoutProgressMs() {
+        return !hasLag() ? 0 : isJudgedByPushes() ? Math.max(0, progress.standstillMs()) : progress.lengthMs();
     }
 
-    /**
-     * Returns the time lag at the consumer's last observed progress. If no progress has been observed, returns the time
-     * lag at the first sample.
-     */
+    /** Returns the estimated age of the oldest unconsumed record. The first offset is skipped, because it may be an old transaction marker. */
+    public long timeLagMs() {
+        if (!hasLag()) {
+            return 0;
+        }
+        return isJudgedByPushes()
+                ? Math.max(0, delayMs())
+                : Math.max(recordAgeMs(offset() + Limits.MARKER_LAG), progress.lengthMs());
+    }
+
+    /** Returns the time lag at the consumer's last observed progress, or at the first sample if no progress has been observed. */
     public long delayMs() {
         if (isAdvancingWithoutCommits()) {
-            return ageMs(position())
+            return recordAgeMs(position())
                     - (sampleMs() - pushed().orElseThrow().instance().lastMs());
         }
-        return ageMs() - (progress.startMs() == 0 ? 0 : sampleMs() - progress.startMs());
+        return hasLag() ? timeLagMs() - (sampleMs() - progress.startMs()) : 0;
     }
 
     /**
@@ -144,16 +155,9 @@ public final class ConsumedPartition {
                 && progress.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }
 
-    /**
-     * Returns the time without progress: how long samples have shown lag while the consumer's offset did not change.
-     */
-    public long gapMs() {
-        return progress.lengthMs();
-    }
-
     /** Returns a sentence for a finding that says how long the offset has not changed. */
     public String describeGap() {
-        return describeGap(gapMs());
+        return describeGap(progress.lengthMs());
     }
 
     String describeGap(long durationMs) {
@@ -164,38 +168,6 @@ public final class ConsumedPartition {
     String describeTimeLag() {
         return "The time lag in " + id() + " is about " + HumanFormat.exactDuration(timeLagMs() + Limits.SECOND_MS / 2)
                 + ".";
-    }
-
-    /** Returns the signal that {@link StallDetector} compares with its limit. It is 0 while a deliberate delay can explain the gap. */
-    long stallMs() {
-        long lengthMs = unchangedMs();
-        return lengthMs <= 0 || lengthMs <= explainedMs() ? 0 : lengthMs;
-    }
-
-    /** Returns the time without progress. Once the commits are overdue, pushes that show progress decide instead. */
-    long unchangedMs() {
-        return !hasLag() ? 0 : isJudgedByPushes() ? Math.max(0, progress.standstillMs()) : progress.lengthMs();
-    }
-
-    /** Returns the gap that a consumer with a fixed delay can have, because it repeats the gaps of its input. */
-    private long explainedMs() {
-        long expectedMs = Math.min(
-                progress.expectedMs(),
-                Math.max(Limits.LONG_GAP_MS, memory.alert().limits().timeLags().normalMs()));
-        // The ages of old records are imprecise, so the gaps of a sparse topic are known only on average.
-        double errorShare = Math.min(Limits.TIME_LAG_ERROR_SHARE, Limits.SPARSE_GAP_FACTOR / lag());
-        long errorMs = Math.min(Limits.LONG_GAP_MS, (long) (errorShare * delayMs()));
-        return Math.max(errorMs, expectedMs + Math.min(expectedMs, Limits.LONG_GAP_MS));
-    }
-
-    /** Returns the signal that the {@link TopicAlert} compares with its limit. The first unconsumed offset may be an old transaction marker. */
-    long timeLagMs() {
-        if (!hasLag()) {
-            return 0;
-        }
-        return isJudgedByPushes()
-                ? Math.max(0, delayMs())
-                : Math.max(ageMs(offset() + Limits.MARKER_LAG), progress.lengthMs());
     }
 
     private boolean isJudgedByPushes() {

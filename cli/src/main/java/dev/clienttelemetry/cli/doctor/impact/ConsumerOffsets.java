@@ -84,7 +84,7 @@ record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional
                 : log.end().latest() - Math.max(offset, log.start().latest());
     }
 
-    long ageMs(double offset) {
+    long recordAgeMs(double offset) {
         double seconds = log.ageSeconds(offset);
         return Double.isNaN(seconds)
                 ? sampleMs() - (log.earlierEnds().isEmpty() ? log.end() : log.earlierEnds()).timeMs(0)
@@ -99,7 +99,7 @@ record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional
         Series byCommits = Trends.rises(committed());
         Series progress = byCommits.size() < Limits.PACE_COMMITS ? Trends.rises(positions()) : byCommits;
         return log.end().spanMs() < Limits.BRIEF_WATCH_MS
-                || progress.spanMs() - (ageMs(progress.first() - 1) - ageMs(progress.latest() - 1))
+                || progress.spanMs() - (recordAgeMs(progress.first() - 1) - recordAgeMs(progress.latest() - 1))
                         >= Limits.MIN_GROWTH_MS;
     }
 

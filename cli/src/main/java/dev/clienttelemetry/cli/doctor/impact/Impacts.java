@@ -99,7 +99,7 @@ public final class Impacts {
             List<ConsumerOffsets> offsets =
                     partitions.stream().map(ConsumedPartition::offsets).toList();
             for (ConsumerOffsets moved : partitions.get(0).memory().update(offsets, consumer.membership(topic))) {
-                oldestReadMs.merge(moved.consumerId(), moved.ageMs(moved.sampledOffset() - 1), Math::max);
+                oldestReadMs.merge(moved.consumerId(), moved.recordAgeMs(moved.sampledOffset() - 1), Math::max);
             }
         });
         for (ConsumedPartition each : consumer.partitions()) {

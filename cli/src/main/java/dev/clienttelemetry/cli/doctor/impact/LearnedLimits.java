@@ -93,13 +93,13 @@ final class LearnedLimits {
     }
 
     /**
-     * Excludes the time up to this sample from what is usual. A second incident within a day may be part of a cycle, so it ends the
-     * exclusion.
+     * Excludes the time up to this sample from what is usual. A second incident within a day may be part of a cycle, so it ends
+     * the exclusion, as does a stall that has repeated the previous one.
      */
     private void excludeIncident(SignalSample sample) {
         long sinceMs = sample.timeMs() - incident.endMs();
         boolean firstInADay = sinceMs > Limits.DAY_MS;
-        boolean continuesExclusion = incident.endMs() == sampledMs && incident.lengthMs() > 0;
+        boolean continuesExclusion = incident.endMs() == sampledMs && incident.lengthMs() > 0 && sample.cycleMs() == 0;
         long excludedMs = 0;
         if (firstInADay) {
             excludedMs = Math.max(sample.timeLagMs(), stallMs);

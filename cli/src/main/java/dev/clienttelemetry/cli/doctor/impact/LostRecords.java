@@ -123,7 +123,7 @@ final class LostRecords {
             return 0;
         }
         double start = partition.log().start().latest();
-        long ageMs = partition.ageMs(start);
+        long ageMs = partition.recordAgeMs(start);
         return ageMs <= 0 ? Double.POSITIVE_INFINITY : partition.lag(start) / ageMs * Limits.MINUTE_MS;
     }
 }

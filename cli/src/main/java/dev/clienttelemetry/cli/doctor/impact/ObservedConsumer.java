@@ -9,7 +9,6 @@ import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.core.label.ApplicationId;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,13 +114,6 @@ public record ObservedConsumer(
                 .filter(each -> each.consumerId().equals(partition.consumerId()))
                 .map(ConsumedPartition::offsets)
                 .toList());
-    }
-
-    /** Returns the partitions grouped by the member that owns them. All unassigned partitions form one list. */
-    public Collection<List<ConsumedPartition>> byConsumer() {
-        return partitions.stream()
-                .collect(Collectors.groupingBy(ConsumedPartition::consumerId, LinkedHashMap::new, Collectors.toList()))
-                .values();
     }
 
     Map<String, List<ConsumedPartition>> byTopic() {

@@ -75,8 +75,7 @@ final class PartitionProgress {
         startUnobserved = saved.startUnobserved();
         stalled = saved.stalled();
         lastLongGap = saved.lastLongGap();
-        SavedConsumer.LagOfOne single = saved.lagOfOne();
-        lagOfOne = single == null ? new LagOfOne() : new LagOfOne(single);
+        lagOfOne = new LagOfOne(saved.lagOfOne());
     }
 
     SavedConsumer.Progress save() {
@@ -157,7 +156,8 @@ final class PartitionProgress {
     private void end(ConsumerOffsets partition, Activity activity, long stepMs) {
         if (startMs != 0) {
             // The gap ended at some point between the last two samples.
-            activity.ended(startUnobserved ? partition.ageMs(offset) : lengthMs() + stepMs / 2, startMs, sampledMs);
+            activity.ended(
+                    startUnobserved ? partition.recordAgeMs(offset) : lengthMs() + stepMs / 2, startMs, sampledMs);
         }
         if (lengthMs() > Limits.LONG_GAP_MS) {
             if (lastLongGap != null && startMs - lastLongGap.endMs() <= lastLongGap.lengthMs()) {
@@ -169,7 +169,7 @@ final class PartitionProgress {
         clear();
         movedMs = sampledMs;
         double next = partition.sampledOffset();
-        expectedMs = partition.ageMs(next - 1) - partition.ageMs(next);
+        expectedMs = partition.recordAgeMs(next - 1) - partition.recordAgeMs(next);
     }
 
     private void clear() {
@@ -231,7 +231,7 @@ final class PartitionProgress {
     private boolean hasAdvanced(ConsumerOffsets partition, Position pushed) {
         Series lead = pushed.lead().last(2);
         boolean afterLastCommit = lead.timeMs(0) >= startMs
-                || partition.ageMs(offset) - partition.ageMs(partition.position()) > Limits.READ_AHEAD_MS;
+                || partition.recordAgeMs(offset) - partition.recordAgeMs(partition.position()) > Limits.READ_AHEAD_MS;
         // The position of a retrying consumer jitters, so a stall ends only if the position gains more than the lag.
         boolean staysStalled = stalled && pushed.lag().last(2).increase() > lead.increase();
         return lead.increase() > 0 && afterLastCommit && !staysStalled && pushed.repeated() == RepeatedRecords.NONE;

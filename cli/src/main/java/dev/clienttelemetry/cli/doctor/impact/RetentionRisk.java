@@ -32,11 +32,12 @@ public record RetentionRisk(boolean lost, String evidence) {
         Series start = partition.log().start();
         Series committed = partition.committed();
         String retention = config(snapshot, partition, "retention.ms");
-        if (isPeriod(retention) && partition.ageMs() >= Limits.RETENTION_SHARE * Double.parseDouble(retention)) {
+        long ageMs = partition.recordAgeMs(partition.offset());
+        if (isPeriod(retention) && ageMs >= Limits.RETENTION_SHARE * Double.parseDouble(retention)) {
             return Optional.of(new RetentionRisk(
                     false,
                     "The oldest unconsumed record of " + partition.id() + " is about "
-                            + HumanFormat.duration(partition.ageMs()) + " old, and retention.ms is " + retention
+                            + HumanFormat.duration(ageMs) + " old, and retention.ms is " + retention
                             + "."));
         }
         double headroom = committed.latest() - start.latest();

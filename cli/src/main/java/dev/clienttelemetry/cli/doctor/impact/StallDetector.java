@@ -35,7 +35,7 @@ final class StallDetector {
         }
         AlertLimit limit = limit(partition);
         long limitMs = limit.ms();
-        if (partition.stallMs() <= limitMs && !progress.isStalled()) {
+        if (unexplainedMs(partition) <= limitMs && !progress.isStalled()) {
             return Verdict.OK;
         }
         if (!progress.isStalled() && !partition.hasActiveConsumer() && !partition.isEstablished()) {
@@ -72,9 +72,27 @@ final class StallDetector {
             return false;
         }
         return partition.hasLag()
-                ? partition.stallMs() > limit(partition).ms()
+                ? unexplainedMs(partition) > limit(partition).ms()
                         || partition.progress().isStalled()
                 : hasOverdueRecord(partition);
+    }
+
+    /** Returns the time without progress, or 0 while a fixed delay can explain it, because such a consumer repeats the gaps of its input. */
+    static long unexplainedMs(ConsumedPartition partition) {
+        long lengthMs = partition.timeWithoutProgressMs();
+        if (lengthMs == 0) {
+            return 0;
+        }
+        long expectedMs = Math.min(
+                partition.progress().expectedMs(),
+                Math.max(
+                        Limits.LONG_GAP_MS,
+                        partition.memory().alert().limits().timeLags().normalMs()));
+        // The ages of old records are imprecise, so the gaps of a sparse topic are known only on average.
+        double errorShare = Math.min(Limits.TIME_LAG_ERROR_SHARE, Limits.SPARSE_GAP_FACTOR / partition.lag());
+        long errorMs = Math.min(Limits.LONG_GAP_MS, (long) (errorShare * partition.delayMs()));
+        long explainedMs = Math.max(errorMs, expectedMs + Math.min(expectedMs, Limits.LONG_GAP_MS));
+        return lengthMs > explainedMs ? lengthMs : 0;
     }
 
     private boolean usesBaseline(ConsumedPartition partition) {
@@ -117,7 +135,7 @@ final class StallDetector {
         }
         return consumer.instance(partition)
                 .filter(instance -> instance.state() == Instance.State.TERMINATED
-                        ? partition.gapMs()
+                        ? partition.timeWithoutProgressMs()
                                 > minStallMs(partition) + Limits.FIRST_PUSH_INTERVALS * instance.pushIntervalMs()
                         : instance.lastMs() - partition.gapStartMs() > limitMs / Limits.LIMIT_FACTOR)
                 .isPresent();
@@ -163,10 +181,12 @@ final class StallDetector {
     }
 
     private static Verdict byMaxLag(ConsumedPartition partition, AlertLimit limit) {
-        if (partition.ageMs() <= limit.ms() || partition.isAdvancingWithoutCommits()) {
+        // A max-lag also applies to the first unconsumed offset.
+        long ageMs = partition.recordAgeMs(partition.offset());
+        if (ageMs <= limit.ms() || partition.isAdvancingWithoutCommits()) {
             return Verdict.OK;
         }
-        return partition.gapMs() >= Math.min(limit.ms(), stallLimitUnderMaxLagMs(partition))
+        return partition.timeWithoutProgressMs() >= Math.min(limit.ms(), stallLimitUnderMaxLagMs(partition))
                 ? stalled(partition, limit)
                 : new Verdict(
                         Impact.BEHIND,
@@ -174,7 +194,7 @@ final class StallDetector {
                         Rule.LAG_GROWS,
                         false,
                         "The oldest unconsumed record of " + partition.id() + " is about "
-                                + HumanFormat.exactDuration(partition.ageMs()) + " old. " + limit.describe());
+                                + HumanFormat.exactDuration(ageMs) + " old. " + limit.describe());
     }
 
     private static long stallLimitUnderMaxLagMs(ConsumedPartition partition) {

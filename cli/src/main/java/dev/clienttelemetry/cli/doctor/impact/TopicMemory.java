@@ -29,12 +29,8 @@ final class TopicMemory {
     TopicMemory() {}
 
     TopicMemory(SavedConsumer.Topic saved) {
-        SavedConsumer.Alert savedAlert = saved.alert();
-        // Without its limits, a periodic consumer that is still expected to continue would page at once.
-        if (savedAlert != null) {
-            activity = new Activity(saved.activity());
-            alert = new TopicAlert(savedAlert);
-        }
+        activity = new Activity(saved.activity());
+        alert = new TopicAlert(saved.alert());
         saved.partitions()
                 .forEach((number, progress) -> progressByPartition.put(number, new PartitionProgress(progress)));
         lostRecords = new LostRecords(saved.losses());

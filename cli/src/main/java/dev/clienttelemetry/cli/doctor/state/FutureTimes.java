@@ -59,7 +59,7 @@ public final class FutureTimes {
             for (int i = 0; i < array.size(); i++) {
                 array.set(i, correct(name, array.get(i)));
             }
-        } else if (name.endsWith("Ms") && !name.endsWith("UntilMs") && isAhead(value.asLong())) {
+        } else if (name.endsWith("Ms") && isAhead(value.asLong())) {
             // Durations have the same suffix, but none is as long as the time since the epoch.
             return LongNode.valueOf(nowMs);
         } else if (SavedFinding.TIMES.contains(name)

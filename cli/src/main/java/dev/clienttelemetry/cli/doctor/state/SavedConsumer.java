@@ -46,23 +46,19 @@ public record SavedConsumer(
         }
     }
 
-    /**
-     * The consumer's state in one topic.
-     *
-     * @param alert null in older state files, whose baselines had another form and are discarded
-     */
+    /** The consumer's state in one topic. */
     public record Topic(
-            @JsonProperty("usual") Activity activity,
-            @JsonProperty("alarm") @Nullable Alert alert,
-            @JsonProperty("pauses") Map<Integer, Progress> partitions,
+            @JsonProperty("activity") Activity activity,
+            @JsonProperty("alert") Alert alert,
+            @JsonProperty("partitions") Map<Integer, Progress> partitions,
             @JsonProperty("losses") Map<Integer, Loss> losses,
-            @JsonProperty("attended") boolean hasActiveConsumer,
+            @JsonProperty("hasActiveConsumer") boolean hasActiveConsumer,
             @JsonProperty("handedOver") boolean handedOver) {
         public Topic {
-            Objects.requireNonNull(activity, "usual");
+            Objects.requireNonNull(activity, "activity");
+            Objects.requireNonNull(alert, "alert");
             partitions = sortedCopy(partitions);
-            // Older state files do not have this property.
-            losses = sortedCopy(Objects.requireNonNullElse(losses, Map.of()));
+            losses = sortedCopy(losses);
         }
     }
 
@@ -108,7 +104,7 @@ public record SavedConsumer(
             @JsonProperty("stallMs") long stallMs,
             @JsonProperty("startDelayMs") long startDelayMs,
             @JsonProperty("highestLag") double highestLag,
-            @JsonProperty("paging") boolean critical,
+            @JsonProperty("critical") boolean critical,
             @JsonProperty("worstMs") long worstMs,
             @JsonProperty("worstAtMs") long worstAtMs,
             @JsonProperty("adoptedMs") long adoptedMs) {
@@ -116,7 +112,7 @@ public record SavedConsumer(
             Objects.requireNonNull(stalls, "stalls");
             Objects.requireNonNull(timeLags, "timeLags");
             shortStalls = List.copyOf(Objects.requireNonNullElse(shortStalls, List.of()));
-            incident = Objects.requireNonNullElse(incident, Interval.NONE);
+            Objects.requireNonNull(incident, "incident");
         }
     }
 
@@ -165,17 +161,21 @@ public record SavedConsumer(
             @JsonProperty("queuedMs") long queuedMs,
             @JsonProperty("readMs") long readMs,
             @JsonProperty("expectedMs") long expectedMs,
-            @JsonProperty("restingEnd") double idleEndOffset,
-            @JsonProperty("inherited") boolean startUnobserved,
+            @JsonProperty("idleEndOffset") double idleEndOffset,
+            @JsonProperty("startUnobserved") boolean startUnobserved,
             @JsonProperty("stalled") boolean stalled,
             @JsonProperty("lastLongGap") @Nullable Interval lastLongGap,
-            @JsonProperty("lagOfOne") @Nullable LagOfOne lagOfOne) {}
+            @JsonProperty("lagOfOne") LagOfOne lagOfOne) {
+        public Progress {
+            Objects.requireNonNull(lagOfOne, "lagOfOne");
+        }
+    }
 
     /** The evidence on whether a lag of 1 in one partition is a record or a transaction marker. */
     @JsonInclude(JsonInclude.Include.NON_DEFAULT)
     public record LagOfOne(
             @JsonProperty("timesAtEnd") int timesAtEnd,
-            @JsonProperty("hasRested") boolean wasIdleAtOne,
+            @JsonProperty("wasIdleAtOne") boolean wasIdleAtOne,
             @JsonProperty("present") boolean present,
             @JsonProperty("durationMs") long durationMs,
             @JsonProperty("normalMs") long normalMs) {}

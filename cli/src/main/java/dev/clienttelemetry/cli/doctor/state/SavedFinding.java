@@ -118,8 +118,7 @@ public record SavedFinding(
                 host,
                 instant(since),
                 instant(start),
-                // Older state files do not say when a finding became critical.
-                severity.equals("CRITICAL") ? instant(Objects.requireNonNullElse(criticalSince, start)) : null,
+                severity.equals("CRITICAL") ? instant(Objects.requireNonNull(criticalSince, "criticalSince")) : null,
                 end == null ? null : instant(end),
                 Objects.requireNonNull(evidence, "evidence"),
                 List.copyOf(consequences),

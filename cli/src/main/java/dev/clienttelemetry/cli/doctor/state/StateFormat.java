@@ -96,7 +96,7 @@ public final class StateFormat {
         Map<String, SavedConsumer> consumers = new TreeMap<>();
         List<SavedFinding.Open> open = new ArrayList<>();
         List<SavedFinding> resolved = new ArrayList<>();
-        JsonNode allConsumers = root.path("readers");
+        JsonNode allConsumers = root.path("consumers");
         JsonNode allOpen = root.at("/findings/open");
         JsonNode allResolved = root.at("/findings/resolved");
         allConsumers.properties().forEach(entry -> parse(entry.getValue(), SavedConsumer.class)
@@ -232,7 +232,7 @@ public final class StateFormat {
                 json.writeStartObject();
                 json.writeNumberField("version", VERSION);
                 json.writeStringField("clusterId", state.clusterId());
-                json.writeObjectFieldStart("readers");
+                json.writeObjectFieldStart("consumers");
                 for (Map.Entry<String, String> consumer : consumers.entrySet()) {
                     json.writeFieldName(consumer.getKey());
                     json.writeRawValue(consumer.getValue());

@@ -10,7 +10,6 @@
  * releases ignore it, and it is 0, false or null when it is read from an earlier file, so that value must mean
  * "unknown". A constructor throws if a value is unusable, which drops only that consumer or finding.
  *
- * <p>The name of a timestamp in milliseconds ends in {@code Ms}, or in {@code UntilMs} if it may lie in the future.
- * {@code FutureTimes} relies on this convention.
+ * <p>The name of a timestamp in milliseconds ends in {@code Ms}. {@code FutureTimes} relies on this convention.
  */
 package dev.clienttelemetry.cli.doctor.state;

@@ -51,6 +51,7 @@ class FirstRecordingTest {
                         "consumers of cache partition-stuck -435",
                         "group stuck partition-stuck -450",
                         "group recovering partition-stuck -450",
+                        "group checkpoints group-empty 570",
                         "group gone group-empty -450",
                         "group slow lag-grows -825",
                         "group rewound offsets-reset -300");

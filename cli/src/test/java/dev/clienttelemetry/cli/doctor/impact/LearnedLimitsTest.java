@@ -192,6 +192,13 @@ class LearnedLimitsTest {
     }
 
     @Test
+    void aNightlyJobThatCouldNotAlertInItsFirstTwoCyclesDoesNotAlertInTheThird() {
+        story.group("billing", catchingUpEvery(ofDays(1))).withoutMembers();
+
+        assertThat(story.runUntil(ofDays(4)).changes()).isEmpty();
+    }
+
+    @Test
     void aWeekendPauseBecomesNormalAfterTwoWeeks() {
         long week = 7 * DAY;
         story.group("billing", second -> 10 * Math.min(second, second / week * week + 5 * DAY));
