@@ -129,15 +129,15 @@ class SavedStateTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     /topics/orders              | alert     | {}
-            /topics/orders              | alert     | null
-            /topics/orders/alert/stalls | earlier   | "x"
-            /topics/orders/activity     | lastCycle | null
-            /topics/orders              | activity  | null
-            /topics/orders/partitions   | 0         | null
-            /topics/orders/partitions/0 | lagOfOne  | null
-            /topics/orders/partitions   | first     | {"lagOfOne": {}}
-            /topics                     | orders    | null
-            ''                          | topics    | 7
+                    /topics/orders              | alert     | null
+                    /topics/orders/alert/stalls | earlier   | "x"
+                    /topics/orders/activity     | lastCycle | null
+                    /topics/orders              | activity  | null
+                    /topics/orders/partitions   | 0         | null
+                    /topics/orders/partitions/0 | lagOfOne  | null
+                    /topics/orders/partitions   | first     | {"lagOfOne": {}}
+                    /topics                     | orders    | null
+                    ''                          | topics    | 7
                     """)
     void onlyTheConsumerThatCannotBeParsedIsDropped(String path, String name, String value) throws IOException {
         JsonNode invalid = JSON.readTree(value);

@@ -44,9 +44,6 @@ final class LatePolls implements Cause {
         }
         long periodMs = (long) Math.max(Limits.REJOIN_MS, Limits.REJOINS * pollIntervalMs);
         Series rebalances = instance.series(Signal.REBALANCES).since(instance.lastMs() - periodMs);
-        boolean ongoing = Trends.tail(rebalances, (long) Math.max(Limits.RECENT_MS, Limits.REJOINS * pollIntervalMs))
-                        .increase()
-                != 0;
         // With the consumer protocol, the member id survives an eviction. The rebalances are attributed to this
         // consumer only if no other member has joined or left.
         boolean keepsMemberId = symptoms.consumer()
@@ -61,7 +58,7 @@ final class LatePolls implements Cause {
         boolean keepsRebalancing = rebalances.increase() >= Limits.REJOINS
                 && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS;
         boolean rejoinsWithSameId = keepsMemberId && sameMembers && keepsRebalancing;
-        return ongoing && (keepsChangingId || rejoinsWithSameId);
+        return keepsChangingId || rejoinsWithSameId;
     }
 
     private static Stream<String> memberIds(Instance instance, long periodMs) {

@@ -137,12 +137,7 @@ final class StuckPartition implements Cause {
      * can make no progress for minutes.
      */
     private static boolean drainsBacklog(Symptoms symptoms, ConsumedPartition partition) {
-        return symptoms.ofSameConsumer(partition).stream()
-                .anyMatch(each -> commitsOldRecords(each) || fetchesOldRecords(each));
-    }
-
-    private static boolean commitsOldRecords(ConsumedPartition partition) {
-        return partition.movedWithin(Limits.STANDSTILL_MS) && partition.delayMs() >= Limits.STANDSTILL_MS;
+        return symptoms.ofSameConsumer(partition).stream().anyMatch(StuckPartition::fetchesOldRecords);
     }
 
     private static boolean fetchesOldRecords(ConsumedPartition partition) {

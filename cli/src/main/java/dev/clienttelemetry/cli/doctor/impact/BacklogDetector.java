@@ -161,7 +161,7 @@ final class BacklogDetector {
                         Rule.RETENTION_RISK,
                         partition.verdict().overdue(),
                         each.evidence()))
-                .or(() -> learned ? belowLimit(partition, risk.isPresent()) : Optional.empty());
+                .or(() -> learned ? belowLimit(partition) : Optional.empty());
     }
 
     /** Returns whether the alert is reported for the time lag of this partition. A stalled partition takes precedence. */
@@ -177,7 +177,7 @@ final class BacklogDetector {
     }
 
     /** Warns about a consumer that is too slow, which also works in a single run of the doctor. */
-    private Optional<Verdict> belowLimit(ConsumedPartition partition, boolean nearRetention) {
+    private Optional<Verdict> belowLimit(ConsumedPartition partition) {
         long lagMs = limitMs(Threshold.LAG_SECONDS);
         Optional<Finding> warning = open.filter(finding -> finding.severity() == Severity.WARNING);
         // An open warning lasts until the time lag is normal again.
@@ -186,7 +186,7 @@ final class BacklogDetector {
         boolean shortDelay = delayMs < Math.max(lagMs, partition.baselineGapMs());
         boolean normalTimeLag =
                 partition.timeLagMs() <= factor * alert.limits().timeLags().normalMs();
-        if (!nearRetention && (shortDelay || normalTimeLag)) {
+        if (shortDelay || normalTimeLag) {
             return Optional.empty();
         }
         Pace pace = pace(partition);
@@ -228,7 +228,7 @@ final class BacklogDetector {
         if (pace.isFasterThanInput() && !alert.growth().isGrowing()) {
             evidence += " The consumer is recovering, and will have caught up in about "
                     + HumanFormat.seconds(Math.ceil(pace.lag() / (pace.read() - pace.written()))) + ".";
-        } else if (critical && (alert.hasJustResumed() || (!pace.isKnown() && alert.hasPeaked()))) {
+        } else if (critical && alert.hasJustResumed()) {
             evidence += " The consumer is making progress, and may be recovering.";
         } else {
             impact = Impact.BEHIND;

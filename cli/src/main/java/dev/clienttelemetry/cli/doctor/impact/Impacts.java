@@ -98,7 +98,8 @@ public final class Impacts {
         consumer.byTopic().forEach((topic, partitions) -> {
             List<ConsumerOffsets> offsets =
                     partitions.stream().map(ConsumedPartition::offsets).toList();
-            for (ConsumerOffsets moved : partitions.get(0).memory().update(offsets, consumer.membership(topic))) {
+            for (ConsumerOffsets moved :
+                    partitions.get(0).memory().update(offsets, consumer.hasActiveConsumer(topic))) {
                 oldestReadMs.merge(moved.consumerId(), moved.recordAgeMs(moved.sampledOffset() - 1), Math::max);
             }
         });

@@ -44,14 +44,13 @@ final class LagOfOne {
      * Learns from a new commit, before {@link #sampled} is called for the same sample.
      *
      * @param advance the number of offsets since the previous commit
-     * @param wasStalled whether the commit ends a stall, which explains why the group stayed behind
      */
-    void committed(ConsumerOffsets partition, double advance, boolean wasStalled) {
+    void committed(ConsumerOffsets partition, double advance) {
         if (advance == 1) {
             // Once the group has a history, a very long time for one record is an outage, and must not become normal.
             normalMs = isKnown() && durationMs > Limits.LONG_GAP_MS ? normalMs : Math.max(normalMs, durationMs);
         } else {
-            wasIdleAtOne |= durationMs >= Limits.STANDSTILL_MS && !wasStalled;
+            wasIdleAtOne |= durationMs >= Limits.STANDSTILL_MS;
         }
         // A lag of 0 does not count while a transaction is open, because its marker has not been written yet.
         double end = partition.log().end().latest();

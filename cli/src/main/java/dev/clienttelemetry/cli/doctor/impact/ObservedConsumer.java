@@ -64,10 +64,6 @@ public record ObservedConsumer(
                 partitions.stream().filter(each -> !each.isCurrent()).map(ConsumedPartition::id));
     }
 
-    Membership membership(String topic) {
-        return new Membership(isInactive(), hasActiveConsumer(topic));
-    }
-
     boolean isInactive() {
         return group.filter(Group::inactive).isPresent();
     }
@@ -93,7 +89,7 @@ public record ObservedConsumer(
      * Returns whether a topic has an active consumer. The result is empty during a rebalance, when no member has an
      * assignment.
      */
-    private Optional<Boolean> hasActiveConsumer(String topic) {
+    Optional<Boolean> hasActiveConsumer(String topic) {
         if (group.isEmpty()) {
             return Optional.of(instances.stream()
                     .anyMatch(each -> each.isPushing() && !each.memberIds().isEmpty()));

@@ -43,9 +43,6 @@ final class PartitionProgress {
     /** The end offset at which a push showed the consumer to be idle during this gap, or 0 if no push has. */
     private double idleEndOffset;
 
-    /** Whether the gap had already begun when the partition was first sampled. */
-    private boolean startUnobserved;
-
     private boolean stalled;
 
     /** The last gap that exceeded {@link Limits#LONG_GAP_MS}. */
@@ -72,7 +69,6 @@ final class PartitionProgress {
         readMs = saved.readMs();
         expectedMs = saved.expectedMs();
         idleEndOffset = saved.idleEndOffset();
-        startUnobserved = saved.startUnobserved();
         stalled = saved.stalled();
         lastLongGap = saved.lastLongGap();
         lagOfOne = new LagOfOne(saved.lagOfOne());
@@ -92,14 +88,13 @@ final class PartitionProgress {
                 readMs,
                 expectedMs,
                 idleEndOffset,
-                startUnobserved,
                 stalled,
                 lastLongGap,
                 lagOfOne.save());
     }
 
     /** Processes a sample, and returns whether the consumer has made progress. */
-    boolean update(ConsumerOffsets partition, Activity activity, Membership members) {
+    boolean update(ConsumerOffsets partition, Activity activity) {
         long nowMs = partition.sampleMs();
         endedLengthMs = 0;
         if (!partition.current() || nowMs <= sampledMs) {
@@ -107,14 +102,14 @@ final class PartitionProgress {
             return false;
         }
         boolean first = sampledMs == 0;
-        long stepMs = first || interrupted ? 0 : countedStepMs(nowMs - sampledMs, members);
+        long stepMs = first || interrupted ? 0 : countedStepMs(nowMs - sampledMs);
         sampledMs = nowMs;
         interrupted = false;
         cycleMs = 0;
         boolean moved = !first && partition.mark() != mark && !Double.isNaN(partition.mark());
         if (moved) {
-            lagOfOne.committed(partition, partition.sampledOffset() - offset, stalled);
-            end(partition, activity, stepMs);
+            lagOfOne.committed(partition, partition.sampledOffset() - offset);
+            end(partition, activity);
         }
         if (first || moved) {
             mark = partition.mark();
@@ -125,7 +120,6 @@ final class PartitionProgress {
             clear();
         } else if (startMs == 0) {
             startMs = nowMs;
-            startUnobserved = first;
         } else {
             waitedMs += hasLag(partition) ? stepMs : 0;
             readMs = Math.max(readMs, waitedMs - msSincePushedProgress(partition));
@@ -144,8 +138,8 @@ final class PartitionProgress {
      * Returns how much of the time between two samples counts. The cluster may have been down during one long step, such as a
      * restart of the console. Further long steps in the same time without progress only show that sampling is slow.
      */
-    private long countedStepMs(long stepMs, Membership members) {
-        if (stepMs <= Limits.MAX_STEP_MS || members.inactive()) {
+    private long countedStepMs(long stepMs) {
+        if (stepMs <= Limits.MAX_STEP_MS) {
             return stepMs;
         }
         boolean counts = hadLongStep && stepMs <= ClockSteps.MAX_FORWARD_MS;
@@ -153,11 +147,9 @@ final class PartitionProgress {
         return counts ? stepMs : 0;
     }
 
-    private void end(ConsumerOffsets partition, Activity activity, long stepMs) {
+    private void end(ConsumerOffsets partition, Activity activity) {
         if (startMs != 0) {
-            // The gap ended at some point between the last two samples.
-            activity.ended(
-                    startUnobserved ? partition.recordAgeMs(offset) : lengthMs() + stepMs / 2, startMs, sampledMs);
+            activity.ended(lengthMs(), startMs, sampledMs);
         }
         if (lengthMs() > Limits.LONG_GAP_MS) {
             if (lastLongGap != null && startMs - lastLongGap.endMs() <= lastLongGap.lengthMs()) {
@@ -219,11 +211,11 @@ final class PartitionProgress {
      * negative until that push is due, and {@link Long#MAX_VALUE} if pushes show no progress.
      */
     long msSincePushedProgress(ConsumerOffsets partition) {
-        boolean atEnd = partition.isAtEnd();
         return partition
                 .verified()
-                .filter(each -> atEnd || hasAdvanced(partition, each))
-                .map(each -> (atEnd ? 0 : partition.sampleMs() - each.instance().lastMs())
+                .filter(each -> hasAdvanced(partition, each))
+                .map(each -> partition.sampleMs()
+                        - each.instance().lastMs()
                         - each.instance().pushIntervalMs())
                 .orElse(Long.MAX_VALUE);
     }

@@ -61,7 +61,7 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
     }
 
     /** Returns whether the time lag has stayed below the highest value of this alert for longer than the usual time between commits. */
-    boolean hasPeaked() {
+    private boolean hasPeaked() {
         return growth.sampledMs() - state.worstAtMs()
                 >= Limits.LONG_GAP_MS + limits.stalls().normalMs();
     }

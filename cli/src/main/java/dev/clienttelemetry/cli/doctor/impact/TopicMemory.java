@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -47,13 +48,15 @@ final class TopicMemory {
 
     /**
      * Processes a sample of the consumer's partitions of this topic, and returns those in which it has made progress.
+     *
+     * @param assigned whether the topic has an active consumer; absent during a rebalance
      */
-    List<ConsumerOffsets> update(List<ConsumerOffsets> partitions, Membership members) {
+    List<ConsumerOffsets> update(List<ConsumerOffsets> partitions, Optional<Boolean> assigned) {
         List<ConsumerOffsets> moved = new ArrayList<>();
         boolean again = false;
         for (ConsumerOffsets partition : partitions) {
             boolean hasMoved = progressOf(partition).movedMs() != 0;
-            if (progressOf(partition).update(partition, activity, members)) {
+            if (progressOf(partition).update(partition, activity)) {
                 moved.add(partition);
                 again |= hasMoved;
             }
@@ -63,13 +66,13 @@ final class TopicMemory {
             handedOver = false;
         }
         boolean before = hasActiveConsumer;
-        hasActiveConsumer = members.assigned().orElse(hasActiveConsumer);
+        hasActiveConsumer = assigned.orElse(hasActiveConsumer);
         if (hasActiveConsumer && !before && !activity.isEstablished()) {
             progressByPartition.values().forEach(PartitionProgress::restartLimit);
         }
         if (!hasActiveConsumer) {
             activity.scaledToZero();
-        } else if (members.assigned().isPresent() && partitions.stream().allMatch(this::hasNoLag)) {
+        } else if (assigned.isPresent() && partitions.stream().allMatch(this::hasNoLag)) {
             activity.keptUp(partitions.get(0).sampleMs());
         }
         return moved;

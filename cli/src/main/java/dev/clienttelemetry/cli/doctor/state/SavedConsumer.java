@@ -162,7 +162,6 @@ public record SavedConsumer(
             @JsonProperty("readMs") long readMs,
             @JsonProperty("expectedMs") long expectedMs,
             @JsonProperty("idleEndOffset") double idleEndOffset,
-            @JsonProperty("startUnobserved") boolean startUnobserved,
             @JsonProperty("stalled") boolean stalled,
             @JsonProperty("lastLongGap") @Nullable Interval lastLongGap,
             @JsonProperty("lagOfOne") LagOfOne lagOfOne) {
