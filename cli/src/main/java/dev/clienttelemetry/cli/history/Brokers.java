@@ -156,6 +156,13 @@ final class Brokers {
         }
         counters.continueFrom(
                 previous == null ? new Totals<>() : previous.counters(), record.receivedMs(), downsampling);
+        if (previous != null) {
+            // A topic is exported only after its first rejection, so its count was 0 in the previous record.
+            Series zero = Series.EMPTY.plus(previous.broker().lastMs(), 0);
+            rejections.pushed.keySet().forEach(key -> previous.rejections()
+                    .series
+                    .putIfAbsent(key, zero));
+        }
         rejections.continueFrom(
                 previous == null ? new Totals<>() : previous.rejections(), record.receivedMs(), downsampling);
         rejections.series.replaceAll((key, totals) -> totals.increase() > 0 ? totals : totals.last(1));

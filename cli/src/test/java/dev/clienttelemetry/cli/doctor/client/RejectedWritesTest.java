@@ -110,6 +110,14 @@ class RejectedWritesTest {
     }
 
     @Test
+    void aPushingProducerInAnotherTopicDoesNotDelayTheWarning() {
+        rejectTenAMinute("MESSAGE_TOO_LARGE topic.rejected@a topic.rejected@b", 3);
+        scene.client("billing").pushes(4, "BATCH_SPLITS=+99; TOPIC_RECORDS_SENT@a=+99");
+
+        assertThat(scene.only(180).topic()).isEqualTo("b");
+    }
+
+    @Test
     void unevenSplitsWarnWithinFourMinutesOnlyIfTheyAreNotPushed() {
         for (int seed = 0; seed < 40; seed++) {
             assertThat(firstWarning(new Random(seed), true)).as("seed %d", seed).isNegative();
