@@ -56,14 +56,18 @@ import java.util.stream.LongStream;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Exports the real model with the real SDK to an HTTP server, and as the text of a scrape. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ExportTest {
     private static final String ENDPOINT = "otel.exporter.otlp.endpoint";
     private static final String LAG = "kafka.consumer_group.lag";
@@ -533,6 +537,8 @@ class ExportTest {
 
     @Test
     @SuppressWarnings("try")
+    // The SDK's loggers are global, so a late failure of an earlier test's export would use up the log's rate limit.
+    @Order(1)
     void aRejectedKeyIsLoggedOnceAndHidden() {
         rejectsKey = true;
 
