@@ -39,7 +39,8 @@ final class Applications {
 
     static final String QUOTA = "kafka.cluster.id, client_telemetry.request, user, client_id";
 
-    private static final String UNLESS_RETIRED = "unless on (cluster_id, group_id) " + Console.RETIRED + " == 1";
+    private static final String UNLESS_RETIRED =
+            "unless on (cluster_id, group_id) min by (cluster_id, group_id) (" + Console.RETIRED + ") == 1";
 
     private Applications() {}
 

@@ -99,10 +99,16 @@ final class Console {
                 .formatted(rows, READY);
     }
 
-    /** Returns the number of open findings. It is absent rather than 0 if no console can tell. */
+    /** Returns the number of open findings. */
     static String count(Status severity) {
-        return "count(group by (%s) (%s)) or 0 * group%s"
-                .formatted(FINDING, latest(withSeverity(severity)), SEES_EVERYTHING);
+        return countIfKnown("group by (%s) (%s)".formatted(FINDING, latest(withSeverity(severity))));
+    }
+
+    /** Counts problems. The count is 0 only if every cluster that had a console in the time range has a verdict now. */
+    static String countIfKnown(String problems) {
+        return """
+                count(%s) or 0 * group%s unless on () (
+                  last_over_time(%s{FILTERS,cluster_id!=""}[$__range]) unless on (cluster_id) %s)""".formatted(problems, SEES_EVERYTHING, READY, SEES_EVERYTHING);
     }
 
     /** Returns each application's severity. It is 0 only if a console can read the whole cluster. */
@@ -131,7 +137,9 @@ final class Console {
 
     /** Returns a line for each group, which ends when the group is retired. */
     static String peakByGroup(String gauge) {
-        return Promql.highest(GROUP, unlessRetired("(" + Promql.PEAK_IN_STEP.formatted(gauge) + ")"));
+        // The series can end within a step, when the console stops or the group is deleted.
+        String retired = "last_over_time(%s[$__interval]) or %<s".formatted(RETIRED);
+        return Promql.highest(GROUP, "(%s) unless (%s) == 1".formatted(Promql.PEAK_IN_STEP.formatted(gauge), retired));
     }
 
     /** Returns the rate of committed offsets by group and topic, over the same window as the rates of clients. */

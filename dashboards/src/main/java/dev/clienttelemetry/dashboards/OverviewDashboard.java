@@ -79,7 +79,7 @@ final class OverviewDashboard {
                 2,
                 stat("Need attention", WARNING_COUNT)
                         .about("Applications with a warning or a critical finding. This needs the console.")
-                        .value("count(%s > 0) or 0 * group%s".formatted(Console.verdict(), Console.SEES_EVERYTHING))
+                        .value(Console.countIfKnown(Console.verdict() + " > 0"))
                         .ifEmpty("Unknown"),
                 stat("Critical findings", ERROR_COUNT)
                         .about("Data is being lost, or processing has stopped or has fallen far behind.")

@@ -58,6 +58,8 @@ class GeneratedHistoryIT {
                 "needs VictoriaMetrics and Prometheus: run .ci/run, or set VICTORIA_METRICS and PROMETHEUS as it does");
         clusterWithTwoConsoles();
         clustersWithoutFindings();
+        consoleThatHasStopped();
+        consolesThatDisagree();
         largeFleet();
         constant("kafka_consumergroup_lag", "cluster_id=main,client_application=stuck,consumergroup=scraped", 1);
         constant("kafka_consumer_group_lag_ratio", "cluster_id=main,client_application=stuck,group=sent", 2);
@@ -172,6 +174,33 @@ class GeneratedHistoryIT {
         constant(CLIENT + "consumer_fetch_manager_fetch_throttle_time_avg_max", standalone, 300);
     }
 
+    private static void consoleThatHasStopped() {
+        int lastMinute = MINUTES - 20;
+        String application = "cluster_id=stopped,client_application=billing";
+        pushing("stopped", "billing");
+        series("client_metrics_console_ready", "cluster_id=stopped,url=http://console/", lastMinute, minute -> 1);
+        series(SEVERITY, application, lastMinute, minute -> 0);
+        series("client_metrics_group_lag_records", application + ",group_id=blue", lastMinute, minute -> 13_539);
+        series("client_metrics_group_retired", application + ",group_id=blue", lastMinute, minute -> 1);
+        series("client_metrics_group_lag_records", application + ",group_id=green", lastMinute, minute -> 60);
+        series("client_metrics_group_retired", application + ",group_id=green", lastMinute, minute -> 0);
+    }
+
+    /** The second console was started after the group had stopped, so it does not expect the group to return. */
+    private static void consolesThatDisagree() {
+        String first = "cluster_id=split,instance=a";
+        String second = "cluster_id=split,instance=b";
+        constant("client_metrics_console_ready", first + ",url=http://console/", 1);
+        constant("client_metrics_console_ready", second + ",url=http://console/", 1);
+        group(first, "crashed", "crashed", 9000, 0);
+        group(second, "crashed", "crashed", 9000, 1);
+        constant(SEVERITY, first + ",client_application=crashed", 2);
+        constant(
+                "client_metrics_group_committed_offsets_per_second",
+                first + ",client_application=crashed,group_id=crashed,topic=orders",
+                0);
+    }
+
     private static void consuming(String application, int recordsPerMinute, int rebalancesPerMinute) {
         String labels = pushing("unwatched", application) + ",group_id=" + application;
         series(CONSUMED, labels + ",topic=orders", MINUTES, minute -> recordsPerMinute * minute);
@@ -283,6 +312,41 @@ class GeneratedHistoryIT {
                         status("starting", Status.UNKNOWN),
                         status("denied", Status.UNKNOWN),
                         status("unwatched", Status.UNKNOWN));
+    }
+
+    @Test
+    void aHealthyClusterDoesNotHideTheFailedConsoleOfAnother() throws Exception {
+        for (String count : List.of("Need attention", "Critical findings", "Warnings")) {
+            assertThat(shown(overview("healthy").query(count), "")).containsValue(0L);
+            for (String other : List.of("stopped", "starting", "denied")) {
+                assertThat(shown(overview("healthy|" + other).query(count), ""))
+                        .as("%s with the cluster %s", count, other)
+                        .isEmpty();
+                assertThat(shown(overview("main|" + other).query(count), "")).hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    void aConsoleThatStopsLeavesNeitherAVerdictNorTheLagOfARetiredGroup() throws Exception {
+        GrafanaDashboard overview = overview("stopped").set("__interval", "30m");
+
+        assertThat(shown(overview.query(APPLICATIONS, "Status"), APPLICATION))
+                .containsOnly(status("billing", Status.UNKNOWN));
+        assertThat(shown(overview.query(APPLICATIONS, "Lag"), APPLICATION)).isEmpty();
+        for (PromqlAnswer lines : drawn(overview.query("Lag in records"), Duration.ofHours(2), 30)) {
+            assertThat(allValues(lines)).containsOnly(60.0);
+        }
+    }
+
+    @Test
+    void aGroupCountsWhileAnyConsoleExpectsItToReturn() throws Exception {
+        GrafanaDashboard overview = overview("split");
+
+        assertThat(shown(overview.query(APPLICATIONS, "Status"), APPLICATION))
+                .containsOnly(status("crashed", Status.CRITICAL));
+        assertThat(shown(overview.query(APPLICATIONS, "Lag"), APPLICATION)).containsOnly(entry("crashed", 9000L));
+        assertThat(shown(overview.query(APPLICATIONS, "Consumed"), APPLICATION)).containsOnly(entry("crashed", 0L));
     }
 
     @Test
