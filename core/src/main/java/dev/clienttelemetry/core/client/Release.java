@@ -7,12 +7,15 @@ package dev.clienttelemetry.core.client;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The release of Kafka or librdkafka that a build is based on. */
 public record Release(int major, int minor, int patch) {
     /** Represents a version without numbers. It sorts before all releases. */
     public static final Release UNKNOWN = new Release(0, 0, 0);
 
+    private static final int CONFLUENT_PATCHES = 20;
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})(.*-c(?:cs|e)\\b)?");
 
     /**
@@ -32,9 +35,11 @@ public record Release(int major, int minor, int patch) {
         return major == 6 ? new Release(2, minor + 6, 0) : new Release(major - 4, minor, 0);
     }
 
-    /** Returns the version of Confluent's first build of this release, from Kafka 3.0 on. */
-    public String confluentVersion() {
-        return (major + 4) + "." + minor + ".0-ccs";
+    /** Returns the versions of Confluent's first 20 patch releases of this minor version, from Kafka 3.0 on. */
+    public Stream<String> confluentVersions() {
+        return IntStream.range(0, CONFLUENT_PATCHES)
+                .mapToObj(number -> (major + 4) + "." + minor + "." + number)
+                .flatMap(version -> Stream.of(version + "-ccs", version + "-ce"));
     }
 
     @Override

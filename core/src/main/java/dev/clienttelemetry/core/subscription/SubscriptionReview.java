@@ -273,7 +273,9 @@ public final class SubscriptionReview {
     /** Warns about the first release or vendor build that the subscription matches, and that has a defect with this trigger. */
     private void javaDefect(Subscription subscription, Trigger trigger, Kind kind, String remedy) {
         affectedReleases(Software.JAVA, trigger)
-                .flatMap(release -> Stream.of(release.toString(), release + "-1", release.confluentVersion()))
+                .flatMap(release ->
+                        Stream.concat(Stream.of(release.toString(), release + "-1"), release.confluentVersions()))
+                .distinct()
                 .filter(version -> matchesAny(subscription, ClientAttribute.CLIENT_SOFTWARE_VERSION, List.of(version)))
                 .flatMap(version -> HarmfulVersions.causedBy(trigger, new Software(Software.JAVA, version)).stream()
                         .map(defect ->

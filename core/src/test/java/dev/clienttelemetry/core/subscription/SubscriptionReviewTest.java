@@ -162,6 +162,24 @@ class SubscriptionReviewTest {
                 .anySatisfy(text -> assertThat(text).contains(version + ",", "cannot load zstd", "'-with-zstd'"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "7.6.1-ccs, false, false",
+        "7.7.1-ccs, true, false",
+        "7.8.2-ce, true, true",
+        "7.9.2-ccs, false, true",
+        "7[.]9[.]1[0-9]-ce, false, true",
+        "8.0.0-ce, false, true",
+        "8.1.1-ccs, false, false"
+    })
+    void warnsOfConfluentPatchReleases(String version, boolean blocksClose, boolean needsZstd) {
+        List<SubscriptionWarning> warnings =
+                review(Map.of("metrics", "org.apache.kafka.", "match", "client_software_version=" + version));
+
+        assertThat(kinds(warnings).contains(Kind.JAVA_VERSION)).isEqualTo(blocksClose);
+        assertThat(kinds(warnings).contains(Kind.ZSTD)).isEqualTo(needsZstd);
+    }
+
     @SafeVarargs
     private static List<String> several(Map<String, String>... configs) {
         return review(configs).stream()
