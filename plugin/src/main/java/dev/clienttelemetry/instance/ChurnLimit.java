@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Each application has a token bucket, which fills in an hour. An instance that ends within five minutes of its first push
  * takes a token. While the bucket is empty, a new instance is exported only once it has lived that long. Counting ends instead
- * of starts exempts deployments and broker restarts, however many instances they bring.
+ * of starts exempts deployments and broker restarts of any size, unless they end instances that are still young.
  */
 public final class ChurnLimit {
     private static final Logger LOG = LoggerFactory.getLogger(ChurnLimit.class);
