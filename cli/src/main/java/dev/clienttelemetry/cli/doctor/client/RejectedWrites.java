@@ -111,7 +111,7 @@ final class RejectedWrites implements Check {
                             .filter(topic -> examination.shows(Rule.WRITES_REJECTED, Scope.CLUSTER.withTopic(topic)))
                             .toList();
             if (named.isEmpty() || !shown.isEmpty()) {
-                report(error, totals, shown);
+                report(error, totals, shown, shown.size() < named.size());
             }
         }
 
@@ -180,15 +180,11 @@ final class RejectedWrites implements Check {
             }
         }
 
-        private void report(String error, List<Series> totals, List<String> topics) {
+        private void report(String error, List<Series> totals, List<String> topics, boolean hasOtherTopics) {
             FindingBuilder finding = examination
                     .report(Rule.WRITES_REJECTED, Severity.WARNING, "Produce error " + error)
                     .evidence(describe(totals, "write") + " with " + error + ".")
-                    .evidence(
-                            topics.isEmpty()
-                                    ? "The topic is not known."
-                                    : (topics.size() == 1 ? "The topic is " : "The topics are ")
-                                            + HumanFormat.list(topics) + ".")
+                    .evidence(describeTopics(topics, hasOtherTopics))
                     .consequence("A rejected record is lost unless the application sends it again.")
                     .remedy(
                             switch (error) {
@@ -206,6 +202,16 @@ final class RejectedWrites implements Check {
                 finding.evidence(
                         "A producer that splits its batches and does not push looks the same, but loses no records.");
             }
+        }
+
+        private static String describeTopics(List<String> topics, boolean hasOtherTopics) {
+            if (topics.isEmpty()) {
+                return "The topic is not known.";
+            }
+            if (hasOtherTopics) {
+                return "This is the total for all topics, not only for " + HumanFormat.list(topics) + ".";
+            }
+            return (topics.size() == 1 ? "The topic is " : "The topics are ") + HumanFormat.list(topics) + ".";
         }
 
         private void examineDenials(List<Series> totals) {

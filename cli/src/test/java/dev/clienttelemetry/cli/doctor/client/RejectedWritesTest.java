@@ -117,6 +117,15 @@ class RejectedWritesTest {
         assertThat(scene.only(180).topic()).isEqualTo("b");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a, 'This is the total for all topics, not only for b.'", "c, The topics are a"})
+    void theTotalIsNotAttributedToOnlySomeOfItsTopics(String splitTopic, String evidence) {
+        rejectTenAMinute("MESSAGE_TOO_LARGE topic.rejected@a topic.rejected@b", 3);
+        scene.client("billing").pushes(4, "BATCH_SPLITS=+99; TOPIC_RECORDS_SENT@" + splitTopic + "=+99");
+
+        assertThat(scene.only(180).evidence()).contains("30 writes", evidence);
+    }
+
     @Test
     void unevenSplitsWarnWithinFourMinutesOnlyIfTheyAreNotPushed() {
         for (int seed = 0; seed < 40; seed++) {
