@@ -19,8 +19,13 @@ import org.junit.jupiter.api.Test;
 class RetriesReplayTest {
     @Test
     void aRetriedPoisonPillIsCriticalUntilTheConsumerMovesOn() throws IOException {
-        assertVerdicts(new ScoreHistory(RetryCases.all(), FAULT_SECOND)
-                .replay(getClass().getResourceAsStream("retries.recording")));
+        ScoreHistory score = new ScoreHistory(RetryCases.all(), FAULT_SECOND)
+                .replay(getClass().getResourceAsStream("retries.recording"));
+
+        assertVerdicts(score);
+        assertThat(RetryCases.all().stream().flatMap(scenario -> score.findings(scenario, Severity.WARNING).stream()))
+                .extracting(Finding::rule)
+                .doesNotContain("offsets-reset");
     }
 
     static void assertVerdicts(ScoreHistory score) {

@@ -27,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,17 +100,30 @@ final class OffsetResets {
     }
 
     /**
-     * Returns whether a backward jump is a reset. A member's late commit can move the offset back a little, whereas
-     * {@code kafka-consumer-groups.sh} resets only groups without members.
+     * Returns whether a backward jump is a reset. A member can move the offset back a little, with a late commit or a
+     * retry, whereas {@code kafka-consumer-groups.sh} resets only groups without members.
      */
     private static boolean isRewind(Symptoms symptoms, Jump jump) {
         double lateRecords = Load.max(
                 Limits.FEW_RECORDS, jump.partition().log().end().rate() * Limits.READ_AHEAD_MS / Limits.SECOND_MS);
-        return -jump.size() > lateRecords
+        return (-jump.size() > lateRecords && undoesSettledCommit(jump))
                 || symptoms.allMembers()
                         .noneMatch(
                                 member -> member.firstSeenMs() <= jump.period().beforeMs()
                                         && member.lastSeenMs() >= jump.timeMs());
+    }
+
+    /**
+     * Returns whether the offset is known to have stayed above the target of a backward jump for a while. With the
+     * consumer protocol, an auto-commit can briefly pass a record that the application is retrying.
+     */
+    private static boolean undoesSettledCommit(Jump jump) {
+        Series committed = jump.partition().committed();
+        Series earlier = committed.filter(i -> committed.timeMs(i) < jump.timeMs());
+        long fromMs = jump.period().beforeMs() - Limits.READ_AHEAD_MS;
+        return earlier.timeMs(0) <= fromMs
+                && jump.to() < Trends.valueAt(earlier, fromMs)
+                && jump.to() < earlier.since(fromMs).min();
     }
 
     /**
@@ -233,10 +247,19 @@ final class OffsetResets {
                                             .mapToDouble(Jump::size)
                                             .sum()),
                                     "record")))
-                    .remedy(REMEDY + " If the group should continue from its old offset in "
-                            + first.partition().id() + ", "
-                            + Remedies.resetOffset(first.partition().id(), first.from()));
+                    .remedy(REMEDY + " " + describeReturn(first));
         }
+    }
+
+    /** Offers no command that skips records, because a commit does not prove that they were processed. */
+    private static String describeReturn(Jump jump) {
+        TopicPartition id = jump.partition().id();
+        return jump.size() > 0
+                ? "If the group should continue from its old offset in " + id + ", "
+                        + Remedies.resetOffset(id, jump.from())
+                : "Do not move " + id + " forward to its old offset " + (long) jump.from()
+                        + " unless you know that the records before it were processed. A consumer that retries a"
+                        + " record can commit past it without having processed it.";
     }
 
     private static void reportBeyondEnd(Symptoms symptoms, ConsumedPartition partition) {

@@ -65,6 +65,32 @@ class OffsetResetsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"15, 9000, 0", "30, 9000, 0", "30, 9005, 0", "30, 8999, 1", "45, 9000, 1"})
+    void aCommitThatBrieflyPassesARetriedRecordIsNotAReset(int seconds, int returnsTo, int expected) {
+        story.group(
+                "billing",
+                second -> second <= 990 ? 10 * Math.min(second, 900) : second <= 990 + seconds ? 9500 : returnsTo);
+
+        story.runUntil(ofSeconds(1080));
+        assertThat(resets()).hasSize(expected);
+        story.runUntil(ofSeconds(3600));
+        assertThat(resets()).as("after the commits have left the history").hasSize(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8000, false", "9600, true"})
+    void theRemedyOffersOnlyAResetThatSkipsNoRecords(int to, boolean offered) {
+        story.group("billing", second -> second < 960 ? 10 * Math.min(second, 900) : to)
+                .leavesAt(ofSeconds(900));
+        story.runUntil(ofSeconds(960));
+
+        assertThat(resets()).singleElement().satisfies(reset -> {
+            assertThat(reset.remedy()).contains("9000");
+            assertThat(reset.remedy().contains("--to-offset")).isEqualTo(offered);
+        });
+    }
+
+    @ParameterizedTest
     @CsvSource({"900, 1", "300, 0"})
     void aSteadyGroupThatAdvancesWithoutAMemberWasReset(int last, int expected) {
         story.group("billing", second -> second < last + 60 ? 10 * Math.min(second, last) : 10 * (last + 60))
