@@ -9,11 +9,20 @@ import java.time.Duration;
 /**
  * Limits the bytes in flight to what the backend can process before the requests time out. Without that limit, a slow
  * backend spends its capacity on abandoned requests and never recovers. Each accepted request measures the throughput
- * and can only widen the window, and a timeout narrows the window to the latest measurement. Not thread-safe.
+ * and can only widen the window, and a timeout narrows the window towards the latest measurement. Not thread-safe.
  */
 final class CongestionWindow {
     /** The floor. It is added to each measurement, so that brokers that share a backend cannot starve each other. */
-    private static final long MIN_BYTES = 64 * 1024;
+    private static final long MIN_BYTES = 16 * 1024;
+
+    /** A window is not divided into smaller batches than this, because each request also has a fixed cost. */
+    private static final long SMALL_BATCH_BYTES = 64 * 1024;
+
+    /** A timeout leaves this part of the window, because a single measurement is noisy if response times vary. */
+    private static final double DECREASE = 0.75;
+
+    /** After a timeout, the window is at most this multiple of the latest measurement. */
+    private static final double MAX_EXCESS = 3;
 
     /** The part of the timeout that the backend should need for a full window. */
     private static final double TARGET_FRACTION = 0.6;
@@ -46,7 +55,7 @@ final class CongestionWindow {
     }
 
     long batchBytes() {
-        return Math.max(MIN_BYTES, bytes() / REQUESTS_PER_WINDOW);
+        return Math.max(Math.min(SMALL_BATCH_BYTES, bytes()), bytes() / REQUESTS_PER_WINDOW);
     }
 
     /** Returns the total size of all accepted requests. */
@@ -74,7 +83,7 @@ final class CongestionWindow {
         if (responseNanos < TARGET_FRACTION * timeoutNanos) {
             return;
         }
-        bytes = measuredBytes;
+        bytes = Math.max(measuredBytes, (long) Math.min(DECREASE * bytes, MAX_EXCESS * measuredBytes));
         if (now - fastestAtNanos > FASTEST_MAX_AGE_TIMEOUTS * timeoutNanos) {
             fastestResponseNanos = timeoutNanos;
         }

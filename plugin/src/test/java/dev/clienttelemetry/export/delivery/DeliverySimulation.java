@@ -120,14 +120,26 @@ final class DeliverySimulation {
 
     /** Lets every client push once, and returns the traffic of that minute. */
     Traffic runMinute(Backend current) {
-        backend = current;
-        traffic = new Traffic(0, 0);
-        for (long endMs = nowMs + MINUTE_MS; nowMs < endMs; step()) {
-            while (pushed * MINUTE_MS / clients < nowMs + STEP_MS) {
-                push((int) (pushed++ % clients));
-            }
-        }
+        runMinute(List.of(this), current);
         return traffic;
+    }
+
+    /** Runs a minute of several brokers that share a backend. */
+    static void runMinute(List<DeliverySimulation> brokers, Backend shared) {
+        for (DeliverySimulation broker : brokers) {
+            broker.backend = shared;
+            broker.traffic = new Traffic(0, 0);
+        }
+        for (int i = 0; i < MINUTE_MS / STEP_MS; i++) {
+            brokers.forEach(DeliverySimulation::pushAndStep);
+        }
+    }
+
+    private void pushAndStep() {
+        while (pushed * MINUTE_MS / clients < nowMs + STEP_MS) {
+            push((int) (pushed++ % clients));
+        }
+        step();
     }
 
     /** Runs for a minute without new pushes. */

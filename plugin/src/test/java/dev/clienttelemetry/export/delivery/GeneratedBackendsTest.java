@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,6 +89,23 @@ class GeneratedBackendsTest {
 
         assertThat(result.lostPercent()).isZero();
         assertThat(result.duplicatesPercent()).isLessThan(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 1200, 3", "6, 300, 2", "12, 300, 3", "30, 1200, 3"})
+    void brokersThatShareASlowBackendAllCatchUp(int brokerCount, int clients, int capacity) {
+        List<DeliverySimulation> brokers = IntStream.range(0, brokerCount)
+                .mapToObj(seed -> new DeliverySimulation(clients / brokerCount, DEFAULTS, true, seed))
+                .toList();
+        Scenario scenario = new Scenario(clients, capacity, Excess.SERVED_EVEN_IF_ABANDONED, 2, 0, 0, 0);
+        Backend shared = new LimitedBackend(scenario, DEFAULT_TIMEOUT_MS);
+
+        for (int minute = 0; minute < 15; minute++) {
+            DeliverySimulation.runMinute(brokers, minute < scenario.outageMinutes() ? request -> HTTP_503 : shared);
+        }
+
+        assertThat(brokers)
+                .allSatisfy(broker -> assertThat(broker.oldestAge().toSeconds()).isLessThan(60));
     }
 
     @Test

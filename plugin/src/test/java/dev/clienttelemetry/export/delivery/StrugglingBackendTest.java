@@ -78,6 +78,7 @@ class StrugglingBackendTest {
                 new Case("answers after 7 s, and 25 % hang", 1200, answersAfter(7, 7)).behind(fails(0.25, TIMEOUT)),
                 new Case("answers after 8 s, and 10 % get 503", 1200, answersAfter(8, 8)).behind(fails(0.1, HTTP_503)),
                 new Case("answers after 1 to 12 s", 1200, answersAfter(1, 12)).afterOutageMinutes(2),
+                new Case("answers after 4 to 11 s", 3000, answersAfter(4, 11)).losesAtMostPercent(5),
                 new Case("67 % get 503", 3000, fails(0.67, HTTP_503)),
                 new Case("80 % get 503", 300, fails(0.8, HTTP_503)),
                 new Case("33 % get 429", 3000, fails(0.33, retryAfter(5))),
