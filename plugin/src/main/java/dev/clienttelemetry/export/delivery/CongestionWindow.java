@@ -25,7 +25,7 @@ final class CongestionWindow {
     private static final double MAX_EXCESS = 3;
 
     /** The part of the timeout that the backend should need for a full window. */
-    private static final double TARGET_FRACTION = 0.6;
+    private static final double TARGET_FRACTION = 0.55;
 
     /** A hung request occupies the window until it times out, so one request must not fill the window. */
     private static final int REQUESTS_PER_WINDOW = 3;
@@ -39,9 +39,13 @@ final class CongestionWindow {
     private final long timeoutNanos;
     private long bytes = MIN_BYTES;
     private long measuredBytes = MIN_BYTES;
+    private long inFlightBytes;
     private long acceptedBytes;
+    private long resets;
     private long fastestResponseNanos;
     private long fastestAtNanos;
+
+    record Request(int size, long sentNanos, long acceptedBytesBefore, long resetsBefore) {}
 
     /** Creates a window for the given request timeout. With a timeout of zero, the window is unlimited. */
     CongestionWindow(Duration timeout) {
@@ -49,28 +53,40 @@ final class CongestionWindow {
         this.fastestResponseNanos = timeoutNanos;
     }
 
-    /** Returns the bytes in flight from which no further request is sent. */
-    long bytes() {
-        return timeoutNanos == 0 ? Long.MAX_VALUE : bytes;
+    boolean isFull() {
+        return timeoutNanos > 0 && inFlightBytes >= bytes;
     }
 
     long batchBytes() {
-        return Math.max(Math.min(SMALL_BATCH_BYTES, bytes()), bytes() / REQUESTS_PER_WINDOW);
+        return timeoutNanos == 0
+                ? Long.MAX_VALUE
+                : Math.max(Math.min(SMALL_BATCH_BYTES, bytes), bytes / REQUESTS_PER_WINDOW);
     }
 
-    /** Returns the total size of all accepted requests. */
-    long acceptedBytes() {
-        return acceptedBytes;
+    /** Describes a request that is about to be sent. */
+    Request request(int size, long now) {
+        return new Request(size, now, acceptedBytes, resets);
     }
 
-    /** Records an accepted request, given the value of {@link #acceptedBytes} when that request was sent. */
-    void accepted(long size, long acceptedBytesBefore, long responseNanos, long now) {
-        acceptedBytes += size;
+    void sent(Request request) {
+        inFlightBytes += request.size();
+    }
+
+    /** Frees the room of a request, whatever its result. */
+    void ended(Request request) {
+        if (request.resetsBefore() == resets) {
+            inFlightBytes -= request.size();
+        }
+    }
+
+    void accepted(Request request, long now) {
+        long responseNanos = now - request.sentNanos();
+        acceptedBytes += request.size();
         if (responseNanos <= fastestResponseNanos) {
             fastestResponseNanos = responseNanos;
             fastestAtNanos = now;
         }
-        long processedBytes = acceptedBytes - acceptedBytesBefore;
+        long processedBytes = acceptedBytes - request.acceptedBytesBefore();
         double bytesInTarget = TARGET_FRACTION * timeoutNanos * processedBytes / Math.max(1, responseNanos);
         // The load may double as long as it causes no queue, because some backends are slow under any load.
         boolean queued = responseNanos - fastestResponseNanos > QUEUED_FRACTION * (timeoutNanos - fastestResponseNanos);
@@ -79,8 +95,8 @@ final class CongestionWindow {
     }
 
     /** Records a failed request. A late failure counts as a timeout, because a proxy or a gRPC server may give up first. */
-    void failed(long responseNanos, long now) {
-        if (responseNanos < TARGET_FRACTION * timeoutNanos) {
+    void failed(Request request, long now) {
+        if (now - request.sentNanos() < TARGET_FRACTION * timeoutNanos) {
             return;
         }
         bytes = Math.max(measuredBytes, (long) Math.min(DECREASE * bytes, MAX_EXCESS * measuredBytes));
@@ -91,6 +107,9 @@ final class CongestionWindow {
 
     /** Forgets all measurements, because a backend that was down may return with less capacity. */
     void reset() {
+        // The requests in flight are probably lost, and must not hold up the probes.
+        resets++;
+        inFlightBytes = 0;
         bytes = MIN_BYTES;
         measuredBytes = MIN_BYTES;
         fastestResponseNanos = timeoutNanos;

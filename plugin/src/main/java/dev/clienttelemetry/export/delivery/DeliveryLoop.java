@@ -71,11 +71,12 @@ public final class DeliveryLoop {
         private final BatchDelivery delivery;
         private final long startNanos;
         private final long oldestCreatedNanos;
-        private final long acceptedBytesBefore = window.acceptedBytes();
+        private final CongestionWindow.Request request;
         private final AtomicReference<@Nullable ExportResult> result = new AtomicReference<>();
 
         Attempt(BatchDelivery delivery, long startNanos) {
             this.delivery = delivery;
+            this.request = window.request(delivery.batch.size(), startNanos);
             this.startNanos = startNanos;
             this.oldestCreatedNanos = delivery.batch.oldestCreatedNanos();
         }
@@ -233,9 +234,9 @@ public final class DeliveryLoop {
     private boolean isSaturated() {
         return hasGivenUp()
                 || inFlight.size() >= settings.requestsInFlightMax()
+                || window.isFull()
                 || (!inFlight.isEmpty()
-                        && queue.inFlightBytes()
-                                >= Math.min(window.bytes(), queue.buffer().inFlightMaxBytes()));
+                        && queue.inFlightBytes() >= queue.buffer().inFlightMaxBytes());
     }
 
     /**
@@ -290,11 +291,12 @@ public final class DeliveryLoop {
         Attempt attempt = new Attempt(delivery, now);
         queue.begin(delivery.batch, now);
         inFlight.add(attempt);
+        window.sent(attempt.request);
         backOff.sent(now);
         currentBatch = null;
         try {
             metrics.counter(Instrument.REQUESTS).increment();
-            metrics.counter(Instrument.REQUEST_BYTES).add(delivery.batch.size());
+            metrics.counter(Instrument.REQUEST_BYTES).add(attempt.request.size());
             exporter.export(delivery.batch, attempt);
         } catch (RuntimeException | Error e) {
             // Without a result the batch would stay in flight forever.
@@ -330,6 +332,7 @@ public final class DeliveryLoop {
             ExportResult result = attempt.result.get();
             if (result != null) {
                 inFlight.remove(attempt);
+                window.ended(attempt.request);
                 currentBatch = attempt.delivery.batch;
                 measure(attempt, result, now);
                 failedWhileClosing |= flushRequested && BACKEND_FAILURES.contains(result.outcome());
@@ -341,10 +344,10 @@ public final class DeliveryLoop {
 
     private void measure(Attempt attempt, ExportResult result, long now) {
         if (result.outcome() == Outcome.ACCEPTED) {
-            window.accepted(attempt.delivery.batch.size(), attempt.acceptedBytesBefore, now - attempt.startNanos, now);
+            window.accepted(attempt.request, now);
             metrics.requestTime().record(now - attempt.startNanos);
         } else if (result.outcome() != Outcome.CANCELLED) {
-            window.failed(now - attempt.startNanos, now);
+            window.failed(attempt.request, now);
             metrics.requestErrors().of(result.errorType()).record(now - attempt.startNanos);
             metrics.attemptFailed(result.errorType());
             attempt.delivery.batch.failed(result.errorType());

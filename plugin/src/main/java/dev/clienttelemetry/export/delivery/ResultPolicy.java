@@ -78,7 +78,8 @@ final class ResultPolicy {
             if (due.batch.itemCount() == 1 || due.batch.size() <= batchBytes(now)) {
                 return due;
             }
-            if (backOff.isBackendDown()) {
+            // The limits of probes and of the window can grow within a second, but the parts of a split stay small.
+            if (batchBytes(now) < batchSize.max(now)) {
                 queue.requeue(due.batch, now);
             } else {
                 split(due, due.dueNanos, now);
