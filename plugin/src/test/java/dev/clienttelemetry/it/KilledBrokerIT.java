@@ -11,6 +11,7 @@ import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.broker.ProducerCounts;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,8 @@ class KilledBrokerIT {
     @Test
     void aClientFailsOverToAnotherBrokerAndItsCountersStayExact() throws Exception {
         try (BrokerWithPlugin brokers = BrokerWithPlugin.builder()
+                        // Leaves time to kill the broker between the export of one push and the next push.
+                        .interval(Duration.ofSeconds(8))
                         .cluster(cluster -> cluster.combined(3))
                         .property("default.replication.factor", "3")
                         .start();
