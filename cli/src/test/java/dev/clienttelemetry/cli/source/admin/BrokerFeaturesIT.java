@@ -274,6 +274,11 @@ class BrokerFeaturesIT {
 
             // A new subscription makes the consumer refresh its metadata.
             consumer.subscribe(List.of("growing", "missing"));
+            pollUntil(consumer, () -> consumer.assignment().size() == 2);
+            assertThat(consumer.position(new TopicPartition("growing", 1))).isEqualTo(389);
+            // After a rebalance, the consumer may report no position for a partition until its next record.
+            producer.send(new ProducerRecord<>("growing", 0, "key", "")).get();
+            producer.send(new ProducerRecord<>("growing", 1, "key", "")).get();
             pollUntil(consumer, () -> console.log().contains("offsets-reset"));
 
             assertThat(console.log()).contains("389 records", "offsets 0 to 388 of growing-1", "--topic growing:1");
