@@ -206,9 +206,23 @@ class DrillIT {
                 List<Finding> findings = record(
                         drill, "fleet-" + seconds + "s.recording", FLEET_HISTORY, () -> examineRestarts(drill, fleet));
 
-                assertThat(findings).isNotEmpty().allMatch(finding -> finding.severity() == Severity.ADVICE);
+                assertThat(findings)
+                        .isNotEmpty()
+                        .filteredOn(finding -> finding.severity() != Severity.ADVICE
+                                || finding.rule().equals("writes-rejected"))
+                        .allMatch(DrillIT::isFailedStatusUpdate);
             }
         }
+    }
+
+    /**
+     * Connect and MirrorMaker write their status with {@code retries=0}, and send a failed record again themselves. The
+     * resulting warning after a change of leader is one of the limits in findings.md.
+     */
+    private static boolean isFailedStatusUpdate(Finding finding) {
+        return finding.severity() == Severity.WARNING
+                && finding.rule().equals("send-errors")
+                && finding.subject().contains("-statuses of ");
     }
 
     private static List<Finding> examineRestarts(Drill drill, RealFleet fleet) throws Exception {

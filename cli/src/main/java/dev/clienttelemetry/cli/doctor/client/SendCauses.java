@@ -119,8 +119,9 @@ final class SendCauses {
                 Rule.SEND_ERRORS,
                 "All records for this topic fail, without retries.",
                 "Either the principal lacks WRITE on the topic, or the topic rejects these records, for"
-                        + " example because it is compacted and they have no key. The exception from send()"
-                        + " says which.");
+                        + " example because it is compacted and they have no key. With retries=0, which Kafka Connect"
+                        + " uses for its status topic, a change of leader is enough. The exception from send() says"
+                        + " which.");
     }
 
     private static Optional<Explanation> lostTopic(ProducerImpact impact) {
