@@ -29,8 +29,8 @@ final class ProgramRun extends ThreadGroup {
     /** Gives a client time to notice the lost connection, so that both sides close from the same state. */
     private static final int POLLS_WHILE_DOWN = 5;
 
-    /** A client's timer can expire slightly before the caller's. */
-    private static final Duration TIMED_OUT = Program.CLOSE_TIMEOUT.minusSeconds(1);
+    /** Less than the timeout, because the share consumer of 4.1 gives up after 24 to 30 seconds while the broker is down. */
+    private static final Duration TIMED_OUT = Program.CLOSE_TIMEOUT.minusSeconds(10);
 
     private ProgramRun(String name) {
         super(name);
