@@ -23,6 +23,7 @@ class RetriesReplayTest {
                 .replay(getClass().getResourceAsStream("retries.recording"));
 
         assertVerdicts(score);
+        assertThat(RetryCases.advancingWithBacklog()).matches(score::passes);
         assertThat(RetryCases.all().stream().flatMap(scenario -> score.findings(scenario, Severity.WARNING).stream()))
                 .extracting(Finding::rule)
                 .doesNotContain("offsets-reset");
@@ -45,6 +46,12 @@ class RetriesReplayTest {
                         FAULT_SECOND + promptAlert(score, scenario).end())
                 .isBetween((long) RECOVERY_SECOND, score.seconds()));
         assertThat(RetryCases.advancing()).as(score::toString).allMatch(score::passes);
+        Scenario behind = RetryCases.advancingWithBacklog();
+        assertThat(score.alerts(behind)).isEmpty();
+        assertThat(score.findings(behind, Severity.WARNING))
+                .extracting(Finding::rule)
+                .contains("no-commits")
+                .isSubsetOf("no-commits", "lag-grows");
     }
 
     private static Alert promptAlert(ScoreHistory score, Scenario scenario) {

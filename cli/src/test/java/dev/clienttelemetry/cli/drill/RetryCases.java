@@ -31,7 +31,12 @@ final class RetryCases {
     private RetryCases() {}
 
     static List<Scenario> all() {
-        return Stream.of(stuck(), stuckWithMisleadingCommits(), recovering(), advancing())
+        return Stream.of(
+                        stuck(),
+                        stuckWithMisleadingCommits(),
+                        recovering(),
+                        advancing(),
+                        List.of(advancingWithBacklog()))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -83,11 +88,18 @@ final class RetryCases {
                         .consume(commitUntil(c, FAULT_SECOND, IGNORE), MANUAL_COMMIT)),
                 warning("stops-committing-quiet", "no-commits", c -> c.input(1)
                         .consume(commitUntil(c, FAULT_SECOND, IGNORE), MANUAL_COMMIT)),
-                warning("stops-committing-behind", "no-commits", c -> c.topic(1)
-                        .backlog(2000)
-                        .feed(9)
-                        .consume(commitUntil(c, FAULT_SECOND, Clients.work(100)), MANUAL_COMMIT, SMALL_BATCHES)),
                 healthy("retries-briefly", c -> poison(c).input(5, 5).consume(retry(c, 1000, FAULT_SECOND + 30))));
+    }
+
+    /**
+     * Returns a consumer that stops committing while it is minutes behind. It is only slightly faster than its input, so in a live run
+     * {@code lag-grows} can replace its warning.
+     */
+    static Scenario advancingWithBacklog() {
+        return warning("stops-committing-behind", "no-commits", c -> c.topic(1)
+                .backlog(2000)
+                .feed(9)
+                .consume(commitUntil(c, FAULT_SECOND, Clients.work(100)), MANUAL_COMMIT, SMALL_BATCHES));
     }
 
     private static Scenario pill(String name, Scenario.Script script) {
