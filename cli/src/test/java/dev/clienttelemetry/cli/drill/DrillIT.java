@@ -222,7 +222,7 @@ class DrillIT {
     private static boolean isFailedStatusUpdate(Finding finding) {
         return finding.severity() == Severity.WARNING
                 && finding.rule().equals("send-errors")
-                && finding.subject().contains("-statuses of ");
+                && finding.clientIds().get(0).endsWith("-statuses");
     }
 
     private static List<Finding> examineRestarts(Drill drill, RealFleet fleet) throws Exception {
