@@ -28,7 +28,6 @@ import static dev.clienttelemetry.dashboards.ClientMetric.SENT_BY_TOPIC;
 import static dev.clienttelemetry.dashboards.ClientMetric.THROTTLING;
 import static dev.clienttelemetry.dashboards.Dashboard.collapsed;
 import static dev.clienttelemetry.dashboards.Dashboard.row;
-import static dev.clienttelemetry.dashboards.Dashboard.section;
 import static dev.clienttelemetry.dashboards.Format.BYTES;
 import static dev.clienttelemetry.dashboards.Format.COUNT;
 import static dev.clienttelemetry.dashboards.Format.ERROR_COUNT;
@@ -51,8 +50,14 @@ import static dev.clienttelemetry.dashboards.Stat.stat;
 
 import java.util.List;
 
-/** Shows whether an application is healthy, and why not. It reads no series of instances, so it also works with scrapes. */
+/**
+ * Shows whether an application is healthy, and why not. It reads no series of instances, so it also works with scrapes. Grafana
+ * cannot hide an empty panel, so each graph of the first screen serves both producers and consumers, and the rest is collapsed.
+ */
 final class ApplicationDashboard {
+    /** A single line is not left in the green with which Grafana's palette starts, because it may not be healthy. */
+    private static final String SINGLE_LINE = "blue";
+
     private ApplicationDashboard() {}
 
     static Dashboard dashboard() {
@@ -68,8 +73,8 @@ final class ApplicationDashboard {
                 "Kafka clients: application",
                 "Shows whether an application is healthy, and why it is slow. Click a line to see the instances.",
                 Filter.ONE_APPLICATION,
-                List.of(summary(), row(4, findings), progress(), row(7, consumed(), produced(), errors())),
-                List.of(consumers(), producers(), quotasAndConnections(), streams()));
+                List.of(summary(), row(Console.FINDINGS_HEIGHT, findings), row(8, throughput(), delays(), latency())),
+                List.of(consumers(), producers(), allClients(), streams()));
     }
 
     private static Dashboard.Row summary() {
@@ -110,8 +115,7 @@ final class ApplicationDashboard {
 
     private static Graph againstLimit(String title, String signal, String limit) {
         String values = Console.peakByGroup(signal);
-        return graph(title, SECONDS)
-                .link(Link.INSTANCES)
+        return detail(title, SECONDS)
                 .ifEmpty(Console.NO_LAG)
                 .top("{{group_id}}", values)
                 .reference(
@@ -119,15 +123,17 @@ final class ApplicationDashboard {
     }
 
     /** Compares consumption with its input, which reveals a stuck or slow consumer even without the console. */
-    private static Graph consumed() {
+    private static Graph throughput() {
         String consumed = rate("cluster_id, group_id, topic", CONSUMED_BY_TOPIC.ofApplications());
         String input = Applications.producedToTopics();
-        return graph("Records consumed", PER_SECOND)
-                .link(Link.INSTANCES)
-                .ifEmpty("None reported")
-                .about(Applications.CONSUMED_DESCRIPTION
-                        + " The dashed line is what all Java producers that push send to the"
-                        + " topic. A group that stays below it is falling behind.")
+        return detail("Throughput", PER_SECOND)
+                .about(String.join(
+                        " ",
+                        SENT.description(),
+                        Applications.CONSUMED_DESCRIPTION,
+                        "The dashed line is what all Java producers that push deliver to a consumed topic. A group that"
+                                + " stays below it is falling behind."))
+                .top("sent to {{topic}}", rate("topic", SENT_BY_TOPIC.ofApplications()))
                 .top("{{topic}} committed by {{group_id}}", Console.commitRate())
                 .lines(
                         "{{topic}} fetched by {{group_id}}",
@@ -135,15 +141,30 @@ final class ApplicationDashboard {
                                 .formatted(Promql.top(consumed), Console.COMMIT_RATE))
                 .reference(
                         "{{topic}} incoming",
-                        "%s and on (cluster_id, topic) %s".formatted(input, Promql.topSeries(consumed)));
+                        "%s and on (cluster_id, topic) %s".formatted(input, Promql.topSeries(consumed)))
+                .nonZero("failed to deliver", rate("", FAILED.ofApplications()))
+                .color("red");
     }
 
-    private static Graph produced() {
-        return graph("Records produced", PER_SECOND)
-                .link(Link.INSTANCES)
-                .ifEmpty("None reported")
-                .about(SENT.description())
-                .top("{{topic}}", rate("topic", SENT_BY_TOPIC.ofApplications()));
+    private static Graph delays() {
+        return detail("Delays", SECONDS)
+                .about(
+                        "The time lag is the estimated age of the oldest record that a group has not committed, and needs"
+                                + " the console. The queue time is how long a batch waits in the producer, including linger.ms."
+                                + " Each line shows the worst partition or instance.")
+                .top("time lag of {{group_id}}", Console.peakByGroup(Console.TIME_LAG))
+                .lines("time since the last poll", peak("", LAST_POLL.ofApplications()))
+                .lines("producer's queue time", peak("", QUEUE_TIME.ofApplications()) + " / 1000");
+    }
+
+    private static Graph latency() {
+        return detail("Request latency", MILLISECONDS)
+                .about(
+                        "The average time from a request to its response, in the slowest instance. For a fetch from a quiet"
+                                + " topic, fetch.max.wait.ms (500 ms) is normal.")
+                .lines("produce", peak("", REQUEST_LATENCY.ofApplications()))
+                .lines("fetch", peak("", FETCH_LATENCY.ofApplications()))
+                .lines("commit", peak("", COMMIT_LATENCY.ofApplications()));
     }
 
     private static Graph errors() {
@@ -154,7 +175,6 @@ final class ApplicationDashboard {
         String withoutTopic =
                 "round(%s - (%s or vector(0)), 0.0001)".formatted(perMinute("", FAILED.ofApplications()), ofAllTopics);
         return detail("Delivery and authentication errors", PER_MINUTE)
-                .shades("red")
                 .about(String.join(
                         " ",
                         FAILED.description(),
@@ -162,38 +182,36 @@ final class ApplicationDashboard {
                         "Clients do not report failures to deserialize or process a record."))
                 .nonZero("not delivered to {{topic}}", perMinute("topic", FAILED_BY_TOPIC.ofApplications()))
                 .nonZero("failed in send(): too large or blocked", withoutTopic)
+                .color("red")
                 .nonZero("failed acknowledgements", perMinute("", FAILED_ACKNOWLEDGEMENTS.ofApplications()))
-                .nonZero("failed authentications", perMinute("", FAILED_AUTHENTICATIONS.ofApplications()));
+                .color("orange")
+                .nonZero("failed authentications", perMinute("", FAILED_AUTHENTICATIONS.ofApplications()))
+                .color("purple");
     }
 
     private static Dashboard.Section consumers() {
-        return section(
-                "Why is it consuming slowly?",
+        return collapsed(
+                "Consumers: lag, stalls, rebalances and groups",
+                progress(),
                 row(
                         7,
-                        highestInstance("Time since the last poll", SECONDS, LAST_POLL),
                         lowestInstance("Idle time (Java: 50% is fully idle)", RATIO, IDLE_RATIO),
-                        highestInstance("Fetch latency", MILLISECONDS, FETCH_LATENCY)),
-                row(
-                        7,
-                        highestInstance("Commit latency", MILLISECONDS, COMMIT_LATENCY),
                         events("Rebalances of Java clients", PER_MINUTE, REBALANCES),
                         events("Rebalancing time per minute", MILLISECONDS, REBALANCE_TIME)),
                 row(5, Applications.groups()));
     }
 
     private static Dashboard.Section producers() {
-        return section(
-                "Why is it producing slowly?",
+        return collapsed(
+                "Producers: queue, buffer and retries",
                 row(
                         7,
-                        highestInstance("Request latency", MILLISECONDS, REQUEST_LATENCY),
                         highestInstance("Queue time", MILLISECONDS, QUEUE_TIME),
                         lowestInstance("Free buffer", BYTES, FREE_BUFFER),
                         events("Retried records", PER_MINUTE, RETRIED)));
     }
 
-    private static Dashboard.Section quotasAndConnections() {
+    private static Dashboard.Section allClients() {
         Graph instances = detail("Instances over time", COUNT)
                 .about("An instance that has stopped or moved to another broker still counts for three push intervals.")
                 .lines(
@@ -203,14 +221,14 @@ final class ApplicationDashboard {
                                         "cluster_id, broker_id, principal, client_application, client_software_name, client_software_version",
                                         Applications.INSTANCES)
                                 + ")");
-        return section(
-                "Quotas, connections and versions",
+        return collapsed(
+                "All clients: errors, quotas, connections and versions",
                 row(
                         7,
+                        errors(),
                         highestInstance("Throttling", MILLISECONDS, THROTTLING),
-                        Applications.throttledQuotas(),
-                        events("New connections", PER_MINUTE, CONNECTIONS),
-                        instances),
+                        Applications.throttledQuotas()),
+                row(7, events("New connections", PER_MINUTE, CONNECTIONS), instances.color(SINGLE_LINE)),
                 row(5, Applications.versions()));
     }
 
@@ -221,28 +239,31 @@ final class ApplicationDashboard {
                         7,
                         highestInstance("Processing time", RATIO, PROCESS_RATIO),
                         events("Dropped records", PER_MINUTE, DROPPED_BY_STREAMS),
-                        events("Failed threads", PER_MINUTE, FAILED_THREADS).shades("red")));
+                        events("Failed threads", PER_MINUTE, FAILED_THREADS).color("red")));
     }
 
     private static Graph highestInstance(String title, Format format, ClientMetric gauge) {
         return detail(title, format)
                 .about(gauge.description())
-                .lines("highest instance", peak("", gauge.ofApplications()));
+                .lines("highest instance", peak("", gauge.ofApplications()))
+                .color(SINGLE_LINE);
     }
 
     private static Graph lowestInstance(String title, Format format, ClientMetric gauge) {
         return detail(title, format)
                 .about(gauge.description())
-                .bottom("lowest instance", trough("", gauge.ofApplications()));
+                .bottom("lowest instance", trough("", gauge.ofApplications()))
+                .color(SINGLE_LINE);
     }
 
     private static Graph events(String title, Format format, ClientMetric counter) {
         return detail(title, format)
                 .about(counter.description())
-                .nonZero("all instances", perMinute("", counter.ofApplications()));
+                .nonZero("all instances", perMinute("", counter.ofApplications()))
+                .color(SINGLE_LINE);
     }
 
     private static Graph detail(String title, Format format) {
-        return graph(title, format).shades("blue").link(Link.INSTANCES);
+        return graph(title, format).link(Link.INSTANCES);
     }
 }

@@ -5,7 +5,9 @@
 package dev.clienttelemetry.dashboards;
 
 import static dev.clienttelemetry.dashboards.ClientMetric.CONSUMED;
+import static dev.clienttelemetry.dashboards.ClientMetric.FAILED_BY_TOPIC;
 import static dev.clienttelemetry.dashboards.ClientMetric.REPORTED_LAG;
+import static dev.clienttelemetry.dashboards.ClientMetric.RETRIED_BY_TOPIC;
 import static dev.clienttelemetry.dashboards.ClientMetric.SENT_BY_TOPIC;
 import static dev.clienttelemetry.dashboards.Format.COUNT;
 import static dev.clienttelemetry.dashboards.Format.MILLISECONDS;
@@ -80,9 +82,21 @@ final class Applications {
                         UNLESS_RETIRED);
     }
 
-    /** Returns the rate at which all applications together produce to each topic. */
+    /**
+     * Returns the rate at which all applications together deliver records to each topic. A record can fail without having been
+     * sent, so an application's rate can be negative, and must not reduce that of the others.
+     */
     static String producedToTopics() {
-        return Filter.apply(List.of(Filter.CLUSTER), rate("cluster_id, topic", SENT_BY_TOPIC.ofApplications()));
+        String labels = KEY + ", topic";
+        String delivered = Promql.union(
+                "%s",
+                List.of(
+                        rate(labels, SENT_BY_TOPIC.ofApplications()),
+                        "-" + rate(labels, RETRIED_BY_TOPIC.ofApplications()),
+                        "-" + rate(labels, FAILED_BY_TOPIC.ofApplications())));
+        return Filter.apply(
+                List.of(Filter.CLUSTER),
+                "sum by (cluster_id, topic) (clamp_min(sum by (%s) (%s), 0))".formatted(labels, delivered));
     }
 
     /** Returns the graph of committed lag. Reported lag stands in only where the committed lag is unknown. */

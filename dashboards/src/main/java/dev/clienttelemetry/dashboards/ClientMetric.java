@@ -17,11 +17,12 @@ record ClientMetric(List<String> names, String aggregate, String description) {
             + " consumer can show 0 for minutes and then a spike.";
 
     static final ClientMetric SENT = counter("producer.record.send.total")
-            .about("Records that Java producers send, including retries. librdkafka does not report record counts.");
+            .about("Records that Java producers send, including retries and records that the broker rejects."
+                    + " librdkafka does not report record counts.");
     static final ClientMetric SENT_BY_TOPIC =
             counter("producer.topic.record.send.total").about(SENT.description);
-    static final ClientMetric BYTES_SENT =
-            counter("producer.topic.byte.total").about("Bytes that Java producers send, after compression.");
+    static final ClientMetric BYTES_SENT = counter("producer.topic.byte.total")
+            .about("Compressed bytes that Java producers send, including retries and records that the broker rejects.");
     static final ClientMetric FAILED = counter("producer.record.error.total")
             .about("Records that Java producers failed to deliver. They are lost unless the application resends them.");
     static final ClientMetric FAILED_BY_TOPIC = counter("producer.topic.record.error.total")
@@ -29,6 +30,8 @@ record ClientMetric(List<String> names, String aggregate, String description) {
                     + " for metadata or buffer space.");
     static final ClientMetric RETRIED = counter("producer.record.retry.total")
             .about("Records that Java producers sent again. Retries are normal while partition leaders move.");
+    static final ClientMetric RETRIED_BY_TOPIC =
+            counter("producer.topic.record.retry.total").about(RETRIED.description);
     static final ClientMetric REQUEST_LATENCY =
             maximum("producer.request.latency.avg").about("The average time from a produce request to its response.");
     static final ClientMetric QUEUE_TIME = maximum("producer.record.queue.time.avg")

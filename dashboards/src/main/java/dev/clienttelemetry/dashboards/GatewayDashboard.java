@@ -63,15 +63,13 @@ final class GatewayDashboard {
                         .lines("unknown", perMinute("", metric("unknown_instance_requests_total"))),
                 graph("Rejected pushes", PER_MINUTE)
                         .about("Pushes that were rejected because of their payload, by reason.")
-                        .nonZero("{{reason}}", perMinute("reason", metric("gateway_refused_pushes_total")))
-                        .shades("red"),
+                        .nonZero("{{reason}}", perMinute("reason", metric("gateway_refused_pushes_total"))),
                 graph("Throttled pushes", PER_MINUTE)
                         .about("Pushes that arrived before the push interval had elapsed.")
                         .nonZero(NAME, perMinute(GATEWAY, metric("throttled_requests_total"))),
                 graph("Rejected instances", PER_MINUTE)
                         .about("Requests from connections that exceeded the limit of ten new client instances.")
-                        .nonZero(NAME, perMinute(GATEWAY, metric("gateway_refused_instances_total")))
-                        .shades("red"));
+                        .nonZero(NAME, perMinute(GATEWAY, metric("gateway_refused_instances_total"))));
     }
 
     private static Dashboard.Row load() {
@@ -91,8 +89,9 @@ final class GatewayDashboard {
                 graph("Closed connections", PER_MINUTE)
                         .about("Connections that violated the header rule, or whose upstream broker did not respond.")
                         .nonZero("header rule", perMinute("", metric("gateway_header_violations_total")))
+                        .color("red")
                         .nonZero("not served", perMinute("", metric("gateway_not_served_connections_total")))
-                        .shades("red"));
+                        .color("orange"));
     }
 
     /** Brokers export some of the same names, but without the label {@code gateway}. */

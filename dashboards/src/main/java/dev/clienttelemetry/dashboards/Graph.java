@@ -34,7 +34,7 @@ final class Graph implements Panel {
         Graph graph = new Graph();
         graph.json.put("title", title);
         graph.defaults.setAll(format.fieldOptions());
-        return graph;
+        return format == Format.RATIO ? graph.axisUpTo(1) : graph;
     }
 
     Graph about(String description) {
@@ -84,13 +84,28 @@ final class Graph implements Panel {
                 .add(8)
                 .add(6);
         style.putObject("color").put("mode", "shades").put("fixedColor", color);
-        json.withArray("/fieldConfig/overrides").add(Json.override("byFrameRefID", Query.refId(queries.size()), style));
-        return lines(legend, expression);
+        return lines(legend, expression).styleLastQuery(style);
     }
 
-    /** Draws errors or a single line in one colour, instead of the green with which Grafana's palette starts. */
-    Graph shades(String color) {
-        defaults.putObject("color").put("mode", "shades").put("fixedColor", color);
+    /**
+     * Sets the colour of the last query, which must have only one line. Queries with several lines keep Grafana's palette,
+     * because shades of one colour cannot be told apart.
+     */
+    Graph color(String color) {
+        ObjectNode style = Json.object();
+        style.putObject("color").put("mode", "fixed").put("fixedColor", color);
+        return styleLastQuery(style);
+    }
+
+    private Graph styleLastQuery(ObjectNode style) {
+        json.withArray("/fieldConfig/overrides")
+                .add(Json.override("byFrameRefID", Query.refId(queries.size() - 1), style));
+        return this;
+    }
+
+    /** Extends the axis to at least this value. Without it, the axis of a constant 0 ends at 100, which is 10000% for a ratio. */
+    Graph axisUpTo(double value) {
+        defaults.withObject("/custom").put("axisSoftMax", value);
         return this;
     }
 

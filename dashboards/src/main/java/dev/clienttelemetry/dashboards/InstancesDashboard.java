@@ -75,7 +75,8 @@ final class InstancesDashboard {
                 "max by (%s) (%s)".formatted(INSTANCE, union("timestamp(%s)", List.of(CONNECTIONS.ofInstances())));
         return table("Instances")
                 .about("The producers and consumers that have pushed in the last five minutes, or have failed records"
-                        + " in the time range. " + CONSUMED.description() + " " + IDLE_RATIO.description())
+                        + " in the time range. " + SENT.description() + " " + CONSUMED.description() + " "
+                        + IDLE_RATIO.description())
                 .label("Client id", "client_id")
                 .width(200)
                 .label("Host", "client_source_address")
@@ -85,7 +86,7 @@ final class InstancesDashboard {
                 .value("Consumed", PER_SECOND, CONSUME_RATE)
                 .value("Last poll", TIME_SINCE_POLL, highest(INSTANCE, LAST_POLL.ofInstances()) + " >= 0")
                 .value("Idle time", RATIO, "round(" + highest(INSTANCE, IDLE_RATIO.ofInstances()) + ", 0.01)")
-                .value("Produced", PER_SECOND, rate(INSTANCE, SENT_BY_TOPIC.ofInstances()))
+                .value("Sent", PER_SECOND, rate(INSTANCE, SENT_BY_TOPIC.ofInstances()))
                 .value("Failed records", ERROR_COUNT, total(INSTANCE, FAILED.ofInstances()) + " > 0")
                 .width(135)
                 .value("Throttling", THROTTLE_TIME, highest(INSTANCE, THROTTLING.ofInstances()))
@@ -168,7 +169,7 @@ final class InstancesDashboard {
     }
 
     private static Dashboard.Section producers() {
-        Graph sent = comparison("Records produced", PER_SECOND, SENT)
+        Graph sent = comparison("Records sent", PER_SECOND, SENT)
                 .top(INSTANCE_NAME, rate(INSTANCE, SENT_BY_TOPIC.ofInstances()));
         Graph brokers = graph("Request latency by broker", MILLISECONDS)
                 .about("Java clients label broker 1 as node-1, and librdkafka labels it as 1.")
@@ -183,7 +184,7 @@ final class InstancesDashboard {
                 .nonZero(INSTANCE_NAME, peak(INSTANCE, FETCH_THROTTLING.ofInstances()));
         return collapsed(
                 "Producers and quotas: the top 10 of the time range",
-                row(9, sent, events("Failed records", FAILED).shades("red")),
+                row(9, sent, events("Failed records", FAILED)),
                 row(9, peaks("Request latency", MILLISECONDS, REQUEST_LATENCY), brokers),
                 row(9, peaks("Queue time", MILLISECONDS, QUEUE_TIME), troughs("Free buffer", BYTES, FREE_BUFFER)),
                 row(9, batching, throttling));

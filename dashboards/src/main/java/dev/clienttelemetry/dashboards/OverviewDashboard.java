@@ -70,7 +70,7 @@ final class OverviewDashboard {
                 "Kafka clients: overview",
                 "Shows which application needs attention. Click an application to see why.",
                 List.of(Filter.CLUSTER, Filter.PRINCIPAL, Filter.APPLICATION),
-                List.of(summary(), row(7, findings()), row(11, applications())),
+                List.of(summary(), row(Console.FINDINGS_HEIGHT, findings()), row(10, applications())),
                 List.of(lag(), brokers(), inventory(), errors(), throughput(), consumers(), producers(), streams()));
     }
 
@@ -119,8 +119,9 @@ final class OverviewDashboard {
                         Applications.STATUS_DESCRIPTION,
                         "Within a status, rows are sorted by the symptoms that clients report: failed records in the whole"
                                 + " time range, a last poll over 10 s ago, throttling, a consumer that is over 95% busy,"
-                                + " and rebalances. A dash means that nothing is reported."
-                                + " Incoming is the rate at which Java clients produce to the consumed topics.",
+                                + " and rebalances. A dash means that nothing is reported.",
+                        "Sent includes retries and records that the broker rejects. Incoming is the rate at which Java"
+                                + " clients deliver records to the consumed topics.",
                         Applications.CONSUMED_DESCRIPTION,
                         Applications.LAG_DESCRIPTION,
                         REPORTED_LAG.description()))
@@ -131,7 +132,7 @@ final class OverviewDashboard {
                 .link(Link.APPLICATION_OF_ROW)
                 .value("Instances", COUNT, "sum by (%s) (%s)".formatted(KEY, Applications.INSTANCES))
                 .width(82)
-                .value("Produced", PER_SECOND, rate(KEY, SENT.ofApplications()))
+                .value("Sent", PER_SECOND, rate(KEY, SENT.ofApplications()))
                 .width(82)
                 .value("Incoming", PER_SECOND, Applications.incoming())
                 .width(82)
@@ -188,7 +189,6 @@ final class OverviewDashboard {
                         perMinute(
                                 "error.type",
                                 "@client_telemetry.broker.produce.errors{kafka.cluster.id=~\"$cluster|\"}"))
-                .shades("red")
                 .legendAtRight();
         return section(
                 "Measured by the brokers, including clients that do not push",
@@ -212,9 +212,8 @@ final class OverviewDashboard {
                 "Errors and quotas",
                 row(
                         9,
-                        events("Failed records", PER_MINUTE, FAILED).shades("red"),
-                        events("Failed authentications", PER_MINUTE, FAILED_AUTHENTICATIONS)
-                                .shades("red")),
+                        events("Failed records", PER_MINUTE, FAILED),
+                        events("Failed authentications", PER_MINUTE, FAILED_AUTHENTICATIONS)),
                 row(9, throttling));
     }
 
@@ -227,10 +226,10 @@ final class OverviewDashboard {
                 .reference("unknown zone", Console.trafficWithoutZone());
         return collapsed(
                 "Load: the top 10 of the time range",
-                row(9, rates("Records produced", PER_SECOND, SENT), rates("Records consumed", PER_SECOND, CONSUMED)),
+                row(9, rates("Records sent", PER_SECOND, SENT), rates("Records consumed", PER_SECOND, CONSUMED)),
                 row(
                         9,
-                        rates("Bytes produced", BYTES_PER_SECOND, BYTES_SENT),
+                        rates("Bytes sent", BYTES_PER_SECOND, BYTES_SENT),
                         rates("Bytes consumed", BYTES_PER_SECOND, BYTES_CONSUMED)),
                 row(9, crossZone, events("New connections", PER_MINUTE, CONNECTIONS)));
     }
@@ -238,14 +237,15 @@ final class OverviewDashboard {
     private static Dashboard.Section inventory() {
         String topic = "cluster_id, topic";
         Table topics = table("Topics")
-                .about("The traffic of Java clients. Each group counts separately. Share consumers report no topic.")
+                .about("The traffic of Java clients. Sent includes retries and records that the broker rejects. Each"
+                        + " group counts separately. Share consumers report no topic.")
                 .label("Topic", "topic")
-                .value("Produced", PER_SECOND, rate(topic, SENT_BY_TOPIC.ofApplications()))
+                .value("Sent", PER_SECOND, rate(topic, SENT_BY_TOPIC.ofApplications()))
                 .value("Consumed", PER_SECOND, rate(topic, CONSUMED_BY_TOPIC.ofApplications()))
-                .value("Bytes produced", BYTES_PER_SECOND, rate(topic, BYTES_SENT.ofApplications()))
+                .value("Bytes sent", BYTES_PER_SECOND, rate(topic, BYTES_SENT.ofApplications()))
                 .value("Bytes consumed", BYTES_PER_SECOND, rate(topic, BYTES_CONSUMED.ofApplications()))
                 .label("Cluster", "cluster_id")
-                .sortedBy("Bytes produced");
+                .sortedBy("Bytes sent");
         return section(
                 "Groups, topics and client versions",
                 row(9, Applications.groups()),
@@ -268,7 +268,7 @@ final class OverviewDashboard {
                 row(
                         9,
                         events("Dropped records", PER_MINUTE, DROPPED_BY_STREAMS),
-                        events("Failed threads", PER_MINUTE, FAILED_THREADS).shades("red")));
+                        events("Failed threads", PER_MINUTE, FAILED_THREADS)));
     }
 
     private static Graph rates(String title, Format format, ClientMetric counter) {

@@ -89,8 +89,7 @@ final class PluginDashboard {
                                                 EXPORTER,
                                                 trough(
                                                         BROKER + ", " + EXPORTER,
-                                                        "@client_telemetry.backend.reachable")))
-                        .shades("red"));
+                                                        "@client_telemetry.backend.reachable"))));
     }
 
     private static Dashboard.Row losses() {
@@ -100,21 +99,18 @@ final class PluginDashboard {
                         .about("Accepted pushes that did not reach a backend.")
                         .nonZero(
                                 EXPORTER_NAME + " {{error.type}}",
-                                perMinute(EXPORTER + ", error.type", "@client_telemetry.push.dropped"))
-                        .shades("red"),
+                                perMinute(EXPORTER + ", error.type", "@client_telemetry.push.dropped")),
                 graph("Pushes rejected by Kafka", PER_MINUTE)
                         .about("INVALID_RECORD means that a push was too large or malformed, and the client then"
                                 + " stops pushing.")
-                        .nonZero("{{error.type}}", perMinute("error.type", "@client_telemetry.broker.push.errors"))
-                        .shades("red"),
+                        .nonZero("{{error.type}}", perMinute("error.type", "@client_telemetry.broker.push.errors")),
                 graph("Dropped data points", PER_MINUTE)
                         .about("Data points by reason, without the harmless reasons nan_gauge and topic_twin.")
                         .nonZero(
                                 "{{client_telemetry.reason}}",
                                 perMinute(
                                         "client_telemetry.reason",
-                                        "@client_telemetry.data_point.dropped{FILTERS,client_telemetry.reason!~\"nan_gauge|topic_twin\"}"))
-                        .shades("orange"));
+                                        "@client_telemetry.data_point.dropped{FILTERS,client_telemetry.reason!~\"nan_gauge|topic_twin\"}")));
     }
 
     private static Dashboard.Section missingClients() {
@@ -146,6 +142,7 @@ final class PluginDashboard {
                 .top(BROKER_NAME, usage("@client_telemetry.state"));
         Graph time = graph("Time on request threads", RATIO)
                 .about("The time that a broker spends in the plugin, as a fraction of one thread.")
+                .axisUpTo(0.01)
                 .top(BROKER_NAME, rate(BROKER, "@client_telemetry.plugin.export.duration#sum"));
         Graph bytes = graph("Bytes received", BYTES_PER_SECOND)
                 .about("The size of the pushes after decompression.")

@@ -119,6 +119,7 @@ class DashboardsIT {
                 eventually(() -> assertAlerts(backend));
                 eventually(() -> assertOverview(backend));
                 eventually(() -> assertOversizedRecords(backend));
+                eventually(() -> assertFirstScreen(backend));
                 assertHungConsumer(backend, clients);
             }
             assertThat(broker.node().log()).contains("raise telemetry.max.bytes");
@@ -191,6 +192,25 @@ class DashboardsIT {
         assertThat(backend.panel("oversized-writer", ERRORS, "{{topic}}")).isEmpty();
         assertThat(backend.panel("failing-writer", ERRORS, "{{topic}}")).hasSize(1);
         assertThat(backend.panel("orders-writer", ERRORS, "too large")).isEmpty();
+    }
+
+    private static void assertFirstScreen(Backend backend) throws Exception {
+        for (String application : List.of("orders-writer", "orders-reader", "share-reader")) {
+            for (Panel panel : ApplicationDashboard.dashboard().firstScreen().stream()
+                    .flatMap(row -> row.panels().stream())
+                    .filter(Graph.class::isInstance)
+                    .toList()) {
+                String title = panel.json().get("title").asText();
+                List<Double> lines = new ArrayList<>();
+                for (Panel.Query query : panel.queries()) {
+                    lines.addAll(
+                            backend.panel(application, title, backend.naming().legend(query.legend())));
+                }
+                assertThat(lines)
+                        .as("%s of %s in %s", title, application, backend.name())
+                        .isNotEmpty();
+            }
+        }
     }
 
     private static void assertHungConsumer(Backend backend, FaultyClients clients) {

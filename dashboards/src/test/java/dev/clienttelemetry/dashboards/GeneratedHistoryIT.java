@@ -163,6 +163,14 @@ class GeneratedHistoryIT {
                 "cluster_id=unwatched,client_application=quiet,topic=orders",
                 MINUTES,
                 minute -> 300 * minute);
+        // The records of these two producers never reach the topic. Those of the second expire before they are sent.
+        String rejected = "cluster_id=unwatched,client_application=rejected,topic=orders";
+        series(CLIENT + "producer_topic_record_send_total", rejected, MINUTES, minute -> 900 * minute);
+        series(CLIENT + "producer_topic_record_retry_total", rejected, MINUTES, minute -> 600 * minute);
+        series(CLIENT + "producer_topic_record_error_total", rejected, MINUTES, minute -> 300 * minute);
+        String expired = "cluster_id=unwatched,client_application=expired,topic=orders";
+        constant(CLIENT + "producer_topic_record_send_total", expired, 0);
+        series(CLIENT + "producer_topic_record_error_total", expired, MINUTES, minute -> 120 * minute);
         consuming("poisoned", 200, 0);
         consuming("restless", 300, 2);
         constant(CLIENT + "consumer_poll_idle_ratio_avg_min", "cluster_id=unwatched,client_application=poisoned", 0);
@@ -258,6 +266,7 @@ class GeneratedHistoryIT {
                     .containsEntry("switched", 30L);
         }
         assertThat(shown(application.query("Lag in records"), "group_id")).containsOnlyKeys("green");
+        assertThat(shown(application.query("Delays", "time lag"), "group_id")).containsOnly(entry("green", 2L));
         assertThat(shown(overview("main").query(APPLICATIONS, "Time lag"), APPLICATION))
                 .containsEntry("switched", 2L)
                 .doesNotContainKey("debug");
@@ -271,9 +280,9 @@ class GeneratedHistoryIT {
 
         assertThat(shown(overview("main").query(APPLICATIONS, "Consumed"), APPLICATION))
                 .containsEntry("slow", 12L);
-        assertThat(shown(application.query("Records consumed", "committed"), "group_id"))
+        assertThat(shown(application.query("Throughput", "committed"), "group_id"))
                 .containsOnly(entry("slow", 10L));
-        assertThat(shown(application.query("Records consumed", "fetched"), "group_id"))
+        assertThat(shown(application.query("Throughput", "fetched"), "group_id"))
                 .containsOnly(entry("", 2L));
     }
 
@@ -350,7 +359,7 @@ class GeneratedHistoryIT {
     }
 
     @Test
-    void ratesAreRecordsPerSecond() throws Exception {
+    void ratesAreRecordsPerSecondAndOnlyDeliveredRecordsAreIncoming() throws Exception {
         assertThat(shown(overview("unwatched").query(APPLICATIONS, "Consumed"), APPLICATION))
                 .containsEntry("restless", 5L);
         assertThat(shown(overview("unwatched").query(APPLICATIONS, "Incoming"), APPLICATION))
@@ -358,7 +367,7 @@ class GeneratedHistoryIT {
         assertThat(shown(
                         dashboard("application", "unwatched")
                                 .set("application", "poisoned")
-                                .query("Records consumed", "incoming"),
+                                .query("Throughput", "incoming"),
                         "topic"))
                 .containsOnly(entry("orders", 5L));
     }

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -45,11 +47,69 @@ class PanelRulesTest {
     }
 
     @Test
-    void groupsAreNotDrawnInShadesOfOneColour() {
+    void noTwoSolidLinesOfAGraphAreGivenTheSameColourOrShadesOfIt() {
+        assertThat(panels("timeseries")).allSatisfy(panel -> {
+            List<String> colours = new ArrayList<>();
+            for (JsonNode target : panel.get("targets")) {
+                JsonNode style = style(panel, target);
+                if (style.has("color") && !style.has("custom.lineStyle")) {
+                    assertThat(legend(target)).as(title(panel)).doesNotContain("{{", "__auto");
+                    colours.add(style.at("/color/fixedColor").asText());
+                }
+            }
+            assertThat(colours).as(title(panel)).doesNotHaveDuplicates();
+        });
+    }
+
+    /** If all values are 0, Grafana ends the axis at 100, which it shows as 10000%. */
+    @Test
+    void everyPercentAxisHasASoftMaximumOfAtMostOneHundredPercent() {
         assertThat(panels("timeseries"))
-                .filteredOn(panel -> legend(panel.at("/targets/0")).contains("group_id"))
+                .filteredOn(
+                        panel -> panel.at("/fieldConfig/defaults/unit").asText().equals("percentunit"))
                 .isNotEmpty()
-                .noneMatch(panel -> panel.at("/fieldConfig/defaults").has("color"));
+                .allSatisfy(panel -> assertThat(panel.at("/fieldConfig/defaults/custom/axisSoftMax")
+                                .asDouble())
+                        .as(title(panel))
+                        .isPositive()
+                        .isLessThanOrEqualTo(1));
+    }
+
+    @Test
+    void countsThatIncludeFailedRecordsAreCalledSent() {
+        assertThat(panels(".*")).allSatisfy(panel -> assertThat(panel.get("targets"))
+                .filteredOn(target -> target.get("expr").asText().matches("(?s).*(record_send|topic_byte)_total.*"))
+                .filteredOn(target -> !target.get("expr").asText().contains("record_error_total"))
+                .allSatisfy(target -> {
+                    assertThat(title(panel) + " " + legend(target))
+                            .containsIgnoringCase("sent")
+                            .doesNotContainIgnoringCase("produced");
+                    assertThat(panel.get("description").asText()).contains("that the broker rejects");
+                }));
+    }
+
+    @Test
+    void everyTableOfFindingsShowsFiveRowsWithoutScrolling() {
+        int frameAndHeaderPixels = 100;
+        int rowPixels = 36;
+
+        assertThat(panels("table"))
+                .filteredOn(panel -> panel.toString().contains("client_metrics_findings"))
+                .hasSize(2)
+                .allSatisfy(panel -> assertThat(38 * panel.at("/gridPos/h").asInt())
+                        .isGreaterThanOrEqualTo(frameAndHeaderPixels + 5 * rowPixels));
+    }
+
+    @Test
+    void anApplicationsGraphsServeProducersAndConsumersUnlessTheyAreCollapsed() {
+        assertThat(GrafanaJson.of(ApplicationDashboard.dashboard(), Naming.PROMETHEUS)
+                        .get("panels"))
+                .filteredOn(panel -> panel.get("type").asText().equals("timeseries"))
+                .isNotEmpty()
+                .allSatisfy(panel -> assertThat(panel.findValuesAsText("expr"))
+                        .as(title(panel))
+                        .anyMatch(query -> query.contains("_producer_") && !query.contains("_consumer_"))
+                        .anyMatch(query -> query.contains("_consumer_") && !query.contains("_producer_")));
     }
 
     @Test
@@ -102,6 +162,8 @@ class PanelRulesTest {
     void graphsOfErrorsOmitSeriesWithoutErrors() {
         assertThat(queries("timeseries"))
                 .filteredOn(query -> query.matches(".*_(errors?|failed|dropped|refused)_.*"))
+                // The incoming rate only subtracts errors.
+                .filteredOn(query -> !query.contains("record_send_total"))
                 .isNotEmpty()
                 .allMatch(query -> query.endsWith("@ end()) > 0)"));
     }
@@ -185,13 +247,28 @@ class PanelRulesTest {
         Stream<JsonNode> columns = panels("table")
                 .flatMap(panel -> panel.at("/fieldConfig/overrides").valueStream())
                 .filter(override -> override.at("/matcher/options").asText().startsWith("Value"))
-                .map(override -> {
-                    ObjectNode options = Json.object();
-                    override.get("properties")
-                            .forEach(each -> options.set(each.get("id").asText(), each.get("value")));
-                    return options;
-                });
+                .map(PanelRulesTest::properties);
         return Stream.concat(panels("stat|timeseries").map(panel -> panel.at("/fieldConfig/defaults")), columns);
+    }
+
+    /** Returns the field options of a query's lines. */
+    private static JsonNode style(JsonNode panel, JsonNode target) {
+        ObjectNode style = panel.at("/fieldConfig/defaults").deepCopy();
+        panel.at("/fieldConfig/overrides")
+                .valueStream()
+                .filter(override -> override.at("/matcher/options").equals(target.get("refId")))
+                .forEach(override -> style.setAll(properties(override)));
+        return style;
+    }
+
+    private static ObjectNode properties(JsonNode override) {
+        ObjectNode options = Json.object();
+        override.get("properties").forEach(each -> options.set(each.get("id").asText(), each.get("value")));
+        return options;
+    }
+
+    private static String title(JsonNode panel) {
+        return panel.get("title").asText();
     }
 
     private static String legend(JsonNode target) {
