@@ -192,7 +192,11 @@ public final class Doctor {
      * or a known cycle.
      */
     public Set<String> watchedGroups() {
-        Stream<String> withFindings = lifecycle.open().flatMap(finding -> finding.groupIds().stream());
+        // An abandoned group whose offsets are beyond the end would otherwise keep its own warning open forever.
+        Stream<String> withFindings = lifecycle
+                .open()
+                .filter(finding -> !finding.rule().equals(Rule.OFFSETS_RESET.toString()))
+                .flatMap(finding -> finding.groupIds().stream());
         return Stream.concat(withFindings, impacts.establishedGroups()).collect(Collectors.toUnmodifiableSet());
     }
 
