@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.benchmarks;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.export.OtlpExport;
 import dev.clienttelemetry.cli.finding.RuleSettings;
@@ -99,32 +100,36 @@ public final class ConsoleScale {
             return;
         }
         int minutes = Integer.parseInt(args[0]);
-        try (Console large = console();
-                Console small = console()) {
-            List<URI> largeViews = simulate(large, APPLICATIONS, SyntheticFleet.PARTITIONS, minutes, INTERVAL);
-            List<URI> smallViews = simulate(small, APPLICATIONS / 20, SyntheticFleet.PARTITIONS, minutes, INTERVAL);
+        ExaminationLoop largeLoop = loop();
+        ExaminationLoop smallLoop = loop();
+        try (Console large = console(largeLoop);
+                Console small = console(smallLoop)) {
+            List<URI> largeViews =
+                    simulate(large, largeLoop, APPLICATIONS, SyntheticFleet.PARTITIONS, minutes, INTERVAL);
+            List<URI> smallViews =
+                    simulate(small, smallLoop, APPLICATIONS / 20, SyntheticFleet.PARTITIONS, minutes, INTERVAL);
             for (int view = 0; view < largeViews.size(); view++) {
                 compare(smallViews.get(view), largeViews.get(view));
             }
         }
     }
 
-    private static Console console() throws IOException {
+    private static ExaminationLoop loop() {
+        return new ExaminationLoop(new Doctor(RuleSettings.defaults()));
+    }
+
+    private static Console console(ExaminationLoop loop) throws IOException {
         return new Console(
-                ServerSettings.loopback(0),
-                "synthetic",
-                true,
-                new Doctor(RuleSettings.defaults())::examine,
-                Clock.systemUTC(),
-                System.out::println);
+                ServerSettings.loopback(0), "synthetic", true, loop::examine, Clock.systemUTC(), System.out::println);
     }
 
     private static void replay() throws Exception {
+        ExaminationLoop loop = loop();
         try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
                         .fullSize()
                         .property("num.partitions", "6")
                         .start();
-                Console console = console()) {
+                Console console = console(loop)) {
             new SyntheticFleet(APPLICATIONS, INSTANCES_PER_APPLICATION).writePushesTo(cluster.bootstrapServers());
             long start = System.nanoTime();
             Source source = ClusterSource.open(
@@ -133,6 +138,7 @@ public final class ConsoleScale {
                     SETTINGS.window(),
                     INTERVAL);
             try (FleetReader reader = new FleetReader(source, SETTINGS, Clock.systemUTC())) {
+                loop.follow(reader.history());
                 Snapshot snapshot;
                 do {
                     snapshot = reader.follow(Duration.ofSeconds(1));
@@ -158,20 +164,21 @@ public final class ConsoleScale {
         long expected = gauges + counters;
         LongAccumulator largestRequest = new LongAccumulator(Math::max, 0);
         NavigableMap<Long, Long> pointsByTime = new ConcurrentSkipListMap<>();
+        ExaminationLoop loop = loop();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> {
                     largestRequest.accumulate(request.message().getSerializedSize());
                     request.points().stream()
                             .filter(point -> COUNTED_METRIC.test(point.name()))
                             .forEach(point -> pointsByTime.merge(point.timeUnixNano(), 1L, Long::sum));
                 });
-                Console console = console()) {
+                Console console = console(loop)) {
             Map<String, String> settings = Map.of(
                     "otel.exporter.otlp.metrics.endpoint",
                     receiver.grpcEndpoint().toString());
             Snapshot last;
             try (OtlpExport export = new OtlpExport(settings, System.out::println)) {
                 export.observe(console::metricPoints);
-                simulate(console, applications, EXPORTED_PARTITIONS, 12, EXPORT_EVALUATION_PERIOD);
+                simulate(console, loop, applications, EXPORTED_PARTITIONS, 12, EXPORT_EVALUATION_PERIOD);
                 last = Objects.requireNonNull(console.metricPoints().snapshot());
                 Map<Long, Long> laterExports = pointsByTime.tailMap(System.currentTimeMillis() * 1_000_000);
                 Coverage coverage = console.metricPoints().coverage();
@@ -227,9 +234,15 @@ public final class ConsoleScale {
 
     /** Returns the addresses of the views. */
     private static List<URI> simulate(
-            Console console, int applications, int partitions, int minutes, Duration evaluationPeriod) {
+            Console console,
+            ExaminationLoop loop,
+            int applications,
+            int partitions,
+            int minutes,
+            Duration evaluationPeriod) {
         SyntheticFleet clients = new SyntheticFleet(applications, INSTANCES_PER_APPLICATION, partitions);
         FleetHistory fleet = new FleetHistory(SETTINGS);
+        loop.follow(fleet);
         long startMs = System.currentTimeMillis();
         for (long minute = 1; minute <= minutes; minute++) {
             long minuteMs = startMs + minute * SyntheticFleet.INTERVAL_MS;

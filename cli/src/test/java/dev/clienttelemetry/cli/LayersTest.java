@@ -13,8 +13,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
+import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.doctor.impact.Impacts;
+import dev.clienttelemetry.cli.history.FleetHistory;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class LayersTest {
@@ -86,6 +90,20 @@ class LayersTest {
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + ".history")
                 .check(CLASSES);
+    }
+
+    @Test
+    void onlyTheExaminationLoopConnectsTheDoctorToTheHistory() {
+        Set<String> steps = Set.of(
+                Doctor.class.getName() + ".examine",
+                FleetHistory.class.getName() + ".watch",
+                FleetHistory.class.getName() + ".retire");
+
+        assertThat(CLASSES.stream()
+                        .flatMap(each -> each.getAccessesFromSelf().stream())
+                        .filter(access -> steps.contains(access.getTargetOwner().getName() + "." + access.getName()))
+                        .map(access -> access.getOriginOwner().getName()))
+                .containsOnly(ExaminationLoop.class.getName());
     }
 
     @Test

@@ -15,7 +15,6 @@ import dev.clienttelemetry.cli.source.recording.Recording;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -44,16 +43,9 @@ public final class FleetReader implements AutoCloseable {
         this.clock = clock;
     }
 
-    /**
-     * Sets the watched groups, which never count as inactive and are read in every sample. Replaces the previous set.
-     */
-    public void watch(Set<String> groupIds) {
-        fleet.watch(groupIds);
-    }
-
-    /** Sets the topics that groups have dropped; see {@link FleetHistory#retire}. */
-    public void retire(Map<String, Set<String>> topicsByGroup) {
-        fleet.retire(topicsByGroup);
+    /** Returns the history that this reader extends. */
+    public FleetHistory history() {
+        return fleet;
     }
 
     /** Adds Kafka's internal topics to all later samples, even if no group consumes them. */

@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.doctor;
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
@@ -66,6 +67,7 @@ public final class Story {
     private FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private RuleSettings settings = RuleSettings.defaults();
     private Doctor doctor = new Doctor(settings, logged::add);
+    private ExaminationLoop loop = new ExaminationLoop(doctor).follow(fleet);
     private List<Transaction> transactions = List.of();
     private LongPredicate adminUnavailable = second -> false;
     private LongPredicate telemetryUnavailable = second -> false;
@@ -175,6 +177,7 @@ public final class Story {
     public Story startAt(Duration time) {
         fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
         doctor = new Doctor(settings, logged::add);
+        loop = new ExaminationLoop(doctor).follow(fleet);
         next = time.toSeconds();
         pushedUntil = Math.max(-1, next - 600);
         logs.values().forEach(log -> log.lookedUp = false);
@@ -189,6 +192,7 @@ public final class Story {
     /** Starts a new process with the content of a state file. */
     public Story restartAt(Duration time, byte[] state) throws IOException {
         startAt(time).doctor.restore(state);
+        loop.follow(fleet);
         return this;
     }
 
@@ -209,9 +213,8 @@ public final class Story {
             if (second % samplePeriod == 0) {
                 fleet.add(adminUnavailable.test(second) ? ClusterSample.failed(clockMs(second), AWAY) : sample(second));
             }
-            fleet.retire(doctor.droppedTopics());
             snapshot = fleet.snapshot(clockMs(second));
-            diagnosis = doctor.examine(snapshot);
+            diagnosis = loop.examine(snapshot);
             assertThat(diagnosis.errors()).isEmpty();
             diagnosis.changes().forEach(change -> changes.add(FindingChange.of(Duration.ofSeconds(second), change)));
         }

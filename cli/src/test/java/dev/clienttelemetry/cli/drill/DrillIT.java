@@ -7,6 +7,8 @@ package dev.clienttelemetry.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
+import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
@@ -85,13 +87,15 @@ class DrillIT {
             ScoreHistory score = new ScoreHistory(scenarios, 0);
             try (FleetReader reader =
                     new FleetReader(open(drill), FleetSettings.of(FleetSettings.DEFAULT_WINDOW), Clock.systemUTC())) {
+                ExaminationLoop loop = new ExaminationLoop(doctor).follow(reader.history());
                 await().atMost(Duration.ofMinutes(8))
                         .pollInSameThread()
                         .failFast(() -> assertThat(drill.failures()).isEmpty())
                         .untilAsserted(() -> {
                             Snapshot snapshot = reader.nextSample();
-                            score.add(
-                                    snapshot.timeMs(), doctor.examine(snapshot).findings());
+                            Diagnosis diagnosis = loop.examine(snapshot);
+                            assertThat(diagnosis.errors()).isEmpty();
+                            score.add(snapshot.timeMs(), diagnosis.findings());
                             System.out.println(score);
                             assertThat(score.mistakes()).isEmpty();
                         });
@@ -123,7 +127,7 @@ class DrillIT {
                 Score single = new Score(scenarios, record(drill, file, HISTORY, () -> runDoctor(drill, "60s")));
                 ScoreHistory followed = new ScoreHistory(scenarios, 0)
                         .tolerating(KnownMiss.ALL)
-                        .replay(Files.newInputStream(Path.of("target", file)));
+                        .add(Verdicts.replay(Files.newInputStream(Path.of("target", file))));
 
                 TERMINAL.println("Push interval " + seconds + " s, a single doctor\n" + single);
                 TERMINAL.println("Push interval " + seconds + " s, a doctor that follows all samples\n" + followed);

@@ -7,21 +7,13 @@ package dev.clienttelemetry.cli.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Diagnosis;
-import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.history.FleetHistory;
-import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSample;
-import dev.clienttelemetry.cli.source.Observation;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,31 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Applies the doctor to recordings of the drill. */
 class DrillReplayTest {
     private static final int SAMPLING_SECONDS = 60;
-    /** The examinations of a whole recording, by push interval. Several tests read them. */
-    private static final Map<Integer, List<Diagnosis>> CONSOLES = new HashMap<>();
 
-    @AfterAll
-    static void release() {
-        CONSOLES.clear();
-    }
-
-    /** Returns the examinations of one doctor that starts at the given second and runs for the given time. */
-    private static List<Diagnosis> examine(Replay replay, int second, int seconds) {
-        Doctor doctor = new Doctor(RuleSettings.defaults());
-        List<Diagnosis> all =
-                replay.snapshots(second, seconds).stream().map(doctor::examine).toList();
-        assertThat(all).allMatch(diagnosis -> diagnosis.errors().isEmpty());
-        return all;
-    }
-
-    private static List<Diagnosis> console(int interval) throws IOException {
-        Replay replay = Replay.bundled(interval);
-        return CONSOLES.computeIfAbsent(interval, key -> examine(replay, 0, replay.seconds()));
+    private static Verdicts console(int interval) throws IOException {
+        return Verdicts.of("drill-" + interval + "s");
     }
 
     private static List<Diagnosis> singleRun(int interval) throws IOException {
         Replay replay = Replay.bundled(interval);
-        return examine(replay, replay.seconds() - SAMPLING_SECONDS - 5, SAMPLING_SECONDS);
+        return replay.examine(replay.seconds() - SAMPLING_SECONDS - 5, SAMPLING_SECONDS);
     }
 
     private static Score score(Diagnosis diagnosis) {
@@ -65,9 +40,8 @@ class DrillReplayTest {
         return all.get(all.size() - 1);
     }
 
-    private static Map<String, Finding> byRuleAndSubject(Diagnosis diagnosis) {
-        return diagnosis.findings().stream()
-                .collect(Collectors.toMap(each -> each.rule() + " " + each.subject(), each -> each));
+    private static Map<String, Finding> byRuleAndSubject(List<Finding> findings) {
+        return findings.stream().collect(Collectors.toMap(each -> each.rule() + " " + each.subject(), each -> each));
     }
 
     @Test
@@ -84,15 +58,16 @@ class DrillReplayTest {
     }
 
     private static void assertEveryIncidentIsNamedWithoutAFalseAlarm(int interval) throws IOException {
-        List<Diagnosis> all = console(interval);
+        Verdicts verdicts = console(interval);
 
-        assertThat(all.stream().flatMap(each -> score(each).falseAlarms().stream()))
+        assertThat(verdicts.findingsByTimeMs().values())
+                .flatMap(each -> new Score(Scenario.all(), each).falseAlarms())
                 .isEmpty();
-        assertThat(score(last(all)).mistakes()).isEmpty();
+        assertThat(new Score(Scenario.all(), verdicts.last()).mistakes()).isEmpty();
     }
 
     private static void assertOnlyStoppedProcessingAndLostDataAlert(int interval) throws IOException {
-        Score score = score(last(console(interval)));
+        Score score = new Score(Scenario.all(), console(interval).last());
 
         // The recording ends before the stream thread, which has committed only twice, reaches the ten-minute limit.
         // With long sessions, dead members can hold one partition for minutes, which is a real stall.
@@ -122,7 +97,7 @@ class DrillReplayTest {
         Replay replay = Replay.bundled(interval);
 
         for (int second = 30; second < replay.seconds(); second += 40) {
-            assertThat(examine(replay, second, SAMPLING_SECONDS).stream()
+            assertThat(replay.examine(second, SAMPLING_SECONDS).stream()
                             .flatMap(each -> score(each).falseAlarms().stream()))
                     .as("start at %d s", second)
                     .isEmpty();
@@ -136,7 +111,7 @@ class DrillReplayTest {
         Replay replay = new Replay(Replay.class.getResourceAsStream("fleet-60s.recording"));
 
         for (int second = 0; second < replay.seconds(); second += 90) {
-            assertThat(examine(replay, second, replay.seconds()).stream().flatMap(each -> each.findings().stream()))
+            assertThat(replay.examine(second, replay.seconds()).stream().flatMap(each -> each.findings().stream()))
                     .as("start at %d s", second)
                     .isNotEmpty()
                     .noneMatch(Score::isAlarm);
@@ -152,8 +127,8 @@ class DrillReplayTest {
 
     @Test
     void findingsNameThePartitionAndTheAffectedClients() throws IOException {
-        Diagnosis diagnosis = last(console(60));
-        Map<String, Finding> findings = byRuleAndSubject(diagnosis);
+        List<Finding> all = console(60).last();
+        Map<String, Finding> findings = byRuleAndSubject(all);
 
         assertThat(findings.get("partition-stuck group paused"))
                 .extracting(Finding::severity, Finding::groupId, Finding::topic, Finding::partition, Finding::host)
@@ -165,12 +140,12 @@ class DrillReplayTest {
                         "slow-broker broker " + Drill.SLOW_BROKER,
                         "harmful-version application unnamed",
                         "default-client-id application unnamed");
-        assertThat(diagnosis.findings()).extracting(Finding::severity).isSorted();
+        assertThat(all).extracting(Finding::severity).isSorted();
     }
 
     @Test
     void remediesFitTheCause() throws IOException {
-        Map<String, Finding> findings = byRuleAndSubject(last(console(60)));
+        Map<String, Finding> findings = byRuleAndSubject(console(60).last());
 
         assertThat(findings.get("send-errors client denied.writer").remedy()).contains("WRITE");
         assertThat(findings.get("send-errors client missing-topic.writer").remedy())
@@ -184,17 +159,9 @@ class DrillReplayTest {
     @ValueSource(booleans = {true, false})
     @Tag("extended")
     void oneSourceAloneRaisesNoFalseAlarm(boolean samples) throws IOException {
-        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        Doctor doctor = new Doctor(RuleSettings.defaults());
-        List<Diagnosis> all = new ArrayList<>();
-        for (Observation each : Replay.bundled(60).from(0)) {
-            if (each instanceof ClusterSample == samples) {
-                fleet.add(each);
-            }
-            if (each instanceof ClusterSample) {
-                all.add(doctor.examine(fleet.snapshot(each.timeMs())));
-            }
-        }
+        Replay replay = Replay.bundled(60);
+
+        List<Diagnosis> all = replay.examine(0, replay.seconds(), each -> each instanceof ClusterSample == samples);
 
         assertThat(all.stream().flatMap(each -> score(each).falseAlarms().stream()))
                 .isEmpty();

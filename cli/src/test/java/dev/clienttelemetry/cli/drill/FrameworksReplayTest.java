@@ -15,7 +15,7 @@ class FrameworksReplayTest {
     void onlyCriticalIncidentsAlert() throws IOException {
         ScoreHistory score = new ScoreHistory(FrameworkCases.all(), FrameworkCases.FAULT_SECOND)
                 .tolerating(KnownMiss.ALL)
-                .replay(getClass().getResourceAsStream("frameworks.recording"));
+                .add(Verdicts.of("frameworks"));
 
         assertThat(score.seconds()).isGreaterThanOrEqualTo(FrameworkCases.END_SECOND);
         assertThat(score.mistakes()).as(score::toString).isEmpty();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.clienttelemetry.cli.drill.ScoreHistory.Alert;
+import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,19 +24,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PushComparisonTest {
     static Stream<Arguments> recordings() {
         return Stream.of(
-                arguments("drill-10s.recording", 10, Scenario.all()),
-                arguments("drill-60s.recording", 60, Scenario.all()),
-                arguments("frameworks.recording", 60, FrameworkCases.all()),
-                arguments("retries.recording", 60, RetryCases.all()));
+                arguments("drill-10s", 10, Scenario.all()),
+                arguments("drill-60s", 60, Scenario.all()),
+                arguments("frameworks", 60, FrameworkCases.all()),
+                arguments("retries", 60, RetryCases.all()));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("recordings")
-    void pushesDelayAnAlertByAtMostOneIntervalAndDoNotEndItEarlier(String file, int interval, List<Scenario> scenarios)
+    void pushesDelayAnAlertByAtMostOneIntervalAndDoNotEndItEarlier(String name, int interval, List<Scenario> scenarios)
             throws IOException {
-        ScoreHistory with = new ScoreHistory(scenarios, 0).replay(getClass().getResourceAsStream(file));
+        ScoreHistory with = new ScoreHistory(scenarios, 0).add(Verdicts.of(name));
         ScoreHistory without = new ScoreHistory(scenarios, 0)
-                .replay(getClass().getResourceAsStream(file), each -> !(each instanceof TopicRecord));
+                .add(Verdicts.replay(
+                        Verdicts.open(name), RuleSettings.defaults(), each -> !(each instanceof TopicRecord)));
 
         // Only pushes can show that a consumer is working although it does not commit.
         List<Scenario> incidents = scenarios.stream()

@@ -4,8 +4,13 @@
  */
 package dev.clienttelemetry.cli.drill;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
+import dev.clienttelemetry.cli.doctor.Diagnosis;
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Signal;
-import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.ClusterSample;
@@ -29,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -111,20 +117,32 @@ public final class Replay {
                 .toList();
     }
 
-    /** Returns the snapshot after each sample of a process that starts at the given second and runs for the given time. */
-    List<Snapshot> snapshots(int second, int seconds) {
+    /** Returns the diagnosis after each sample of a process that starts at the given second and runs for the given time. */
+    List<Diagnosis> examine(int second, int seconds) {
+        return examine(second, seconds, observation -> true);
+    }
+
+    /** Like {@link #examine(int, int)}, but the process receives only the selected observations. */
+    List<Diagnosis> examine(int second, int seconds, Predicate<Observation> selected) {
         FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        List<Snapshot> snapshots = new ArrayList<>();
+        ExaminationLoop loop = new ExaminationLoop(new Doctor(RuleSettings.defaults())).follow(fleet);
+        List<Diagnosis> all = new ArrayList<>();
+        long startMs = 0;
         for (Observation observation : from(second)) {
-            fleet.add(observation);
+            if (selected.test(observation)) {
+                fleet.add(observation);
+            }
             if (observation instanceof ClusterSample) {
-                snapshots.add(fleet.snapshot(observation.timeMs()));
-                if (observation.timeMs() - snapshots.get(0).timeMs() >= 1000L * seconds) {
+                startMs = all.isEmpty() ? observation.timeMs() : startMs;
+                Diagnosis diagnosis = loop.examine(fleet.snapshot(observation.timeMs()));
+                assertThat(diagnosis.errors()).isEmpty();
+                all.add(diagnosis);
+                if (observation.timeMs() - startMs >= 1000L * seconds) {
                     break;
                 }
             }
         }
-        return snapshots;
+        return all;
     }
 
     /** Answers the offset lookups of a later start from earlier samples, because the recorder made them only at its own start. */

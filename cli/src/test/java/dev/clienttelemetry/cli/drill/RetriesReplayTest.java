@@ -19,8 +19,7 @@ import org.junit.jupiter.api.Test;
 class RetriesReplayTest {
     @Test
     void aRetriedPoisonPillIsCriticalUntilTheConsumerMovesOn() throws IOException {
-        ScoreHistory score = new ScoreHistory(RetryCases.all(), FAULT_SECOND)
-                .replay(getClass().getResourceAsStream("retries.recording"));
+        ScoreHistory score = new ScoreHistory(RetryCases.all(), FAULT_SECOND).add(Verdicts.of("retries"));
 
         assertVerdicts(score);
         assertThat(RetryCases.advancingWithBacklog()).matches(score::passes);

@@ -4,24 +4,14 @@
  */
 package dev.clienttelemetry.cli.drill;
 
-import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
-import dev.clienttelemetry.cli.fleet.Snapshot;
-import dev.clienttelemetry.cli.history.FleetHistory;
-import dev.clienttelemetry.cli.history.FleetSettings;
-import dev.clienttelemetry.cli.source.Observation;
-import dev.clienttelemetry.cli.source.recording.Playback;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,23 +41,9 @@ final class ScoreHistory {
         return this;
     }
 
-    /** Adds the examinations of one doctor that follows a recording, and closes the stream. */
-    ScoreHistory replay(InputStream recording) throws IOException {
-        return replay(recording, observation -> true);
-    }
-
-    /** Replays only the selected observations. */
-    ScoreHistory replay(InputStream recording, Predicate<Observation> selected) throws IOException {
-        FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        Doctor doctor = new Doctor(RuleSettings.defaults());
-        try (Playback playback = new Playback(recording)) {
-            playback.play(each -> Optional.of(each).filter(selected).ifPresent(fleet::add), timeMs -> {
-                Snapshot snapshot = fleet.snapshot(timeMs);
-                if (snapshot.coverage().loaded()) {
-                    add(timeMs, doctor.examine(snapshot).findings());
-                }
-            });
-        }
+    /** Adds all examinations of a replay. */
+    ScoreHistory add(Verdicts verdicts) {
+        verdicts.findingsByTimeMs().forEach(this::add);
         return this;
     }
 

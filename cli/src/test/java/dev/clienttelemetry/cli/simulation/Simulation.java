@@ -9,6 +9,7 @@ import static dev.clienttelemetry.cli.simulation.Timeline.HOUR;
 import static dev.clienttelemetry.cli.simulation.Timeline.MINUTE;
 import static dev.clienttelemetry.cli.simulation.Timeline.SECOND;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
@@ -55,6 +56,7 @@ final class Simulation {
     private final Deque<Observation> recentPushes = new ArrayDeque<>();
     private FleetHistory fleet = new FleetHistory(SETTINGS);
     private Doctor doctor;
+    private ExaminationLoop loop;
     private Map<String, Severity> open = Map.of();
     private long consoleDownUntilMs;
     private long warningMs;
@@ -101,6 +103,7 @@ final class Simulation {
     Simulation(Kind kind, long seed, RuleSettings rules) {
         this.rules = rules;
         doctor = new Doctor(rules);
+        loop = new ExaminationLoop(doctor).follow(fleet);
         this.kind = kind;
         this.seed = seed;
         cluster = new Cluster(kind, seed);
@@ -232,6 +235,7 @@ final class Simulation {
             throw new UncheckedIOException(e);
         }
         fleet = new FleetHistory(SETTINGS);
+        loop = new ExaminationLoop(doctor).follow(fleet);
         recentPushes.forEach(fleet::add);
         consoleDownUntilMs = cluster.time.nowMs() + cluster.chance.between(10 * SECOND, MINUTE);
     }
@@ -256,11 +260,10 @@ final class Simulation {
         gaps.update();
         lags.update();
         if (consoleIsUp) {
-            Diagnosis diagnosis = doctor.examine(fleet.snapshot(nowMs));
+            Diagnosis diagnosis = loop.examine(fleet.snapshot(nowMs));
             for (RuntimeException error : diagnosis.errors().values()) {
                 throw new AssertionError("%s, seed %d: an internal error".formatted(kind, seed), error);
             }
-            fleet.watch(diagnosis.watchedGroups());
             note(diagnosis.findings());
         }
     }

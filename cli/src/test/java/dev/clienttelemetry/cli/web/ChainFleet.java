@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
@@ -197,7 +198,12 @@ final class ChainFleet {
 
     /** Starts a console under a path prefix, with the real doctor and this fleet's time. */
     Console console() throws IOException {
-        return console(new Doctor(RuleSettings.defaults())::examine, line -> {});
+        return console(loop()::examine, line -> {});
+    }
+
+    /** Returns a new doctor that follows this fleet. */
+    ExaminationLoop loop() {
+        return new ExaminationLoop(new Doctor(RuleSettings.defaults())).follow(fleet);
     }
 
     Console console(Function<Snapshot, Diagnosis> doctor, Consumer<String> log) throws IOException {

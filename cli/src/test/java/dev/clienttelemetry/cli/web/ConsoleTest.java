@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
@@ -54,8 +55,8 @@ class ConsoleTest {
 
     private final ChainFleet fleet = new ChainFleet(30);
     private final List<String> log = new ArrayList<>();
-    private final Doctor doctor = new Doctor(RuleSettings.defaults());
-    private Function<Snapshot, Diagnosis> examination = doctor::examine;
+    private final ExaminationLoop loop = fleet.loop();
+    private Function<Snapshot, Diagnosis> examination = loop::examine;
     private Console console;
     private Viewer viewer;
 
@@ -251,7 +252,7 @@ class ConsoleTest {
                 .contains("console_errors_total 2", STUCK, ready(0))
                 .doesNotContain("group_lag");
 
-        examination = doctor::examine;
+        examination = loop::examine;
         console.update(fleet.run(1));
 
         assertThat(viewer.get("metrics").body()).contains(ready(1), "group_lag");

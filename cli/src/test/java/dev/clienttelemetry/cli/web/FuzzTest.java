@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
 import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.export.MetricPoints;
@@ -101,6 +102,7 @@ class FuzzTest {
     private final FleetHistory fleet =
             new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
     private final Doctor doctor = new Doctor(RuleSettings.defaults());
+    private final ExaminationLoop loop = new ExaminationLoop(doctor).follow(fleet);
     private Random random = new Random(0);
     private long nowMs = 1_800_000_000_000L;
     private int step;
@@ -280,11 +282,10 @@ class FuzzTest {
 
     private Evaluation examine(boolean renders) throws IOException {
         Snapshot snapshot = fleet.snapshot(nowMs);
-        Diagnosis diagnosis = doctor.examine(snapshot);
+        Diagnosis diagnosis = loop.examine(snapshot);
         diagnosis.errors().forEach((subject, error) -> {
             throw new AssertionError("The doctor failed at step " + step, error);
         });
-        fleet.watch(diagnosis.watchedGroups());
         Evaluation evaluation = new Evaluation(snapshot, diagnosis);
         if (renders) {
             new Doctor(RuleSettings.defaults()).restore(doctor.save());

@@ -127,15 +127,16 @@ public final class ConsoleCommand implements Callable<Integer> {
         FleetSettings settings =
                 traffic.apply(FleetSettings.of(FleetSettings.DEFAULT_WINDOW).keepingMetrics(record -> true));
         Doctor doctor = new Doctor(rules.settings(), this::log);
+        ExaminationLoop loop = new ExaminationLoop(doctor);
         try (Termination termination = new Termination();
-                Console console = startConsole(doctor);
+                Console console = startConsole(loop);
                 OtlpExport export = startExport();
                 StateFile state = stateFile == null ? null : new StateFile(stateFile, doctor, this::log);
                 FleetReader reader = recording.attach(fleet.open(settings, interval), settings, doctor, this::log)) {
             spec.commandLine().getOut().println("Console: " + console.address());
             spec.commandLine().getOut().flush();
             export.observe(console::metricPoints);
-            reader.watch(doctor.watchedGroups());
+            loop.follow(reader.history());
             reader.sampleDuringReplay();
             if (partitionLag) {
                 // Alerts on under-replicated partitions must cover __consumer_offsets too.
@@ -143,14 +144,12 @@ public final class ConsoleCommand implements Callable<Integer> {
             }
             boolean loaded = false;
             while (true) {
-                reader.retire(doctor.droppedTopics());
                 Snapshot snapshot = loaded ? reader.followUntilSample(interval) : reader.follow(INTERVAL_WHILE_LOADING);
                 rules.changed(this::log).ifPresent(doctor::use);
                 console.update(snapshot).ifPresent(diagnosis -> {
                     diagnosis
                             .changes()
                             .forEach(change -> export.emit(change, console.link(change.finding()), snapshot));
-                    reader.watch(diagnosis.watchedGroups());
                     if (state != null) {
                         state.update(diagnosis, snapshot.timeMs());
                     }
@@ -179,7 +178,7 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private Console startConsole(Doctor doctor) {
+    private Console startConsole(ExaminationLoop loop) {
         try {
             ServerSettings server = new ServerSettings(
                     new InetSocketAddress(bind, port),
@@ -189,8 +188,7 @@ public final class ConsoleCommand implements Callable<Integer> {
                     behindProxy,
                     certificate,
                     key);
-            return new Console(
-                    server, fleet.clusterName(), partitionLag, doctor::examine, Clock.systemUTC(), this::log);
+            return new Console(server, fleet.clusterName(), partitionLag, loop::examine, Clock.systemUTC(), this::log);
         } catch (IOException | IllegalArgumentException e) {
             throw new SettingsException(String.valueOf(e.getMessage()));
         }

@@ -159,8 +159,9 @@ public final class DoctorCommand implements Callable<Integer> {
                 FleetSettings.of(last),
                 doctor,
                 spec.commandLine().getErr()::println)) {
+            ExaminationLoop loop = new ExaminationLoop(doctor).follow(reader.history());
             Snapshot snapshot = fleet.load(reader);
-            Diagnosis diagnosis = examine(snapshot, doctor, reader);
+            Diagnosis diagnosis = loop.examine(snapshot);
             long startMs = snapshot.timeMs();
             if (!sampling.isZero()
                     && diagnosis.findings().stream()
@@ -169,7 +170,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 // The source describes producers only after it has seen a high rate of new producer ids. The finding
                 // needs that description to name the topic.
                 snapshot = reader.nextSample();
-                diagnosis = examine(snapshot, doctor, reader);
+                diagnosis = loop.examine(snapshot);
             }
             Set<String> sampled = groupsToSample(snapshot, diagnosis);
             if (!diagnosis.suspectGroups().isEmpty() && !sampling.isZero()) {
@@ -181,18 +182,11 @@ public final class DoctorCommand implements Callable<Integer> {
             while (!Collections.disjoint(diagnosis.suspectGroups(), sampled)
                     && Duration.ofMillis(snapshot.timeMs() - startMs).compareTo(sampling) < 0) {
                 snapshot = reader.sampleAgain(sampled);
-                diagnosis = examine(snapshot, doctor, reader);
+                diagnosis = loop.examine(snapshot);
             }
             long sampledMs = Math.max(0, snapshot.coverage().admin().lastSuccessMs() - startMs);
             return report(snapshot, diagnosis, selected, sampledMs);
         }
-    }
-
-    private static Diagnosis examine(Snapshot snapshot, Doctor doctor, FleetReader reader) {
-        Diagnosis diagnosis = doctor.examine(snapshot);
-        reader.watch(diagnosis.watchedGroups());
-        reader.retire(doctor.droppedTopics());
-        return diagnosis;
     }
 
     /**

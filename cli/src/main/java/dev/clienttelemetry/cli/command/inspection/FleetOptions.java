@@ -40,7 +40,7 @@ final class FleetOptions {
     /**
      * A period so long that a command which needs only one sample takes no further samples while it replays the topic.
      */
-    private static final Duration ONE_SAMPLE = Duration.ofMinutes(1);
+    static final Duration ONE_SAMPLE = Duration.ofMinutes(1);
 
     @Spec(Target.MIXEE)
     private CommandSpec spec;

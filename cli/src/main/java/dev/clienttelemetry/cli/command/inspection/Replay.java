@@ -75,22 +75,19 @@ final class Replay {
         }
         FleetHistory fleet = new FleetHistory(
                 FleetSettings.of(Duration.ofMillis(playback.start().windowMs())));
-        fleet.watch(doctor.watchedGroups());
-        return playback.play(fleet::add, timeMs -> examine(fleet, timeMs));
+        ExaminationLoop loop = new ExaminationLoop(doctor).follow(fleet);
+        return playback.play(fleet::add, timeMs -> examine(loop, fleet.snapshot(timeMs)));
     }
 
-    private void examine(FleetHistory fleet, long timeMs) {
-        fleet.retire(doctor.droppedTopics());
-        Snapshot snapshot = fleet.snapshot(timeMs);
+    private void examine(ExaminationLoop loop, Snapshot snapshot) {
         if (!snapshot.coverage().loaded()) {
             return;
         }
         startMs = last == null ? snapshot.timeMs() : startMs;
-        Diagnosis diagnosis = doctor.examine(snapshot);
+        Diagnosis diagnosis = loop.examine(snapshot);
         diagnosis.changes().stream()
                 .filter(change -> change.kind() == Change.Kind.RESOLVED)
                 .forEach(change -> resolved.add(change.finding()));
-        fleet.watch(diagnosis.watchedGroups());
         errors.putAll(diagnosis.errors());
         last = new Result(snapshot, diagnosis, snapshot.timeMs() - startMs);
     }

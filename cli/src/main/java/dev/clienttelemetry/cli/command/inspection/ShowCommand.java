@@ -16,6 +16,7 @@ import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.MetricValue;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.terminal.TerminalTables;
 import dev.clienttelemetry.cli.terminal.TerminalText;
@@ -84,9 +85,15 @@ public final class ShowCommand implements Callable<Integer> {
         String idPrefix = InstanceIdText.parse(name).map(Uuid::toString).orElse(name);
         BiPredicate<String, String> isNamed = (instanceId, clientId) -> clientId.equals(name)
                 || (idPrefix.length() >= TerminalTables.SHORT_ID_LENGTH && instanceId.startsWith(idPrefix));
-        Snapshot snapshot = fleet.read(FleetSettings.of(FleetSettings.DEFAULT_WINDOW)
-                .keepingMetrics(record -> isNamed.test(record.key(), record.label(Label.CLIENT_ID))));
-        Diagnosis diagnosis = doctor.examine(snapshot);
+        FleetSettings settings = FleetSettings.of(FleetSettings.DEFAULT_WINDOW)
+                .keepingMetrics(record -> isNamed.test(record.key(), record.label(Label.CLIENT_ID)));
+        Snapshot snapshot;
+        Diagnosis diagnosis;
+        try (FleetReader reader = fleet.open(settings, FleetOptions.ONE_SAMPLE)) {
+            ExaminationLoop loop = new ExaminationLoop(doctor).follow(reader.history());
+            snapshot = fleet.load(reader);
+            diagnosis = loop.examine(snapshot);
+        }
         FleetView view = new FleetView(snapshot, diagnosis.findings());
         Details details = applicationOrGroup(view).orElseGet(() -> instances(view, isNamed));
         if (details.instances().isEmpty() && details.groups().isEmpty()) {

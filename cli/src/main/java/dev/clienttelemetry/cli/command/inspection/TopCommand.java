@@ -136,14 +136,13 @@ public final class TopCommand implements Callable<Integer> {
         Doctor doctor = new Doctor(rules.settings());
         Duration samplePeriod = Duration.ofSeconds(Math.max(every, MIN_SAMPLE_SECONDS));
         try (FleetReader reader = fleet.open(FleetSettings.of(FleetSettings.DEFAULT_WINDOW), samplePeriod)) {
+            ExaminationLoop loop = new ExaminationLoop(doctor).follow(reader.history());
             Snapshot snapshot = fleet.load(reader);
             try (Screen screen = Screen.open(spec.commandLine().getOut())) {
-                show(screen, snapshot, doctor, rows, selection);
+                show(screen, snapshot, loop, rows, selection);
                 // The command's writer does not notice that a pipe was closed, for example by head.
                 while (!once && !System.out.checkError()) {
-                    reader.watch(doctor.watchedGroups());
-                    reader.retire(doctor.droppedTopics());
-                    show(screen, reader.follow(Duration.ofSeconds(every)), doctor, rows, selection);
+                    show(screen, reader.follow(Duration.ofSeconds(every)), loop, rows, selection);
                 }
             }
         }
@@ -167,8 +166,8 @@ public final class TopCommand implements Callable<Integer> {
     }
 
     private <T> void show(
-            Screen screen, Snapshot snapshot, Doctor doctor, Rows<T> rows, UnaryOperator<List<T>> selection) {
-        Diagnosis diagnosis = doctor.examine(snapshot);
+            Screen screen, Snapshot snapshot, ExaminationLoop loop, Rows<T> rows, UnaryOperator<List<T>> selection) {
+        Diagnosis diagnosis = loop.examine(snapshot);
         List<Finding> findings = diagnosis.findings();
         FleetView view = new FleetView(snapshot, findings);
         List<T> all = rows.source().apply(view);

@@ -6,6 +6,8 @@ package dev.clienttelemetry.cli.doctor.impact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
+import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -36,7 +38,7 @@ class UnconsumedRecordsTest {
     private static final TopicPartition SECOND = new TopicPartition("orders", 1);
 
     private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-    private final Doctor doctor = new Doctor(RuleSettings.defaults());
+    private final ExaminationLoop loop = new ExaminationLoop(new Doctor(RuleSettings.defaults())).follow(fleet);
     private final Records records = Records.of(1, "billing").with("push_interval_ms", "60000");
     private final long[] end = {1000, 1000};
     private final long[] position = {1000, 1000};
@@ -153,7 +155,9 @@ class UnconsumedRecordsTest {
             }
             fleet.add(new TopicStatus(nowMs, 0, 0, null));
             fleet.add(sample(nowMs));
-            doctor.examine(fleet.snapshot(nowMs)).findings().forEach(finding -> severities.add(finding.severity()));
+            Diagnosis diagnosis = loop.examine(fleet.snapshot(nowMs));
+            assertThat(diagnosis.errors()).isEmpty();
+            diagnosis.findings().forEach(finding -> severities.add(finding.severity()));
         }
         return severities;
     }
