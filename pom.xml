@@ -65,11 +65,13 @@
         <!-- Modules that count their memory are tested with Kafka's default collector, and with the region size of its
              default heap of 1 GiB. Without the last option, a full collection leaves some garbage in place. -->
         <test.g1>-XX:-UseSerialGC -XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MarkSweepDeadRatio=0</test.g1>
+        <!-- The Kafka that tests, benchmarks and the quickstart run, unless a test is about a particular version. -->
+        <broker.version>${kafka.version}</broker.version>
         <!-- What the compatibility tests cover: broker versions, directories of additional JDKs, and client versions.
              If matrix.page is set, they write their results to that page. The profile "matrix" tests all versions. -->
-        <matrix>3.7.2,4.4.0</matrix>
+        <matrix>3.7.2,${broker.version}</matrix>
         <matrix.jdks/>
-        <matrix.clients>3.9.1,4.4.0</matrix.clients>
+        <matrix.clients>3.9.1,${broker.version}</matrix.clients>
         <matrix.page/>
         <matrix.full>false</matrix.full>
 

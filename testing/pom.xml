@@ -94,6 +94,10 @@
                 <directory>src/main/resources</directory>
             </resource>
             <resource>
+                <directory>src/main/filtered</directory>
+                <filtering>true</filtering>
+            </resource>
+            <resource>
                 <!-- KafkaDistribution runs Maven with these files. -->
                 <directory>kafka</directory>
                 <targetPath>dev/clienttelemetry/testing/broker</targetPath>

@@ -16,7 +16,6 @@
     <name>Kafka Client Telemetry: a broker for the tests and the quickstarts</name>
 
     <properties>
-        <kafka.version>4.4.0</kafka.version>
         <log4j.version>2.25.5</log4j.version>
         <slf4j.version>1.7.36</slf4j.version>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -59,7 +59,7 @@ public final class BrokerStart {
     }
 
     private static Start start(Path... plugin) throws IOException {
-        KafkaCluster.Builder builder = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        KafkaCluster.Builder builder = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .fullSize()
                 .jmx()
                 .jars(plugin);

@@ -100,7 +100,7 @@ public final class ClientLoad implements Callable<Integer> {
                     target.cluster.bootstrapServer, "service:jmx:rmi:///jndi/rmi://" + target.cluster.jmx + "/jmxrmi");
         }
         try (OtlpReceiver receiver = OtlpReceiver.builder().lenient().start();
-                KafkaCluster broker = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                KafkaCluster broker = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                         .jars(target.plugin.toAbsolutePath())
                         .jmx()
                         .fullSize()

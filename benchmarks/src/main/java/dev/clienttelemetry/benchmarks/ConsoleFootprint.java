@@ -78,7 +78,7 @@ public final class ConsoleFootprint {
 
     private void run(double minutes) throws Exception {
         ScheduledExecutorService load = Executors.newScheduledThreadPool(2);
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                         .fullSize()
                         .properties(SyntheticFleet.BROKER_SETTINGS)
                         .property("auto.create.topics.enable", "true")

@@ -125,7 +125,7 @@ public final class ConsoleScale {
 
     private static void replay() throws Exception {
         ExaminationLoop loop = loop();
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                         .fullSize()
                         .property("num.partitions", "6")
                         .start();

@@ -37,7 +37,7 @@ public final class DoctorScale {
     /** Runs the comparison and prints the result. */
     public static void main(String[] args) throws Exception {
         System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "error");
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .fullSize()
                 .properties(SyntheticFleet.BROKER_SETTINGS)
                 .jvmOptions("-Xmx1g")

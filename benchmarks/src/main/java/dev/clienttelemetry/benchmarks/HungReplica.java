@@ -72,7 +72,7 @@ public final class HungReplica {
         try (OtlpReceiver first = replica(this::count);
                 OtlpReceiver second = replica(this::count);
                 OtlpReceiver hung = replica(request -> {});
-                KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                         .combined(PROTOCOLS.size())
                         .jars(BrokerWithPlugin.pluginJar())
                         .property("metric.reporters", BrokerWithPlugin.REPORTER)

@@ -58,7 +58,7 @@ class DistributionIT {
     @Test
     @Tag("extended")
     void aRollingRestartInstallsThePluginWhileAProducerIsSending() throws Exception {
-        KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
+        KafkaDistribution kafka = KafkaDistribution.ofDefaultVersion();
         try (OtlpReceiver receiver = OtlpReceiver.start(request -> points.addAll(request.points()));
                 KafkaCluster cluster = KafkaCluster.builder(kafka)
                         .separate(3, 1)

@@ -104,7 +104,7 @@ class FleetIT {
         VictoriaMetrics victoria = startVictoriaMetrics("broker-backend");
         otlp = Backend.of(victoria);
         int scrapePort = FreePorts.next();
-        cluster = own(KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = own(KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .jvmOptions("-Xmx1g")
                 .build());
         Operator.install(cluster.node(1), INTERVAL_MS + "ms");

@@ -62,7 +62,7 @@ class LifecycleIT {
 
     @Test
     void rotatingTheTokenLosesNoPushAndUninstallingLosesNoRecord() throws Exception {
-        KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
+        KafkaDistribution kafka = KafkaDistribution.ofDefaultVersion();
         try (OtlpReceiver backend = OtlpReceiver.builder().start();
                 KafkaCluster cluster = KafkaCluster.builder(kafka)
                         .property("log.initial.task.delay.ms", "0")

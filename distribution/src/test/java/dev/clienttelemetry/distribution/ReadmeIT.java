@@ -65,7 +65,7 @@ class ReadmeIT {
     @Test
     void theReadmeStepsMakeClientAndPluginMetricsQueryable() throws Exception {
         try (KafkaCluster cluster =
-                KafkaCluster.builder(KafkaDistribution.of("4.4.0")).build()) {
+                KafkaCluster.builder(KafkaDistribution.ofDefaultVersion()).build()) {
             install(cluster.node(1));
             cluster.start();
             DistributionIT.awaitSubscription(cluster.node(1));
@@ -132,7 +132,7 @@ class ReadmeIT {
     }
 
     private static KafkaCluster securedCluster() throws Exception {
-        return KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        return KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .listener(SASL, "SASL_PLAINTEXT")
                 .listener(KafkaCluster.DEFAULT_LISTENER, "PLAINTEXT")
                 .property("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512")
@@ -167,7 +167,7 @@ class ReadmeIT {
     }
 
     private static void addAcls(String servers, String arguments) throws Exception {
-        KafkaDistribution.ToolRun run = KafkaDistribution.of("4.4.0")
+        KafkaDistribution.ToolRun run = KafkaDistribution.ofDefaultVersion()
                 .run(
                         "org.apache.kafka.tools.AclCommand",
                         ("--bootstrap-server " + servers + " " + arguments).split("[\\s\\\\]+"));

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.github.luben.zstd.Zstd;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.client.RecordedPush;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -71,8 +73,12 @@ class BrokerEnvironmentIT {
     }
 
     @Test
-    void kafkasBundledSnappyCausesAWarningWithTheRemedy() {
-        assertThat(warnings("snappy-java 1.1.10.7")).singleElement().asString().contains("1.1.10.12", "SECURITY.md");
+    void kafkasBundledSnappyCausesAWarningWithTheRemedy() throws IOException {
+        boolean bundled =
+                Files.exists(KafkaDistribution.ofDefaultVersion().libs().resolve("snappy-java-1.1.10.7.jar"));
+
+        assertThat(warnings("snappy-java 1.1.10.7")).hasSize(bundled ? 1 : 0).allSatisfy(warning -> assertThat(warning)
+                .contains("1.1.10.12", "SECURITY.md"));
     }
 
     @Test

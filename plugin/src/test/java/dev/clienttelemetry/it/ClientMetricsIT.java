@@ -8,6 +8,7 @@ import static io.opentelemetry.proto.metrics.v1.AggregationTemporality.AGGREGATI
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.testing.broker.KafkaVersion;
 import dev.clienttelemetry.testing.broker.ProducerCounts;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
@@ -107,7 +108,9 @@ class ClientMetricsIT {
                     .containsEntry("client_instance_id", id.toString())
                     .containsEntry("client_id", "labels-producer")
                     .containsEntry("client_software_name", "apache-kafka-java")
-                    .containsEntry("client_software_version", "4.4.0")
+                    .containsEntry(
+                            "client_software_version",
+                            KafkaVersion.ofOwnClients().toString())
                     .containsEntry("client_source_address", "127.0.0.1")
                     .containsEntry("principal", "User:ANONYMOUS")
                     .containsEntry("broker_id", "1")

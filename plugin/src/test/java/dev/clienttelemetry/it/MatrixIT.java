@@ -28,7 +28,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +47,7 @@ class MatrixIT {
     private static final List<String> VERSIONS =
             List.of(System.getProperty("matrix").split(","));
 
-    private static final String NEWEST = AppInfoParser.getVersion();
+    private static final String NEWEST = KafkaDistribution.DEFAULT_VERSION;
     private static final int RECORDS = 500;
     private static final String SENT = "org.apache.kafka.producer.record.send.total";
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";

@@ -167,7 +167,7 @@ class SecuredClusterIT {
             String[] arguments = command.replaceAll("--bootstrap-server \\S+", "--bootstrap-server " + bootstrapServers)
                     .split("\\s+");
             KafkaDistribution.ToolRun run =
-                    KafkaDistribution.of("4.4.0").run("org.apache.kafka.tools.AclCommand", arguments);
+                    KafkaDistribution.ofDefaultVersion().run("org.apache.kafka.tools.AclCommand", arguments);
             assertThat(run.exitCode()).as(command + "\n" + run.output()).isZero();
         }
     }

@@ -33,7 +33,7 @@ class SettingsIT {
 
     @BeforeAll
     static void layOut() throws IOException {
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .jars(BrokerWithPlugin.pluginJar())
                 .property("metric.reporters", REPORTERS)
                 .property("otel.exporter.otlp.endpoint", "http://localhost:4317")

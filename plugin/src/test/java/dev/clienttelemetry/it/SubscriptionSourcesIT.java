@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the sources of subscriptions. {@link SecuredClusterIT} tests how the plugin applies them on a secured cluster. */
 class SubscriptionSourcesIT {
@@ -48,7 +49,7 @@ class SubscriptionSourcesIT {
         Path file = Files.writeString(
                 dir.resolve("s.yaml"),
                 "subscriptions: [{name: all, metrics: [org.apache.kafka.producer.record.], interval: 1s}]");
-        try (BrokerWithPlugin broker = builder("4.4.0", OURS, file)
+        try (BrokerWithPlugin broker = builder(KafkaDistribution.DEFAULT_VERSION, OURS, file)
                         .protocol("http/protobuf")
                         .reporter(BrokerWithPlugin.RECEIVER_REPORTER)
                         .cluster(cluster -> cluster.jvmOptions("-Dorg.apache.kafka.automatic.config.providers=" + OURS))
@@ -75,7 +76,7 @@ class SubscriptionSourcesIT {
                         Map.of("all", Map.of("metrics", "org.apache.kafka.producer.batch.", "interval.ms", "2000")));
                 // This uses a counter, because an average has no value if no batch was sent for a minute.
                 broker.awaitPoint(id, "org.apache.kafka.producer.batch.split.total");
-                KafkaDistribution.ToolRun described = KafkaDistribution.of("4.4.0")
+                KafkaDistribution.ToolRun described = KafkaDistribution.ofDefaultVersion()
                         .run(
                                 "org.apache.kafka.tools.ClientMetricsCommand",
                                 "--bootstrap-server",
@@ -89,9 +90,13 @@ class SubscriptionSourcesIT {
         }
     }
 
+    static List<Arguments> kafkasBuiltInProvidersSupplySubscriptions() {
+        return List.of(Arguments.of("3.7.2", FILE), Arguments.of(KafkaDistribution.DEFAULT_VERSION, DIRECTORY));
+    }
+
     /** Uses Kafka's built-in providers on the oldest version with client telemetry and on the newest. */
     @ParameterizedTest
-    @CsvSource({"3.7.2," + FILE, "4.4.0," + DIRECTORY})
+    @MethodSource
     @Tag("extended")
     void kafkasBuiltInProvidersSupplySubscriptions(String version, String provider) throws Exception {
         Path path = dir;
@@ -129,7 +134,7 @@ class SubscriptionSourcesIT {
         Path file = Files.writeString(
                 dir.resolve("s.yaml"), "subscriptions: [{name: one, metrics: [org.apache.kafka.producer.]}]");
         String jmx = "org.apache.kafka.common.metrics.JmxReporter";
-        try (BrokerWithPlugin broker = builder("4.4.0", OURS, file)
+        try (BrokerWithPlugin broker = builder(KafkaDistribution.DEFAULT_VERSION, OURS, file)
                         .property("metric.reporters", jmx)
                         .start();
                 Admin admin = broker.admin()) {

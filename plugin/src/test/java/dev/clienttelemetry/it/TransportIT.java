@@ -6,6 +6,7 @@ package dev.clienttelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.broker.KafkaVersion;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import dev.clienttelemetry.testing.receiver.ReceivedPoint;
@@ -80,7 +81,9 @@ class TransportIT {
                         .containsEntry("client_instance_id", id.toString())
                         .containsEntry("client_id", "secured")
                         .containsEntry("client_software_name", "apache-kafka-java")
-                        .containsEntry("client_software_version", "4.4.0")
+                        .containsEntry(
+                                "client_software_version",
+                                KafkaVersion.ofOwnClients().toString())
                         .containsEntry("client_source_address", "127.0.0.1")
                         .containsEntry("principal", "User:alice")
                         .containsEntry("broker_id", "1")

@@ -57,7 +57,7 @@ final class Drill implements AutoCloseable {
 
     /** Prepares up to three brokers. The responses of the third broker to its clients are delayed. */
     Drill(int brokers) throws IOException {
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .fullSize()
                 .separate(brokers, 1)
                 .listener(INTERNAL, "PLAINTEXT")

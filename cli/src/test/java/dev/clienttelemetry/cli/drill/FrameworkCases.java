@@ -17,6 +17,7 @@ import static dev.clienttelemetry.testing.fleet.Framework.BAD;
 import static dev.clienttelemetry.testing.fleet.Framework.SLOW;
 
 import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.fleet.Framework;
 import java.time.Duration;
 import java.util.List;
@@ -109,8 +110,12 @@ final class FrameworkCases {
     }
 
     private static void stopConsoleConsumer(Clients c) throws Exception {
-        JavaProcess process =
-                c.input(RATE).tool("4.4.0", "org.apache.kafka.tools.consumer.ConsoleConsumer", "--topic", c.name());
+        JavaProcess process = c.input(RATE)
+                .tool(
+                        KafkaDistribution.DEFAULT_VERSION,
+                        "org.apache.kafka.tools.consumer.ConsoleConsumer",
+                        "--topic",
+                        c.name());
         c.idleUntil(DEPLOYMENT_SECOND);
         process.stop(Duration.ofMinutes(1));
     }

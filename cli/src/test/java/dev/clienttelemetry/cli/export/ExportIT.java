@@ -254,7 +254,7 @@ class ExportIT {
     }
 
     private Map<String, Double> lagOfKafkasTool() throws Exception {
-        String table = KafkaDistribution.of("4.4.0")
+        String table = KafkaDistribution.ofDefaultVersion()
                 .run(
                         "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
                         "--bootstrap-server=" + broker.cluster().bootstrapServers(),

@@ -83,7 +83,7 @@ class LagExporterIT {
         Path trusted = Files.writeString(
                 directory.resolve("trusted.pem"),
                 Files.readString(oldAuthority.authorityPem()) + Files.readString(newAuthority.authorityPem()));
-        kafka = KafkaDistribution.of("4.4.0");
+        kafka = KafkaDistribution.ofDefaultVersion();
         cluster = KafkaCluster.builder(kafka)
                 .separate(2, 1)
                 .listener("PLAINTEXT", "PLAINTEXT")

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Runs the script and the packaged jar with the jars of several Kafka versions, against brokers of those versions. */
 class ClientMetricsCliIT {
@@ -33,11 +33,13 @@ class ClientMetricsCliIT {
     private static final String CONNECTION_REFUSED =
             "Cannot reach the cluster at localhost:1: connection refused. Check that a broker listens there.\n";
 
+    private static final List<String> VERSIONS = List.of("3.7.2", KafkaDistribution.DEFAULT_VERSION);
+
     @TempDir
     private Path dir;
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.7.2", "4.4.0"})
+    @FieldSource("VERSIONS")
     @Execution(ExecutionMode.CONCURRENT)
     @Tag("extended")
     void theExamplesOfTheDocumentationDoWhatItSays(String version) throws Exception {
@@ -127,7 +129,7 @@ class ClientMetricsCliIT {
         }
         Files.writeString(dir.resolve("many.yaml"), yaml);
         Files.writeString(dir.resolve("none.yaml"), "subscriptions: []\n");
-        KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
+        KafkaDistribution kafka = KafkaDistribution.ofDefaultVersion();
         try (KafkaCluster cluster = KafkaCluster.builder(kafka).start()) {
             String bootstrap = cluster.bootstrapServers();
             Run apply = run("apply", "many.yaml", "--bootstrap-server", bootstrap);
@@ -146,7 +148,7 @@ class ClientMetricsCliIT {
         String jaasConfig = "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%s\""
                 + " password=\"%s-secret\";";
         Path keys = keyStore();
-        KafkaDistribution kafka = KafkaDistribution.of("4.4.0");
+        KafkaDistribution kafka = KafkaDistribution.ofDefaultVersion();
         try (KafkaCluster cluster = KafkaCluster.builder(kafka)
                 .listener("PLAINTEXT", "PLAINTEXT")
                 .listener("SECURE", "SASL_PLAINTEXT")

@@ -83,7 +83,7 @@ class DegradedClusterIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .separate(3, 1)
                 .property("broker.session.timeout.ms", "900000")
                 .property("offsets.topic.num.partitions", "3")

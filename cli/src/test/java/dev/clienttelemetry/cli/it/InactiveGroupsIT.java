@@ -89,7 +89,7 @@ class InactiveGroupsIT {
 
     @Test
     void inactiveGroupsCostAtMostTwoMegabytesAMinute() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .property("log.retention.ms", "-1")
                 .start()) {
             populate(Map.of("bootstrap.servers", cluster.bootstrapServers()));

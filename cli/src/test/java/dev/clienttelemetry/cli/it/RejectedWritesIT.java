@@ -12,6 +12,7 @@ import dev.clienttelemetry.cli.fleet.Broker.Rejection.Kind;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,14 +34,16 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Follows the failed sends of librdkafka through Kafka's meters and the plugin to OTLP and to the command line's model. */
 @Tag("extended")
 @EnabledIfEnvironmentVariable(named = "KCAT", matches = ".+")
 class RejectedWritesIT {
+    private static final List<String> VERSIONS = List.of("3.7.2", KafkaDistribution.DEFAULT_VERSION);
+
     @ParameterizedTest
-    @ValueSource(strings = {"3.7.2", "4.4.0"})
+    @FieldSource("VERSIONS")
     void eachFaultIsCounted(String version) throws Exception {
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
                         .version(version)

@@ -89,7 +89,7 @@ class ServiceIT {
         String keySet = "file:" + Files.writeString(shared.resolve("keys.json"), tokens.keySet());
         strimzi = new StrimziExample(shared);
         KafkaCluster.Builder builder =
-                KafkaCluster.builder(KafkaDistribution.of("4.4.0")).listener("PLAINTEXT", "PLAINTEXT");
+                KafkaCluster.builder(KafkaDistribution.ofDefaultVersion()).listener("PLAINTEXT", "PLAINTEXT");
         cluster = strimzi.configure(builder)
                 .listener("SECURE", "SASL_PLAINTEXT")
                 .jvmOptions("-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + keySet)

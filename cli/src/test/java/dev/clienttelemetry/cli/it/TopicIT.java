@@ -96,7 +96,7 @@ class TopicIT {
     /** Also covers a rolling restart, in which the first broker creates a topic while the second one is down. */
     @Test
     void aBrokerThatStartsLateOrIsDownGetsAReplicaToo() throws Exception {
-        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        try (KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .separate(2, 1)
                 .jars(BrokerWithPlugin.pluginJar())
                 .property("metric.reporters", BrokerWithPlugin.REPORTER)
@@ -174,8 +174,8 @@ class TopicIT {
                         .property("client.telemetry.exporters", "topic")
                         .property("otel.metric.export.interval", "1000")
                         .start();
-                KafkaCluster target =
-                        KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start()) {
+                KafkaCluster target = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
+                        .start()) {
             Set<String> clients = texts(pushFor(source, 1, () -> {}));
             await().until(() -> clients(source).contains("broker-1"));
             List<ConsumerRecord<byte[], byte[]>> records = rawRecords(source);

@@ -105,7 +105,7 @@ class TrafficIT {
         Path subscriptions = Files.writeString(
                 directory.resolve("client-metrics.yaml"),
                 Files.readString(Path.of("../examples/client-metrics.yaml")).replace("interval: 60s", "interval: 2s"));
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .combined(3)
                 .jars(BrokerWithPlugin.pluginJar())
                 .listener(KafkaCluster.DEFAULT_LISTENER, "PLAINTEXT")

@@ -62,8 +62,8 @@ public final class Quickstart implements Callable<Integer> {
     @Option(
             names = "--kafka-version",
             paramLabel = "VERSION",
-            description = "The brokers' version, 3.7.0 or later; ${DEFAULT-VALUE} by default.")
-    private String kafkaVersion = "4.4.0";
+            description = "The brokers' version, 3.7.0 or later; by default the newest tested one.")
+    private String kafkaVersion = KafkaDistribution.DEFAULT_VERSION;
 
     @Mixin
     private RunOptions options = new RunOptions();

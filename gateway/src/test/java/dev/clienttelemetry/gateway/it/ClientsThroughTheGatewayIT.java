@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.gateway.it;
 
+import static dev.clienttelemetry.testing.broker.KafkaDistribution.DEFAULT_VERSION;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -31,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The runs are concurrent, because they mostly wait. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,11 +50,15 @@ class ClientsThroughTheGatewayIT {
 
     @Test
     void clientMetricsArriveWithTheNewestVersions(@TempDir Path directory) throws Exception {
-        clientMetricsArriveAndTrafficIsUnaffected("4.4.0", "4.4.0", true, directory);
+        clientMetricsArriveAndTrafficIsUnaffected(DEFAULT_VERSION, DEFAULT_VERSION, true, directory);
+    }
+
+    static List<Arguments> clientMetricsArriveAndTrafficIsUnaffected() {
+        return List.of(Arguments.of("3.6.2", DEFAULT_VERSION, false), Arguments.of("3.6.2", "3.7.2", true));
     }
 
     @ParameterizedTest(name = "upstream {0}, clients {1}, header rule {2}")
-    @CsvSource({"3.6.2, 4.4.0, false", "3.6.2, 3.7.2, true"})
+    @MethodSource
     @Tag("extended")
     void clientMetricsArriveAndTrafficIsUnaffected(
             String upstreamVersion, String clientVersion, boolean headerRule, @TempDir Path directory)
@@ -103,7 +109,7 @@ class ClientsThroughTheGatewayIT {
     @Test
     @Tag("extended")
     void aVersionThatFailsWithoutZstdPushesWithoutATemporaryDirectory(@TempDir Path directory) throws Exception {
-        KafkaCluster upstream = SharedUpstreams.of("4.4.0");
+        KafkaCluster upstream = SharedUpstreams.of(DEFAULT_VERSION);
         try (RunningGateway gateway = RunningGateway.startWithTopic(directory, upstream, "")) {
             gateway.clientsTemporaryDirectory = directory.resolve("missing");
 
@@ -120,11 +126,11 @@ class ClientsThroughTheGatewayIT {
     void clientsPushToAProxyThatCannotLoadZstd(@TempDir Path directory) throws Exception {
         // The path is below a regular file, because Netty would create a missing directory.
         Path impossible = Files.createFile(directory.resolve("file")).resolve("tmp");
-        KafkaCluster upstream = SharedUpstreams.of("4.4.0");
+        KafkaCluster upstream = SharedUpstreams.of(DEFAULT_VERSION);
         try (RunningGateway gateway =
                 RunningGateway.startWithTopic(directory, upstream, "", "-Djava.io.tmpdir=" + impossible)) {
 
-            gateway.traffic("4.4.0", app, app, PAUSE_MICROS, () -> {
+            gateway.traffic(DEFAULT_VERSION, app, app, PAUSE_MICROS, () -> {
                 assertThat(gateway.proxy.log()).containsOnlyOnce("zstd cannot be loaded");
                 awaitMetrics(gateway, app);
             });

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.gateway.PushedGauge;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -59,7 +60,7 @@ class HeaderIdIT {
 
     @BeforeAll
     static void start() throws Exception {
-        upstream = SharedUpstreams.of("4.4.0");
+        upstream = SharedUpstreams.of(KafkaDistribution.DEFAULT_VERSION);
         gateway = RunningGateway.start(directory, upstream, "headerRule: true");
     }
 

@@ -7,6 +7,7 @@ package dev.clienttelemetry.gateway.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import io.opentelemetry.proto.metrics.v1.AggregationTemporality;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.MetricsData;
@@ -56,7 +57,7 @@ class ManyConnectionsIT {
         List<RawConnection> connections = new ArrayList<>();
         try (RunningGateway gateway = RunningGateway.startWithBuffer(
                 directory,
-                SharedUpstreams.of("4.4.0"),
+                SharedUpstreams.of(KafkaDistribution.DEFAULT_VERSION),
                 BUFFER_BYTES,
                 "waitingMaxBytes: 16777216",
                 HEAP,

@@ -69,7 +69,7 @@ class SaslUpstreamIT {
     static void start() throws Exception {
         Certificates certificates = new Certificates(Files.createDirectory(directory.resolve("certificates")));
         String password = new String(certificates.password());
-        KafkaCluster.Builder cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        KafkaCluster.Builder cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .listener("CLIENTS", "SASL_PLAINTEXT")
                 .listener("SECURE", "SASL_SSL")
                 .property("sasl.enabled.mechanisms", "PLAIN")

@@ -70,7 +70,7 @@ class HarmlessSubscriptionsIT {
                         .property("client.telemetry.subscriptions.path", subscriptions.toString())
                         .cluster(cluster -> cluster.properties(BROKER))
                         .start();
-                KafkaCluster plain = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+                KafkaCluster plain = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                         .properties(BROKER)
                         .start();
                 Side plugin = new Side("plugin", broker.cluster());

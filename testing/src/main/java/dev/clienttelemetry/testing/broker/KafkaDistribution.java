@@ -38,6 +38,10 @@ public final class KafkaDistribution {
     /** System property: Maven's local repository. If it is not set, Maven uses its default. */
     public static final String LOCAL_REPOSITORY_PROPERTY = "maven.repo.local";
 
+    /** The version for everything that is not about a particular one: {@code broker.version} of the parent POM. */
+    public static final String DEFAULT_VERSION =
+            KafkaVersion.read("default-version.properties").toString();
+
     private static final String POM = "pom.xml";
 
     private final KafkaVersion version;
@@ -46,6 +50,15 @@ public final class KafkaDistribution {
     private KafkaDistribution(KafkaVersion version, Path directory) {
         this.version = version;
         this.directory = directory;
+    }
+
+    /**
+     * Returns the {@link #DEFAULT_VERSION}, and installs it first if necessary.
+     *
+     * @throws IOException if it cannot be installed; the message contains the end of Maven's output
+     */
+    public static KafkaDistribution ofDefaultVersion() throws IOException {
+        return of(DEFAULT_VERSION);
     }
 
     /**

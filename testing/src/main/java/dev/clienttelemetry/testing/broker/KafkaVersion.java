@@ -4,6 +4,11 @@
  */
 package dev.clienttelemetry.testing.broker;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,6 +37,22 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
                 Integer.parseInt(matcher.group(1)),
                 Integer.parseInt(matcher.group(2)),
                 Integer.parseInt(matcher.group(3)));
+    }
+
+    /** Returns the version of the kafka-clients on this JVM's class path. */
+    public static KafkaVersion ofOwnClients() {
+        return read("/kafka/kafka-version.properties");
+    }
+
+    /** Reads the property {@code version} of a resource. */
+    static KafkaVersion read(String resource) {
+        try (InputStream in = Objects.requireNonNull(KafkaVersion.class.getResourceAsStream(resource), resource)) {
+            Properties properties = new Properties();
+            properties.load(in);
+            return of(properties.getProperty("version"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns whether this version is {@code major.minor} or later. */

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.testing.fleet;
 
 import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.MavenArtifacts;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -29,7 +30,7 @@ record FleetSoftware(String classPath) {
     static FleetSoftware install(Path directory, String profile, String... sources) throws IOException {
         Path libs = MavenArtifacts.install(
                         "fleet-" + profile,
-                        resource("pom.xml"),
+                        resource("pom.xml").replace("@default.version@", KafkaDistribution.DEFAULT_VERSION),
                         "the fleet's libraries",
                         List.of("-P", profile),
                         jar -> {})

@@ -261,7 +261,7 @@ public final class BrokerWithPlugin implements AutoCloseable {
     public static final class Builder {
         private final Map<String, String> properties = new HashMap<>();
         private final OtlpReceiver.Builder receiver = OtlpReceiver.builder();
-        private String version = "4.4.0";
+        private String version = KafkaDistribution.DEFAULT_VERSION;
         private String reporter;
         private String protocol = "grpc";
         private Duration interval = Duration.ofSeconds(1);

@@ -74,7 +74,7 @@
                 <dependency>
                     <groupId>org.apache.kafka</groupId>
                     <artifactId>kafka-streams</artifactId>
-                    <version>4.4.0</version>
+                    <version>@default.version@</version>
                 </dependency>
                 <dependency>
                     <groupId>org.slf4j</groupId>

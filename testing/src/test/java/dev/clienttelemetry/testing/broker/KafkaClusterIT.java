@@ -22,7 +22,7 @@ class KafkaClusterIT {
 
     @Test
     void keepsDataAndSettingsAcrossARestartAndDeletesThemOnClose() throws Exception {
-        KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        KafkaCluster cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .property("broker.rack", "jos\u00e9 \u65e5")
                 .jvmOptions("-Xlog:class+load")
                 .start();

@@ -79,7 +79,7 @@ class ClusterSamplerIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0")).start();
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion()).start();
         admin = Admin.create(settings());
     }
 

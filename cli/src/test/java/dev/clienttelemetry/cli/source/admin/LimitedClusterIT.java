@@ -183,7 +183,7 @@ class LimitedClusterIT {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .property("broker.rack", RACK)
                 .property("share.coordinator.state.topic.num.partitions", "1")
                 .property("transaction.max.timeout.ms", "3600000")

@@ -96,7 +96,7 @@ class KerberosIT {
         Path subscriptions = Path.of("../examples/client-metrics.yaml").toAbsolutePath();
         Properties plugin = new Properties();
         plugin.load(new StringReader(recipe("subscriptions.md")));
-        cluster = KafkaCluster.builder(KafkaDistribution.of("4.4.0"))
+        cluster = KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
                 .listener("SECURE", "SASL_PLAINTEXT")
                 .listener("PLAINTEXT", "PLAINTEXT")
                 .jars(BrokerWithPlugin.pluginJar())
