@@ -101,6 +101,7 @@
         <kotlin-stdlib.version>2.5.0</kotlin-stdlib.version>
         <opentelemetry.version>1.69.1</opentelemetry.version>
         <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
+        <re2j.version>1.8</re2j.version>
         <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
         <!-- Shipped only with the command line. -->
@@ -262,6 +263,11 @@
                 <groupId>io.prometheus</groupId>
                 <artifactId>prometheus-metrics-exposition-formats</artifactId>
                 <version>${prometheus-metrics.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.google.re2j</groupId>
+                <artifactId>re2j</artifactId>
+                <version>${re2j.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.snakeyaml</groupId>

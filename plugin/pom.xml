@@ -175,6 +175,7 @@
                     <include>licenses/boost.txt</include>
                     <include>licenses/protobuf.txt</include>
                     <include>licenses/public-suffix-list.txt</include>
+                    <include>licenses/re2j.txt</include>
                     <include>licenses/threeten.txt</include>
                 </includes>
             </resource>
@@ -224,6 +225,10 @@
                                 <relocation>
                                     <pattern>io.prometheus</pattern>
                                     <shadedPattern>dev.clienttelemetry.shaded.io.prometheus</shadedPattern>
+                                </relocation>
+                                <relocation>
+                                    <pattern>com.google.re2j</pattern>
+                                    <shadedPattern>dev.clienttelemetry.shaded.com.google.re2j</shadedPattern>
                                 </relocation>
                                 <relocation>
                                     <pattern>org.snakeyaml.engine</pattern>

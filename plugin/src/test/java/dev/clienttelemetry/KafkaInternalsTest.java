@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  */
 class KafkaInternalsTest {
     private static final List<String> ACCEPTED = List.of(
-            // These are deprecated, and their replacements do not exist before Kafka 4.1.
+            // These are deprecated, and used only before Kafka 4.1, which has their replacements.
             "org.apache.kafka.clients.admin.ClientMetricsResourceListing",
             "org.apache.kafka.clients.admin.ListClientMetricsResourcesResult",
             // These are deprecated, and their replacements do not exist before Kafka 4.2.

@@ -94,11 +94,18 @@ class PackagedJarIT {
                 .contains("Kotlin Standard Library " + versionOf(kotlin.Unit.class))
                 .contains("Prometheus Java Client " + versionOf(PrometheusTextFormatWriter.class))
                 .contains("Protocol Buffers " + bundledProtobuf())
+                .contains("RE2/J " + versionOf(com.google.re2j.Pattern.class))
                 .contains("SnakeYAML Engine " + versionOf(org.snakeyaml.engine.v2.api.Load.class));
         assertThat(bundledPackages())
                 .as("bundled packages, each from a library that NOTICE lists")
                 .containsExactlyInAnyOrder(
-                        "io.opentelemetry", "io.prometheus", "kotlin", "okhttp3", "okio", "org.snakeyaml");
+                        "com.google",
+                        "io.opentelemetry",
+                        "io.prometheus",
+                        "kotlin",
+                        "okhttp3",
+                        "okio",
+                        "org.snakeyaml");
     }
 
     /** Prometheus' client has the version in a package name. */

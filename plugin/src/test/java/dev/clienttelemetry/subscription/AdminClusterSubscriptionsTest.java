@@ -5,6 +5,7 @@
 package dev.clienttelemetry.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.clienttelemetry.connection.ClientSettings;
 import dev.clienttelemetry.connection.PluginClient;
@@ -13,6 +14,7 @@ import dev.clienttelemetry.core.subscription.RejectedChanges;
 import dev.clienttelemetry.core.subscription.SubscriptionChange;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +59,27 @@ class AdminClusterSubscriptionsTest {
             assertThat(cluster(admin).apply(List.of(change("s", "x"))))
                     .containsExactly(Map.entry("s", failure.getValue()));
         }
+    }
+
+    @Test
+    void subscriptionsAreListedWithTheReplacementWhereItExists() {
+        assertThat(methodsCalledToList("listClientMetricsResources")).containsExactly("listConfigResources");
+        assertThat(methodsCalledToList("listConfigResources")).containsExactly("listClientMetricsResources");
+    }
+
+    /** Reads through an Admin client that lacks one method, and fails at the first method that it has. */
+    private List<String> methodsCalledToList(String missing) {
+        List<String> called = new ArrayList<>();
+        Admin admin = (Admin) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Admin.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals(missing)) {
+                        throw new NoSuchMethodError(missing);
+                    }
+                    called.add(method.getName());
+                    throw new UnsupportedOperationException();
+                });
+        assertThatThrownBy(cluster(admin)::read).isInstanceOf(UnsupportedOperationException.class);
+        return called;
     }
 
     private static AlterConfigsResult result(Map<ConfigResource, KafkaFuture<Void>> answers) throws Exception {

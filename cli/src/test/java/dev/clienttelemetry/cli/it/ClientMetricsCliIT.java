@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
@@ -18,6 +19,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +63,32 @@ class ClientMetricsCliIT {
                 assertThat(run.err()).as("nothing but what the command says").isEmpty();
             }
             exitsAsDocumented(kafka, cluster);
+            if (!kafka.version().isAtLeast(4, 5)) {
+                handlesAJavaOnlySelectorOfAnotherTool(cluster.bootstrapServers());
+            }
         }
+    }
+
+    private void handlesAJavaOnlySelectorOfAnotherTool(String bootstrap) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+            ConfigEntry match = new ConfigEntry("match", "client_id=(?!test).*");
+            admin.incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "foreign"),
+                            List.of(new AlterConfigOp(match, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+        }
+        Run exported = await().until(() -> run("export", "--bootstrap-server", bootstrap), run -> run.out()
+                .contains("foreign"));
+        assertThat(exported.exitCode()).isZero();
+        assertThat(exported.out()).contains("client_id: (?!test).*");
+        assertThat(exported.err()).startsWith("WARNING Subscription 'foreign'").contains("'(?!'");
+        assertThat(run("match", "--bootstrap-server", bootstrap, "--client-id", "shop")
+                        .out())
+                .contains("foreign: matches");
+        Run prune = run("apply", "other.yaml", "--prune", "--bootstrap-server", bootstrap);
+        assertThat(prune.exitCode()).as(prune.err()).isZero();
+        assertThat(prune.out()).contains("- foreign");
     }
 
     private void exitsAsDocumented(KafkaDistribution kafka, KafkaCluster cluster) throws Exception {

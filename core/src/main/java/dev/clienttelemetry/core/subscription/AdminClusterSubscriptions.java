@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,13 +22,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Reads and changes a cluster's subscriptions through Kafka's Admin client, for Kafka 3.7 to 4.4. Not thread-safe. */
+/** Reads and changes a cluster's subscriptions through Kafka's Admin client, for Kafka 3.7 and later. Not thread-safe. */
 public final class AdminClusterSubscriptions implements ClusterSubscriptions {
     /**
      * The controller rejects a whole request if it produces more than 10,000 metadata records, and a subscription
@@ -80,12 +82,19 @@ public final class AdminClusterSubscriptions implements ClusterSubscriptions {
         return entries;
     }
 
-    /**
-     * Lists the subscriptions with a method that is deprecated since Kafka 4.1, because its replacement does not exist
-     * in earlier versions.
-     */
-    @SuppressWarnings({"deprecation", "removal"})
     private List<ConfigResource> resources() throws ClusterException {
+        try {
+            return List.copyOf(await(admin.listConfigResources(
+                            Set.of(ConfigResource.Type.CLIENT_METRICS), new ListConfigResourcesOptions())
+                    .all()));
+        } catch (NoClassDefFoundError | NoSuchMethodError e) {
+            // The plugin uses the broker's own kafka-clients, which has this method only from 4.1 on.
+            return resourcesBeforeKafka41();
+        }
+    }
+
+    @SuppressWarnings({"deprecation", "removal"})
+    private List<ConfigResource> resourcesBeforeKafka41() throws ClusterException {
         return await(admin.listClientMetricsResources().all()).stream()
                 .map(listing -> resource(listing.name()))
                 .toList();

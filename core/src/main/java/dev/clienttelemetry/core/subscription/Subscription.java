@@ -119,6 +119,25 @@ public record Subscription(String name, List<String> metrics, OptionalInt interv
         return new Subscription(name, metrics, intervalMs, match);
     }
 
+    /**
+     * Checks that all Kafka versions accept the selectors, which must be valid both in Java and in RE2/J.
+     *
+     * @throws InvalidSubscriptionException if a selector is not; the message names the construct
+     */
+    public void requireSharedSyntax() {
+        List<String> problems = new ArrayList<>();
+        for (MatchSelector selector : match) {
+            String expected = SharedRegexSyntax.problemOf(selector.regex());
+            if (expected != null) {
+                String key = selector.attribute().key();
+                problems.add(problem(MATCH, "'" + Quoted.text(selector.regex()) + "' for " + key, expected));
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new InvalidSubscriptionException(name, problems);
+        }
+    }
+
     private static String problem(String key, String found, String expected) {
         return key + ": found " + found + ", expected " + expected;
     }

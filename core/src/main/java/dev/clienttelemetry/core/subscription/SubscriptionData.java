@@ -72,7 +72,9 @@ public final class SubscriptionData {
                         + String.join(", ", Subscription.KEYS) + "; Kafka cannot store an empty subscription");
             } else {
                 try {
-                    subscriptions.add(Subscription.fromConfig(name, config));
+                    Subscription subscription = Subscription.fromConfig(name, config);
+                    subscription.requireSharedSyntax();
+                    subscriptions.add(subscription);
                 } catch (InvalidSubscriptionException e) {
                     problems.add(e.getMessage());
                 }

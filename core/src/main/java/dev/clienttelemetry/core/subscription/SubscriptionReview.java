@@ -139,7 +139,7 @@ public final class SubscriptionReview {
                         "'" + Quoted.text(selector.regex()) + "' has more than two unbounded quantifiers (*, +), or one"
                                 + " inside another, so a client can keep a broker's thread busy with a long "
                                 + selector.attribute().key(),
-                        "Use fewer of them, or possessive ones (*+, ++).");
+                        "Use fewer of them, and begin the expression with literal text.");
             }
         }
     }

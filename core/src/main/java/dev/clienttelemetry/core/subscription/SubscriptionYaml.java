@@ -49,9 +49,10 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
  *     interval: 30s
  *     match:
  *       client_software_name: apache-kafka-java
+ *       client_software_version: 4[.][1-9].*
  * </pre>
  *
- * <p>It accepts only what Kafka's own syntax can express.
+ * <p>It accepts only what Kafka's own syntax can express, and only selectors in the {@link SharedRegexSyntax}.
  */
 final class SubscriptionYaml {
     private static final String SUBSCRIPTIONS = "subscriptions";
@@ -316,6 +317,11 @@ final class SubscriptionYaml {
                 selectors.put(attribute, new MatchSelector(attribute, regex));
             } catch (PatternSyntaxException e) {
                 error(value, describe(value), "a valid regular expression: " + e.getDescription());
+                return;
+            }
+            problem = SharedRegexSyntax.problemOf(regex);
+            if (problem != null) {
+                error(value, describe(value), problem);
             }
         });
         return List.copyOf(selectors.values());

@@ -10,6 +10,7 @@ import dev.clienttelemetry.core.client.Client;
 import dev.clienttelemetry.core.client.HarmfulVersions;
 import dev.clienttelemetry.core.client.HarmfulVersions.Defect;
 import dev.clienttelemetry.core.client.HarmfulVersions.Trigger;
+import dev.clienttelemetry.core.client.Release;
 import dev.clienttelemetry.core.client.Software;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecommendedSubscriptionsTest {
     private static final Path FILE = Path.of("../examples/client-metrics.yaml");
     private static final String JAVA = "apache-kafka-java";
+    private static final Release FIRST_THAT_PUSHES = new Release(3, 7, 0);
 
     @TempDir
     private Path directory;
@@ -82,7 +84,7 @@ class RecommendedSubscriptionsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"3.7.2", "3.9.2", "3.9.10", "3.80.0", "4.0.1", "4.0.10", "3.7.10", "8.1.0-ce", "7.9.0", "10.0.0"
+            strings = {"3.7.2", "3.9.2", "3.9.10", "4.0.1", "4.0.10", "3.7.10", "4.10.0", "5.0.0", "8.1.0-ce", "10.0.0"
             })
     void otherJavaVersionsAreSubscribed(String version) throws Exception {
         assertThat(requested(JAVA, version)).contains("org.apache.kafka.producer.");
@@ -117,7 +119,13 @@ class RecommendedSubscriptionsTest {
             for (String patch : List.of("0", "1", "2", "10")) {
                 for (String suffix : List.of("", "-rc1", ".vendor-1", "-ccs", "-ce")) {
                     String version = line / 10 + "." + line % 10 + "." + patch + suffix;
-                    assertOmittedIfHarmed(recommended, new Software(JAVA, version));
+                    Release release = Release.of(version);
+                    if (release.major() == 7 || (release.major() == 8 && release.minor() == 0)) {
+                        // The file takes these numbers for Confluent's even without a suffix.
+                        assertThat(requested(recommended, JAVA, version)).isEmpty();
+                    } else if (!release.isBefore(FIRST_THAT_PUSHES)) {
+                        assertOmittedIfHarmed(recommended, new Software(JAVA, version));
+                    }
                 }
             }
         }
@@ -130,8 +138,11 @@ class RecommendedSubscriptionsTest {
             }
         }
         for (Defect defect : HarmfulVersions.all()) {
-            assertOmittedIfHarmed(recommended, new Software(defect.software(), defect.first()));
-            assertOmittedIfHarmed(recommended, new Software(defect.software(), defect.last()));
+            for (String version : List.of(defect.first(), defect.last())) {
+                if (!defect.software().equals(JAVA) || !Release.of(version).isBefore(FIRST_THAT_PUSHES)) {
+                    assertOmittedIfHarmed(recommended, new Software(defect.software(), version));
+                }
+            }
         }
     }
 

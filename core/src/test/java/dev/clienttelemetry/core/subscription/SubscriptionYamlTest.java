@@ -95,7 +95,7 @@ class SubscriptionYamlTest {
     private static boolean isRegex(String text) {
         try {
             Pattern.compile(text);
-            return true;
+            return SharedRegexSyntax.problemOf(text) == null;
         } catch (PatternSyntaxException e) {
             return false;
         }

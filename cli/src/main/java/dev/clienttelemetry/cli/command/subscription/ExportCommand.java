@@ -54,6 +54,7 @@ public final class ExportCommand implements Callable<Integer> {
                 problem = SubscriptionFiles.problemOfFile(subscription);
                 if (problem == null) {
                     subscriptions.add(subscription);
+                    warnOfJavaOnlySyntax(subscription, err);
                 }
             } catch (InvalidSubscriptionException e) {
                 problem = e.getMessage();
@@ -73,6 +74,15 @@ public final class ExportCommand implements Callable<Integer> {
         }
         out.flush();
         return complete ? ExitCode.OK : ExitCode.DIFFERENT_OR_INVALID;
+    }
+
+    /** Such a subscription is still exported, because applying a file without it could prune it. */
+    private static void warnOfJavaOnlySyntax(Subscription subscription, PrintWriter err) {
+        try {
+            subscription.requireSharedSyntax();
+        } catch (InvalidSubscriptionException e) {
+            err.println("WARNING " + e.getMessage() + ". Rewrite the selector before you apply this file.");
+        }
     }
 
     private static Map<String, Object> json(Subscription subscription) {
