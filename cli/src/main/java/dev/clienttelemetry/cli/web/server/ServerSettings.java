@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +31,8 @@ public record ServerSettings(
         boolean behindProxy,
         @Nullable Path certificate,
         @Nullable Path key) {
+    /** {@link URI#getHost} does not recognize names that containers often have, such as {@code client_metrics}. */
+    private static final Pattern URL = Pattern.compile("https?://(?<host>[\\w.-]+|\\[[^]]+])(:\\d*)?(/[^@?#]*)?");
 
     /**
      * Validates the settings.
@@ -52,11 +56,17 @@ public record ServerSettings(
             throw new IllegalArgumentException("--path-prefix must be a path such as /kafka");
         }
         if (externalUrl != null) {
-            if (externalUrl.getHost() == null || !externalUrl.toString().matches("https?://[^@?#]+")) {
+            if (!URL.matcher(externalUrl.toString()).matches()) {
                 throw new IllegalArgumentException("--external-url must be a URL such as https://example.com/kafka");
             }
             externalUrl = URI.create(externalUrl.toString().replaceFirst("/?$", "/"));
         }
+    }
+
+    /** Returns whether the external URL has this host name. */
+    boolean isExternalHost(String host) {
+        Matcher url = URL.matcher(String.valueOf(externalUrl));
+        return url.matches() && host.equalsIgnoreCase(url.group("host"));
     }
 
     /** Returns the settings for plain HTTP on the loopback address. */

@@ -169,8 +169,7 @@ public final class WebServer implements AutoCloseable {
         return !settings.address().getAddress().isLoopbackAddress()
                 || LOOPBACK_HOST.matcher(host).matches()
                 || host.equalsIgnoreCase(settings.address().getHostString())
-                || (settings.externalUrl() != null
-                        && host.equalsIgnoreCase(settings.externalUrl().getHost()));
+                || settings.isExternalHost(host);
     }
 
     private static void send(Reply reply, Request request, Response response) throws IOException {

@@ -74,6 +74,31 @@ class WebServerTest {
         assertThat(send("GET /", "Host: " + host)).startsWith("HTTP/1.1 " + status);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"client_metrics:8080", "console.1234-ns:8080", "client_metrics", "[fd00::1]:8080"})
+    void acceptsAnyHostThatABrowserDoesInTheExternalUrl(String host) throws IOException {
+        start(new ServerSettings(LOOPBACK, "", URI.create("http://" + host + "/kafka"), null, false, null, null));
+
+        assertThat(send("GET /", "Host: " + host)).startsWith("HTTP/1.1 200");
+        assertThat(send("GET /", "Host: evil.example:8080")).startsWith("HTTP/1.1 403");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "console:8080",
+                "ftp://a",
+                "http:///a",
+                "http://:80",
+                "http://a:b",
+                "http://me@a_b",
+                "http://a/?b"
+            })
+    void rejectsAnExternalUrlThatLinksCannotStartWith(String url) {
+        assertThatThrownBy(() -> new ServerSettings(LOOPBACK, "", URI.create(url), null, false, null, null))
+                .hasMessageStartingWith("--external-url must be a URL");
+    }
+
     @Test
     void anotherAddressNeedsAuthenticationOrAProxy() {
         InetSocketAddress any = new InetSocketAddress(0);
