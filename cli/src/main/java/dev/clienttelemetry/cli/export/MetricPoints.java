@@ -118,14 +118,10 @@ public record MetricPoints(
 
     /** Returns whether nothing consumes for a group, and the doctor neither expects it to return nor has an alert about it. */
     boolean isRetired(Group group) {
-        return snapshot != null
+        // The snapshot precedes the diagnosis, which may have opened a finding.
+        return group.retired()
                 && diagnosis != null
-                && !diagnosis.watchedGroups().contains(group.id())
-                && group.members().isEmpty()
-                && group.partitions().stream().noneMatch(each -> each.commitRate() > 0)
-                && group.instanceIds().stream()
-                        .map(snapshot.instances()::get)
-                        .noneMatch(instance -> instance != null && instance.isActive());
+                && !diagnosis.watchedGroups().contains(group.id());
     }
 
     /** Returns how fast each group's committed offsets advance in each topic. */

@@ -27,6 +27,8 @@ import org.apache.kafka.common.TopicPartition;
  *     as current
  * @param inactive whether the group has had no member, commit or push for an hour. For the time before the first
  *     sample, this is estimated from record timestamps. A watched group is never inactive
+ * @param retired whether the group has no member, no pushing consumer and no commit in the last minute. A watched group
+ *     is never retired
  * @param commitsDue whether the group's lag in a topic has risen from 0 since its commits were last read. A job that
  *     commits without joining the group may have consumed the new records
  * @param instanceIds the instances whose pushes are trusted for this group. They belong to the principals with verified
@@ -45,6 +47,7 @@ public record Group(
         Set<TopicPartition> unknownPartitions,
         boolean current,
         boolean inactive,
+        boolean retired,
         boolean commitsDue,
         List<String> instanceIds) {
     /** Returns the topics of {@link #unknownPartitions}. */

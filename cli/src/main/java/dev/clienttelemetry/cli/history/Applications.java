@@ -23,6 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Aggregates instances and groups into applications, and keeps an hour of their load within a memory budget. Not
@@ -43,6 +46,7 @@ final class Applications {
     private static final class Parts {
         private final List<Instance> instances = new ArrayList<>();
         private final Map<String, Group> groups = new TreeMap<>();
+        private final Set<String> uncountedGroupIds = new HashSet<>();
         private Load load;
         private boolean lagKnown = true;
 
@@ -54,6 +58,11 @@ final class Applications {
             if (groups.put(group.id(), group) == null) {
                 lagKnown &= group.isLagKnown();
             }
+        }
+
+        void addUncounted(Group group) {
+            groups.put(group.id(), group);
+            uncountedGroupIds.add(group.id());
         }
     }
 
@@ -81,19 +90,18 @@ final class Applications {
             }
         }
         for (Group group : groups) {
-            if (!group.inactive()) {
+            if (!group.retired()) {
                 add(group, partsOf, group.instanceIds().stream().anyMatch(counted::contains));
             }
         }
-        // An inactive group adds to the load only if its application has no instance and no active group.
-        Set<ApplicationId> active = new HashSet<>(all.keySet());
-        for (Group group : groups) {
-            if (group.inactive() && active.contains(group.application())) {
-                partsOf.apply(group.application()).groups.put(group.id(), group);
-            } else if (group.inactive()) {
-                add(group, partsOf, false);
-            }
-        }
+        addUnless(
+                parts -> !parts.groups.isEmpty(),
+                groups.stream().filter(group -> group.retired() && !group.inactive()),
+                partsOf);
+        addUnless(
+                parts -> !parts.groups.isEmpty() || !parts.instances.isEmpty(),
+                groups.stream().filter(group -> group.retired() && group.inactive()),
+                partsOf);
         all.values().stream().filter(parts -> !parts.lagKnown).forEach(parts -> parts.load = parts.load.withoutLag());
         if (isCurrent && nowMs - sampledMs >= SAMPLE_PERIOD_MS) {
             sample(nowMs, all);
@@ -105,9 +113,23 @@ final class Applications {
                         id,
                         List.copyOf(parts.instances),
                         List.copyOf(parts.groups.values()),
+                        Set.copyOf(parts.uncountedGroupIds),
                         parts.load,
                         histories.getOrDefault(id, List.of()))));
         return Collections.unmodifiableMap(applications);
+    }
+
+    /** Adds retired groups. They are listed but not counted in an application that already has something more current. */
+    private static void addUnless(
+            Predicate<Parts> hasMoreCurrent, Stream<Group> retired, Function<ApplicationId, Parts> partsOf) {
+        retired.collect(Collectors.groupingBy(Group::application)).forEach((id, groups) -> {
+            Parts parts = partsOf.apply(id);
+            if (hasMoreCurrent.test(parts)) {
+                groups.forEach(parts::addUncounted);
+            } else {
+                groups.forEach(group -> add(group, partsOf, false));
+            }
+        });
     }
 
     /**

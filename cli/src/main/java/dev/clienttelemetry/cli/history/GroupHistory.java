@@ -354,7 +354,8 @@ final class GroupHistory {
             long pushClockMs) {
         List<Entry> trusted = trustedPrincipals.select(
                 instances, memberId -> members.containsKey(memberId) || former.containsKey(memberId));
-        if (trusted.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE)) {
+        boolean pushes = trusted.stream().anyMatch(instance -> instance.state(pushClockMs) == Instance.State.ACTIVE);
+        if (pushes) {
             activeMs = lastMs;
         }
         inactive = !watched && isInactiveForLong();
@@ -371,6 +372,13 @@ final class GroupHistory {
         application = owner;
         Map<TopicPartition, Member> owners = new HashMap<>();
         joined.forEach(member -> member.assignment().forEach(partition -> owners.put(partition, member)));
+        List<GroupPartition> partitions = offsets.values().stream()
+                .map(each -> partition(each, owners.get(each.log().id()), droppedTopics))
+                .toList();
+        boolean retired = !watched
+                && members.isEmpty()
+                && !pushes
+                && partitions.stream().noneMatch(each -> each.commitRate() > 0);
         return new Group(
                 id,
                 type,
@@ -380,12 +388,11 @@ final class GroupHistory {
                 lastMs,
                 joined,
                 join.former(former.values()),
-                offsets.values().stream()
-                        .map(each -> partition(each, owners.get(each.log().id()), droppedTopics))
-                        .toList(),
+                partitions,
                 unknownPartitions,
                 current,
                 inactive,
+                retired,
                 commitsDue,
                 trusted.stream().map(Entry::id).toList());
     }

@@ -287,6 +287,7 @@ public final class FleetView {
                 group.application().name(),
                 group.current(),
                 group.inactive(),
+                group.retired(),
                 group.members().size(),
                 group.lag(),
                 group.lagSeconds(),

@@ -15,6 +15,7 @@ public record GroupRow(
         String application,
         boolean current,
         boolean inactive,
+        boolean retired,
         int members,
         double lag,
         double lagSeconds,

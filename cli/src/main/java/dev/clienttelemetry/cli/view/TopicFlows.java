@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -135,6 +136,9 @@ final class TopicFlows {
                             Double.NaN,
                             Double.NaN));
         }
+        boolean uncounted = Objects.requireNonNull(snapshot.applications().get(group.application()))
+                .uncountedGroupIds()
+                .contains(group.id());
         Set<String> unknown = new HashSet<>(group.unknownTopics());
         group.partitions().stream()
                 .filter(partition -> !partition.current())
@@ -157,7 +161,7 @@ final class TopicFlows {
                             Double.NaN,
                             known ? partition.currentLag() : Double.NaN,
                             known ? partition.lagSeconds() : Double.NaN,
-                            group.inactive() || partition.retired()));
+                            group.inactive() || uncounted || partition.retired()));
         }
     }
 

@@ -45,7 +45,7 @@ public record TopicRow(
      * The records that one application produces to the topic, or consumes from it in one group. A producer has no group
      * and no lag.
      *
-     * @param inactive whether the group is inactive, or no longer consumes the topic
+     * @param inactive whether the group is inactive, no longer consumes the topic, or does not count in its application's lag
      */
     public record Flow(
             String application,

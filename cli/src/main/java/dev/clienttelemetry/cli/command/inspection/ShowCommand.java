@@ -189,7 +189,7 @@ public final class ShowCommand implements Callable<Integer> {
         sections.add(tables.instances(details.instances()));
         for (GroupRow group : details.groups()) {
             String title = "Group " + TerminalText.of(group.groupId()) + ": " + group.type() + ", " + group.state()
-                    + ", " + HumanFormat.count(group.members(), "member");
+                    + ", " + HumanFormat.count(group.members(), "member") + (group.retired() ? ", retired" : "");
             sections.add(Stream.concat(Stream.of(title), tables.partitions(group.partitions()).stream())
                     .toList());
         }

@@ -124,12 +124,19 @@ final class UnexplainedImpact {
                     "Start the consumer of this topic, or correct the subscription. If the group no longer needs the topic, remove"
                             + " its offsets with 'kafka-consumer-groups.sh --delete-offsets', or silence it in the rules file.");
         }
+        if (partition.isHandedOver() && !symptoms.is(Impact.STALLED)) {
+            return advice(
+                    Rule.GROUP_EMPTY,
+                    "The group has no members. It stopped consuming this topic in a deployment.",
+                    "If you will not roll back to this group, delete it with 'kafka-consumer-groups.sh --delete', or silence it in the rules file.");
+        }
         return advice(
                 Rule.GROUP_EMPTY,
                 "The group has no members."
                         + (symptoms.is(Impact.STALLED) || partition.isEstablished()
                                 ? ""
-                                : " It has not been seen running continuously or on a schedule."),
+                                : " It has not been seen running on a schedule, or for "
+                                        + HumanFormat.duration(Limits.STEADY_MS) + " without a break."),
                 start
                         + "If the group is retired, delete it with 'kafka-consumer-groups.sh --delete', or silence it in the rules file.");
     }

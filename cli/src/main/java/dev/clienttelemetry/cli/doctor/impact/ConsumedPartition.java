@@ -194,6 +194,11 @@ public final class ConsumedPartition {
         return memory.activity().isEstablished();
     }
 
+    /** Returns whether a deployment has moved this topic to another group, or has dropped it. */
+    public boolean isHandedOver() {
+        return memory.isHandedOver();
+    }
+
     /** Returns whether the consumer is expected to continue in this topic, and has committed often enough to have a baseline. */
     public boolean hasBaseline() {
         return memory.activity().hasBaseline();

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows an application: its findings, history, topics, lag by partition, limits and instances. */
 public final class ApplicationPage {
-    private record Row(GroupRow group, GroupRow.PartitionRow partition) {
+    private record Row(GroupRow group, GroupRow.PartitionRow partition, boolean retired) {
         List<Finding> select(List<Finding> findings) {
             return findings.stream()
                     .filter(finding -> finding.groupIds().contains(group.groupId())
@@ -93,8 +93,14 @@ public final class ApplicationPage {
         List<Row> rows = application.groups().stream()
                 .filter(group -> allInactive || !group.inactive())
                 .map(evaluation.view()::group)
-                .flatMap(group -> group.partitions().stream().map(partition -> new Row(group, partition)))
-                .sorted(Comparator.comparingDouble(row -> -row.partition().lag()))
+                .flatMap(group -> group.partitions().stream()
+                        .map(partition -> new Row(
+                                group,
+                                partition,
+                                partition.retired()
+                                        || application.uncountedGroupIds().contains(group.groupId()))))
+                .sorted(Comparator.comparing(Row::retired)
+                        .thenComparingDouble(row -> -row.partition().lag()))
                 .toList();
         return new Table<>("partitions", "Lag by partition", rows)
                 .text(
@@ -129,9 +135,7 @@ public final class ApplicationPage {
                         row -> row.partition().clientId(),
                         row -> HtmlTables.instanceLink(
                                 row.partition().clientInstanceId(),
-                                row.partition().retired()
-                                        ? "(retired)"
-                                        : row.partition().clientId()));
+                                row.retired() ? "(retired)" : row.partition().clientId()));
     }
 
     /** Formats an offset without separators, so that it can be copied into a command. */

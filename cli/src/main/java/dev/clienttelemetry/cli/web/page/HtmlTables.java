@@ -9,6 +9,8 @@ import static dev.clienttelemetry.cli.web.html.Html.tag;
 
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.fleet.Application;
+import dev.clienttelemetry.cli.fleet.ClientKind;
 import dev.clienttelemetry.cli.view.ApplicationRow;
 import dev.clienttelemetry.cli.view.InstanceRow;
 import dev.clienttelemetry.cli.view.TopicRow;
@@ -27,6 +29,9 @@ final class HtmlTables {
     private static final Comparator<@Nullable Severity> WORST_FIRST =
             Comparator.nullsLast(Comparator.<Severity>naturalOrder());
 
+    /** A producer that reports no error rate, such as librdkafka, may be losing every record. */
+    private static final String ERRORS_UNKNOWN = "errors unknown";
+
     private HtmlTables() {}
 
     static Table<ApplicationRow> applications(Evaluation evaluation, List<ApplicationRow> rows) {
@@ -38,7 +43,7 @@ final class HtmlTables {
                 .column(
                         "Status",
                         (one, other) -> WORST_FIRST.compare(one.severity(), other.severity()),
-                        row -> status(row.severity(), row.findings(), unusualState(row)))
+                        row -> status(row.severity(), row.findings(), unusualState(row, evaluation.application(row))))
                 .number("Instances", row -> row.instances() + row.membersNotPushing())
                 .number("Produced/s", row -> row.load().produced())
                 .number("Consumed/s", row -> row.load().consumed())
@@ -52,11 +57,28 @@ final class HtmlTables {
                 .text("Principal", ApplicationRow::principal);
     }
 
-    private static String unusualState(ApplicationRow row) {
+    private static String unusualState(ApplicationRow row, Application application) {
         if (!row.current()) {
             return "unknown";
         }
-        return row.instances() > 0 ? "" : row.membersNotPushing() > 0 ? "not-pushing" : "inactive";
+        if (row.instances() == 0) {
+            return row.membersNotPushing() > 0 ? "not-pushing" : "inactive";
+        }
+        boolean errorsUnknown = application.instances().stream()
+                .anyMatch(each -> each.isActive()
+                        && each.kind() == ClientKind.PRODUCER
+                        && Double.isNaN(each.load().errors()));
+        return errorsUnknown ? ERRORS_UNKNOWN : "";
+    }
+
+    private static String unusualState(InstanceRow row) {
+        if (!row.state().equals("active")) {
+            return row.state();
+        }
+        return row.kind().equals(ClientKind.PRODUCER.toString())
+                        && Double.isNaN(row.load().errors())
+                ? ERRORS_UNKNOWN
+                : "";
     }
 
     static Table<InstanceRow> instances(List<InstanceRow> rows) {
@@ -65,8 +87,7 @@ final class HtmlTables {
                 .column(
                         "Status",
                         (one, other) -> WORST_FIRST.compare(one.severity(), other.severity()),
-                        row -> status(
-                                row.severity(), row.findings(), row.state().equals("active") ? "" : row.state()))
+                        row -> status(row.severity(), row.findings(), unusualState(row)))
                 .text("Kind", InstanceRow::kind)
                 .text("Host", InstanceRow::clientSourceAddress)
                 .text("Software", row -> (row.clientSoftwareName() + " " + row.clientSoftwareVersion()).strip())

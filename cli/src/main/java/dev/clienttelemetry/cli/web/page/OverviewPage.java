@@ -83,7 +83,8 @@ public final class OverviewPage {
     private static Table<NotPushing> notPushing(Evaluation evaluation) {
         List<NotPushing> rows = new ArrayList<>();
         for (SoftwareRow software : evaluation.view().software()) {
-            if (software.notPushingReason() != null) {
+            // The brokers' own connections have no software name, so that row exists even if every client pushes.
+            if (software.notPushingReason() != null && !software.softwareName().equals("unknown")) {
                 rows.add(new NotPushing(
                         SoftwarePage.name(software),
                         SoftwarePage.locate(software),

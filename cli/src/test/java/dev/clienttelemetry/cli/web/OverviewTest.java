@@ -1,0 +1,139 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.cli.web;
+
+import static dev.clienttelemetry.cli.doctor.Offsets.steady;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.fleet.Signal;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.web.server.ServerSettings;
+import java.io.IOException;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the status, the numbers and the advice of the console agree with each other. */
+class OverviewTest {
+    private final Story story = new Story();
+    private Console console;
+
+    @AfterEach
+    void stop() {
+        console.close();
+    }
+
+    @Test
+    void aReplacedGroupIsListedButAddsNoLag() throws Exception {
+        story.group("blue", steady().stoppingAt(ofSeconds(660)))
+                .clientId("billing")
+                .leavesAt(ofSeconds(660));
+        story.group("green", second -> 10 * second - 50).clientId("billing").exists(second -> second > 660);
+
+        Viewer viewer = viewAt(1500);
+
+        assertThat(viewer.api("applications")).singleElement().satisfies(application -> {
+            assertThat(application.path("lag").asInt()).isEqualTo(50);
+            assertThat(application.path("lag_seconds").asDouble()).isBetween(4.0, 6.0);
+            assertThat(application.path("group_ids")).hasSize(2);
+        });
+        assertThat(viewer.api("topics").path(0).path("lag").asInt()).isEqualTo(50);
+        assertThat(viewer.page("application?name=billing")
+                        .select("#partitions tbody tr")
+                        .eachText())
+                .satisfiesExactly(
+                        row -> assertThat(row).contains("green").doesNotContain("retired"),
+                        row -> assertThat(row).contains("8,400", "blue", "(retired)"));
+        assertThat(story.finding().evidence()).contains("deployment").doesNotContain("not been seen");
+        assertThat(story.finding().remedy()).doesNotContain("start it again");
+    }
+
+    @Test
+    void aGroupThatHasCrashedAddsItsLagBeforeAndAfterItsAlert() throws Exception {
+        story.group("refunds", steady().stoppingAt(ofSeconds(660)))
+                .clientId("billing")
+                .leavesAt(ofSeconds(660));
+        story.group("invoices", steady()).clientId("billing");
+
+        for (int second = 675; second < 1500; second += 15) {
+            assertThat(story.runUntil(ofSeconds(second))
+                            .snapshot()
+                            .applications()
+                            .values())
+                    .extracting(application -> application.load().lag())
+                    .containsExactly(10.0 * (second - 660));
+        }
+        assertThat(viewAt(1500).page("").select("#applications .badge").text()).isEqualTo("group-empty");
+    }
+
+    @Test
+    void aRetiredGroupAddsItsLagIfTheApplicationHasNoOtherGroup() throws Exception {
+        story.group("billing", steady().stoppingAt(ofSeconds(120))).leavesAt(ofSeconds(120));
+
+        Viewer viewer = viewAt(600);
+
+        assertThat(viewer.get("metrics").body()).containsPattern("group_retired\\{.*} 1");
+        assertThat(viewer.api("applications").path(0).path("lag").asInt()).isEqualTo(4800);
+        assertThat(story.finding().evidence()).contains("for 10 min");
+    }
+
+    @Test
+    void aProducerIsOkOnlyIfItsErrorsAreKnown() throws Exception {
+        producer("counting").with(Signal.RECORD_ERRORS, second -> 0);
+        producer("mixed").with(Signal.RECORD_ERRORS, second -> 0);
+        producer("mixed").with(Signal.PRODUCER_LATENCY, second -> 5);
+        producer("native").with(Signal.PRODUCER_LATENCY, second -> 5);
+        story.client("reading");
+
+        Viewer viewer = viewAt(120);
+
+        assertThat(viewer.page("").select("#applications .badge").eachText())
+                .containsExactly("ok", "errors unknown", "errors unknown", "ok");
+        assertThat(viewer.page("application?name=mixed")
+                        .select("#instances .badge")
+                        .eachText())
+                .containsExactlyInAnyOrder("ok", "errors unknown");
+    }
+
+    @Test
+    void connectionsWithoutASoftwareNameAppearOnlyOnTheSoftwarePage() throws Exception {
+        PushBytes report = PushBytes.cumulative(1, Story.ms(0));
+        for (String name : new String[] {"unknown", "sarama"}) {
+            report.gauge(
+                    "client_telemetry.broker.connections",
+                    4,
+                    "client_software_name",
+                    name,
+                    "client_software_version",
+                    "unknown");
+        }
+        story.add(Records.ofBroker(1).at(Story.ms(0), report.bytes()));
+
+        Viewer viewer = viewAt(30);
+
+        assertThat(viewer.page("").select("#not-pushing tbody th").eachText()).containsExactly("sarama unknown");
+        assertThat(viewer.page("software").text()).contains("it sends no software name");
+    }
+
+    private Story.Client producer(String clientId) {
+        return story.client(clientId).with(Signal.LAST_POLL, second -> Double.NaN);
+    }
+
+    private Viewer viewAt(long second) throws IOException {
+        story.runUntil(ofSeconds(second));
+        console = new Console(
+                ServerSettings.loopback(0),
+                "broker:9092",
+                false,
+                snapshot -> story.diagnosis(),
+                () -> Instant.ofEpochMilli(Story.ms(second)),
+                line -> {});
+        console.update(story.snapshot());
+        return new Viewer(console.address());
+    }
+}
