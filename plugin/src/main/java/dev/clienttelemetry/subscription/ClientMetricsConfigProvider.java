@@ -8,6 +8,7 @@ import dev.clienttelemetry.core.message.NearestName;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.subscription.AllowedPaths;
 import dev.clienttelemetry.core.subscription.InvalidSourceException;
+import dev.clienttelemetry.core.subscription.SourceError;
 import dev.clienttelemetry.core.subscription.SubscriptionData;
 import dev.clienttelemetry.core.subscription.SubscriptionFiles;
 import java.nio.ByteBuffer;
@@ -37,6 +38,10 @@ import org.slf4j.LoggerFactory;
  *   <li>{@code poll.ms}: how often the plugin reads the files to find changes, at least 100, by default {@value
  *       #DEFAULT_POLL_MS} milliseconds.
  * </ul>
+ *
+ * <p>Anyone who may alter a broker's configs can declare an instance of this provider without {@code allowed.paths},
+ * name any file, and read the resulting error. The exceptions and log lines of {@code get} therefore give only the path
+ * that the caller has passed and a line number, and only a valid subscription file yields values.
  *
  * <p>The broker creates, configures and closes an instance each time it builds a config, so {@code configure} reads no
  * file. Thread-safe after {@code configure}.
@@ -114,7 +119,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      *
      * @param path the file or directory; null and empty give empty data
      * @return the data; empty if the path is not allowed
-     * @throws ConfigException if the files cannot be read or are invalid; the message lists every error
+     * @throws ConfigException if the files cannot be read or are invalid; the message does not quote them
      */
     @Override
     public ConfigData get(String path) {
@@ -127,7 +132,7 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
      * @param path the file or directory; null and empty give empty data
      * @param keys the keys wanted; those that are not supplied are omitted
      * @return the data; empty if the path is not allowed
-     * @throws ConfigException if the files cannot be read or are invalid; the message lists every error
+     * @throws ConfigException if the files cannot be read or are invalid; the message does not quote them
      */
     @Override
     public ConfigData get(String path, Set<String> keys) {
@@ -150,14 +155,32 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
         }
         try {
             Map<Path, ByteBuffer> files = files(path);
-            warnIfIncomplete(files);
-            return SubscriptionData.of(SubscriptionFiles.parse(files));
+            Map<String, String> values = SubscriptionData.of(SubscriptionFiles.parse(files));
+            SubscriptionFiles.unterminated(files).ifPresent(file -> warnIncomplete(path));
+            return values;
         } catch (InvalidSourceException e) {
-            throw new ConfigException("Cannot read subscriptions from " + path + ":\n" + e.getMessage());
+            throw unreadable(path, firstLine(e, Path.of(path)));
+        } catch (RuntimeException mayQuoteContent) {
+            throw unreadable(path, 0);
         }
     }
 
-    /** Reads the bytes of the files at a path. */
+    /** Returns the line of the first error, or 0. The files of a directory are not named, so their lines are omitted too. */
+    private static int firstLine(InvalidSourceException invalid, Path path) {
+        return invalid.errors().stream()
+                .filter(error -> error.file().equals(path.toString()))
+                .mapToInt(SourceError::line)
+                .min()
+                .orElse(0);
+    }
+
+    /** Creates an exception without a cause, because Kafka passes messages and causes on. */
+    private static ConfigException unreadable(String path, int line) {
+        return new ConfigException("Cannot read subscriptions from " + Quoted.line(path) + (line > 0 ? ":" + line : "")
+                + ". To see why, run client-metrics validate with that path.");
+    }
+
+    /** Reads the bytes of the files at a path that the operator has configured. The exception may name any file. */
     Map<Path, ByteBuffer> files(String path) throws InvalidSourceException {
         // Do not resolve symbolic links here, because the links of a mounted ConfigMap point elsewhere after each
         // change.
@@ -172,9 +195,8 @@ public final class ClientMetricsConfigProvider implements ConfigProvider {
         return "The path " + Quoted.text(path) + " is not within allowed.paths or does not exist.";
     }
 
-    static void warnIfIncomplete(Map<Path, ByteBuffer> files) {
-        SubscriptionFiles.unterminated(files)
-                .ifPresent(file -> LOG.warn("{} does not end with a newline and may be incomplete.", file));
+    static void warnIncomplete(String path) {
+        LOG.warn("A subscription file at {} does not end with a newline and may be incomplete.", Quoted.line(path));
     }
 
     /** Returns how often to read the files to find changes, in milliseconds. */

@@ -72,7 +72,7 @@ public final class SubscriptionSource implements AutoCloseable {
         if (!files.equals(completeFiles)
                 && unchangedPolls >= (terminated ? UNCHANGED_POLLS : UNCHANGED_POLLS_WITHOUT_NEWLINE)) {
             completeFiles = files;
-            ClientMetricsConfigProvider.warnIfIncomplete(files);
+            warnIfIncomplete(files);
         }
         return completeFiles == null ? Optional.empty() : Optional.of(SubscriptionFiles.parse(completeFiles));
     }
@@ -85,7 +85,14 @@ public final class SubscriptionSource implements AutoCloseable {
      * @throws InvalidSourceException as {@link #read()}
      */
     public SubscriptionSet readNow() throws InvalidSourceException {
-        nextReadMs = provider instanceof ClientMetricsConfigProvider own ? own.pollMs() : refreshMs;
+        if (provider instanceof ClientMetricsConfigProvider own) {
+            // The provider's get() would hide what is wrong with the files.
+            nextReadMs = own.pollMs();
+            Map<Path, ByteBuffer> files = own.files(path);
+            warnIfIncomplete(files);
+            return SubscriptionFiles.parse(files);
+        }
+        nextReadMs = refreshMs;
         ConfigData data;
         try {
             data = provider.get(path);
@@ -107,6 +114,11 @@ public final class SubscriptionSource implements AutoCloseable {
         } catch (InvalidSourceException e) {
             throw new InvalidSourceException(path + ": " + e.getMessage());
         }
+    }
+
+    private static void warnIfIncomplete(Map<Path, ByteBuffer> files) {
+        SubscriptionFiles.unterminated(files)
+                .ifPresent(file -> ClientMetricsConfigProvider.warnIncomplete(file.toString()));
     }
 
     /** Returns how many milliseconds to wait after the last {@link #read} before reading again. */

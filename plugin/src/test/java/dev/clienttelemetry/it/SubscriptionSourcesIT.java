@@ -5,6 +5,7 @@
 package dev.clienttelemetry.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.core.connection.ConnectionFailure;
@@ -19,8 +20,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -87,7 +90,32 @@ class SubscriptionSourcesIT {
                         .contains("interval.ms=2000")
                         .doesNotContain("org.apache.kafka.producer.record.");
             }
+            assertThatARemoteCallerCannotReadOtherFiles(broker, admin);
         }
+    }
+
+    /** The caller declares its own instance of the provider, to which the operator's {@code allowed.paths} does not apply. */
+    private void assertThatARemoteCallerCannotReadOtherFiles(BrokerWithPlugin broker, Admin admin) throws Exception {
+        Path jaas = Files.writeString(dir.resolve("jaas.conf"), "KafkaServer { password=\"s3cr3t\"; };\n");
+        Path secrets = Files.createDirectory(dir.resolve("secrets"));
+        Files.writeString(secrets.resolve("s3cr3t.yaml"), "s3cr3t: s3cr3t");
+        for (Path path : List.of(jaas, secrets)) {
+            List<AlterConfigOp> changes = Stream.of(
+                            new ConfigEntry("config.providers", "x"),
+                            new ConfigEntry("config.providers.x.class", OURS),
+                            new ConfigEntry("num.io.threads", "${x:" + path + ":names}"))
+                    .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                    .toList();
+
+            assertThatThrownBy(() -> admin.incrementalAlterConfigs(
+                                    Map.of(new ConfigResource(ConfigResource.Type.BROKER, "1"), changes),
+                                    new AlterConfigsOptions().validateOnly(true))
+                            .all()
+                            .get())
+                    .hasMessageContaining("Cannot read subscriptions from " + path)
+                    .hasMessageNotContaining("s3cr3t");
+        }
+        assertThat(broker.node().log()).doesNotContain("s3cr3t");
     }
 
     static List<Arguments> kafkasBuiltInProvidersSupplySubscriptions() {

@@ -16,13 +16,19 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigTransformer;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 import org.apache.kafka.common.config.provider.FileConfigProvider;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ClientMetricsConfigProviderTest {
     @TempDir
@@ -93,18 +99,52 @@ class ClientMetricsConfigProviderTest {
                 .hasMessageContaining("config.providers.<name>.param.allowed.paths");
     }
 
-    @Test
-    void reportsEveryErrorInTheFiles() throws Exception {
-        Path file = write("subscriptions: [{name: a, interval: 1, metric: []}]");
-        provider.configure(Map.of());
+    static Stream<Arguments> filesWithSecrets() {
+        return Stream.of(
+                Arguments.of("KafkaServer {\n  PlainLoginModule required password=\"s3cr3t\";\n};\n", ":1"),
+                Arguments.of("# The password.\ns3cr3t", ":2"),
+                Arguments.of("subscriptions: []\ns3cr3t: a\ns3cr3t2: b\n", ":2"),
+                Arguments.of("subscriptions: []\n---\ns3cr3t\n", ":2"),
+                Arguments.of("subscriptions: [{name: a, interval: s3cr3t}]\n", ":1"),
+                Arguments.of("subscriptions: [{name: a, match: {client_id: '\\p{s3cr3t}'}}]\n", ":1"),
+                Arguments.of("a: *s3cr3t\n", ":1"),
+                Arguments.of("\"\\UFFFFFFFF\"\n", ""),
+                Arguments.of("s3cr3t\0\n", ""),
+                Arguments.of("", ""),
+                Arguments.of(Named.of("too large", "s3cr3t".repeat(200_000)), ""));
+    }
 
-        assertThatThrownBy(() -> provider.get(file.toString()))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining(file + ":1:37")
-                .hasMessageContaining(file + ":1:40");
-        assertThatThrownBy(() -> provider.get(dir.resolve("missing").toString()))
-                .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("no file or directory");
+    /** A remote caller can make the broker call {@code get} for any path, and receives the exception's message. */
+    @ParameterizedTest
+    @MethodSource("filesWithSecrets")
+    void anErrorGivesOnlyThePathAndTheFirstLine(String content, String line) throws Exception {
+        assertRevealsOnly(write(content), line);
+    }
+
+    @Test
+    void anErrorDoesNotListADirectoryOrSayWhyAPathIsUnreadable() throws Exception {
+        assertRevealsOnly(dir, "");
+        assertRevealsOnly(dir.resolve("missing"), "");
+        Files.writeString(dir.resolve("s3cr3t.yaml"), "s3cr3t");
+        assertRevealsOnly(dir, "");
+        Files.writeString(dir.resolve("s3cr3t.properties"), "password=s3cr3t");
+        assertRevealsOnly(dir, "");
+    }
+
+    private void assertRevealsOnly(Path path, String line) {
+        provider.configure(Map.of());
+        try (CapturedLog log = new CapturedLog()) {
+            for (ThrowingCallable get : List.<ThrowingCallable>of(
+                    () -> provider.get(path.toString()), () -> provider.get(path.toString(), Set.of("names")))) {
+                assertThatThrownBy(get)
+                        .isInstanceOf(ConfigException.class)
+                        .hasMessage("Cannot read subscriptions from " + path + line
+                                + ". To see why, run client-metrics validate with that path.")
+                        .hasNoCause()
+                        .hasNoSuppressedExceptions();
+            }
+            assertThat(log.lines(dir.toString())).isEmpty();
+        }
     }
 
     /** Compares this provider with Kafka's own on the same settings and paths. */
@@ -161,8 +201,9 @@ class ClientMetricsConfigProviderTest {
             Path link = Files.createSymbolicLink(allowed.resolve(name), secret);
             assertThatThrownBy(() -> provider.get(allowed.toString()))
                     .isInstanceOf(ConfigException.class)
-                    .hasMessageContaining(link + ": found a link that leads out of allowed.paths")
                     .hasMessageNotContaining("hidden");
+            assertThatThrownBy(() -> provider.files(allowed.toString()))
+                    .hasMessageContaining(link + ": found a link that leads out of allowed.paths");
             Files.delete(link);
         }
         Files.createSymbolicLink(allowed.resolve("within.yaml"), Path.of("target"));

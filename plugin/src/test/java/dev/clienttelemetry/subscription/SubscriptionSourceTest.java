@@ -117,6 +117,23 @@ class SubscriptionSourceTest {
         }
     }
 
+    @Test
+    void theErrorsInTheConfiguredPathAreQuoted() throws Exception {
+        Path file = Files.writeString(dir.resolve("s.yaml"), "subscriptions: [{name: a, interval: 1, metric: []}]\n");
+        try (SubscriptionSource source = source(configs(ClientMetricsConfigProvider.class), file)) {
+            assertThat(source.read()).isEmpty();
+            String[] errors = {file + ":1:37: found '1'", file + ":1:40: found the unknown key 'metric'"};
+
+            assertThatThrownBy(source::read).hasMessageContainingAll(errors);
+            assertThatThrownBy(source::readNow).hasMessageContainingAll(errors);
+
+            Files.writeString(file, "\"\\UFFFFFFFF\"\n");
+            assertThatThrownBy(source::readNow)
+                    .isInstanceOf(InvalidSourceException.class)
+                    .hasMessageContaining(file + ": found invalid YAML");
+        }
+    }
+
     /** A provider that cannot reach its source. */
     public static class Failing implements ConfigProvider {
         /** Kafka calls this constructor. */

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.core.subscription;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -99,10 +100,16 @@ public final class SubscriptionFiles {
         try {
             for (Path file : Files.isDirectory(path) ? filesOf(path) : List.of(path)) {
                 SourceError error = error(file, allowed);
-                if (error == null) {
-                    files.put(file, ByteBuffer.wrap(Files.readAllBytes(file)));
-                } else {
+                if (error != null) {
                     errors.add(error);
+                    continue;
+                }
+                byte[] content = readBounded(file);
+                if (content.length <= MAX_FILE_BYTES) {
+                    files.put(file, ByteBuffer.wrap(content));
+                } else {
+                    errors.add(new SourceError(
+                            file, "more than " + MAX_FILE_BYTES + " bytes", "a smaller file, or several"));
                 }
             }
         } catch (IOException | DirectoryIteratorException e) {
@@ -118,6 +125,13 @@ public final class SubscriptionFiles {
         }
         InvalidSourceException.throwIfAny(errors);
         return files;
+    }
+
+    /** Reads at most one byte more than a file may have. Some files in /proc report a size of 0 and have gigabytes. */
+    private static byte[] readBounded(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(MAX_FILE_BYTES + 1);
+        }
     }
 
     private static Set<Path> filesOf(Path directory) throws IOException {
@@ -138,7 +152,7 @@ public final class SubscriptionFiles {
      * Returns why a file cannot be read, or null if it can. A bad entry in a directory is never skipped, because prune
      * would then delete its subscriptions.
      */
-    private static @Nullable SourceError error(Path file, AllowedPaths allowed) throws IOException {
+    private static @Nullable SourceError error(Path file, AllowedPaths allowed) {
         if (file.toString().endsWith(PROPERTIES)) {
             return new SourceError(
                     file,
@@ -155,8 +169,6 @@ public final class SubscriptionFiles {
             // Reading a pipe without a writer would block forever.
             return new SourceError(file, "something other than a regular file", "a file");
         }
-        return Files.size(file) <= MAX_FILE_BYTES
-                ? null
-                : new SourceError(file, "more than " + MAX_FILE_BYTES + " bytes", "a smaller file, or several");
+        return null;
     }
 }

@@ -122,7 +122,8 @@ final class SubscriptionYaml {
         } catch (MarkedYamlEngineException e) {
             String problem = e.getProblem() == null ? e.getMessage() : e.getProblem();
             error(e.getProblemMark().or(e::getContextMark), "invalid YAML: " + Quoted.text(problem), remedy(e));
-        } catch (YamlEngineException e) {
+        } catch (YamlEngineException | NumberFormatException e) {
+            // The scanner does not check the range of an escaped code point.
             boolean notUtf8 = e.getCause() instanceof CharacterCodingException;
             String found = notUtf8 ? "bytes that are not UTF-8" : "invalid YAML: " + Quoted.line(e.toString());
             error(Optional.empty(), found, "valid YAML in UTF-8");
