@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -24,7 +26,13 @@ import okio.BufferedSource;
 final class HttpTransport extends OtlpTransport {
     private static final MediaType PROTOBUF = MediaType.get("application/x-protobuf");
 
+    private static final int MAX_ACKNOWLEDGEMENT_BYTES = 64;
+
+    /** Matches text without markup. Bytes that are not UTF-8 have been decoded as U+FFFD. */
+    private static final Pattern PLAIN_TEXT = Pattern.compile("(?:[^<\\p{Cc}\\uFFFD]|\\s)+");
+
     private final Clock clock;
+    private final AtomicBoolean acknowledgementQuoted = new AtomicBoolean();
 
     HttpTransport(OtlpSettings settings, Reachability reachability, OtlpConnections connections, Clock clock) {
         super(settings, reachability, connections);
@@ -83,10 +91,11 @@ final class HttpTransport extends OtlpTransport {
     }
 
     /**
-     * Interprets a response with a 2xx status. It counts as a success only if the body is an OTLP response, because
-     * login pages and proxies also return 200. An empty body of any type is a valid response, and so is a JSON object.
+     * Interprets a response with a 2xx status. It counts as a success only if the body is an OTLP response or a short
+     * text such as {@code OK}, because login pages and proxies also return 200. An empty body of any type is a valid
+     * response, and so is a JSON object.
      */
-    private static ExportResult success(Response response, byte[] body) {
+    private ExportResult success(Response response, byte[] body) {
         if (body.length == 0) {
             return ExportResult.accepted(0, "");
         }
@@ -101,11 +110,29 @@ final class HttpTransport extends OtlpTransport {
                 && (body.length == MAX_RESPONSE_BYTES || PartialSuccess.isResponse(body))) {
             return PartialSuccess.parse(body).answer();
         }
+        if (body.length <= MAX_ACKNOWLEDGEMENT_BYTES) {
+            String text = new String(body, StandardCharsets.UTF_8);
+            if (PLAIN_TEXT.matcher(text).matches()) {
+                return acknowledged(response, text);
+            }
+        }
         return ExportResult.of(
                 ExportResult.Outcome.ENDPOINT_REJECTS,
                 ExportResult.INVALID_RESPONSE,
                 "HTTP " + response.code() + " with " + (lower.isEmpty() ? "no content type" : Quoted.line(type))
                         + " and a body that is not an OTLP response" + OtlpResponses.CHECK_ADDRESS);
+    }
+
+    /** Returns a success, with a warning the first time, because a health check at a wrong path answers in the same way. */
+    private ExportResult acknowledged(Response response, String text) {
+        return ExportResult.accepted(
+                0,
+                acknowledgementQuoted.getAndSet(true)
+                        ? ""
+                        : "HTTP " + response.code() + " with the text '" + Quoted.line(text)
+                                + "', which is not an OTLP response. Such requests count as delivered, and this is"
+                                + " logged only once. If the data is missing in the backend, check host, port and"
+                                + " path in otel.exporter.otlp.endpoint");
     }
 
     private static String errorMessage(Response response) {

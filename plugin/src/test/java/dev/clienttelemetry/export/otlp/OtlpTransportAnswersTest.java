@@ -89,15 +89,17 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
             value = {
                 "200 | text/html | <html>log in</html> | ENDPOINT_REJECTS",
                 "200 | text/html | '' | ACCEPTED",
-                "200 | text/plain | ok | ENDPOINT_REJECTS",
+                "200 | text/plain | Please log in at https://login.example.com before you continue... | ENDPOINT_REJECTS",
+                "200 | text/plain | <p>OK | ENDPOINT_REJECTS",
+                "200 | application/octet-stream | O\u0001K | ENDPOINT_REJECTS",
                 "200 | application/x-protobuf | <html>log in</html> | ENDPOINT_REJECTS",
                 "200 | application/x-protobuf | '' | ACCEPTED",
                 "200 | '' | <html>log in</html> | ENDPOINT_REJECTS",
                 "200 | '' | '' | ACCEPTED",
                 "202 | application/json; charset=utf-8 | {} | ACCEPTED",
                 "200 | application/json | {\"partialSuccess\":{}} | ACCEPTED",
-                "200 | application/json | 7 | ENDPOINT_REJECTS",
-                "200 | application/json | {not json | ENDPOINT_REJECTS"
+                "200 | application/json | \"<html>\" | ENDPOINT_REJECTS",
+                "200 | application/json | {not json, and much too long to be a mere acknowledgement of the request | ENDPOINT_REJECTS"
             })
     void aSuccessRequiresAnOtlpResponse(int status, String type, String body, ExportResult.Outcome outcome)
             throws IOException {
@@ -126,6 +128,36 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
                     assertThat(answer.detail()).isEmpty();
                 }
             }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "200 | text/plain | OK",
+                "202 | application/json | \"OK\"",
+                "200 | application/x-protobuf | OK",
+                "200 | text/html | 'accepté\r\n'",
+                "200 | text/plain | This acknowledgement has exactly the sixty-four bytes of a limit"
+            })
+    void aShortTextIsASuccessThatIsQuotedOnce(int status, String type, String body) throws IOException {
+        byte[] response = ("HTTP/1.1 " + status + " OK\r\nContent-Type: " + type + "\r\nContent-Length: "
+                        + body.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n" + body)
+                .getBytes(StandardCharsets.UTF_8);
+        try (RawServer server = new RawServer(socket -> {
+                    while (RawServer.readRequest(socket.getInputStream())) {
+                        socket.getOutputStream().write(response);
+                    }
+                });
+                OtlpExporter connection =
+                        openAt(OtlpProtocol.HTTP_PROTOBUF, server.endpoint().toString(), Map.of())) {
+            ExportResult first = send(connection, payload());
+
+            assertThat(first.outcome()).as(first.detail()).isEqualTo(ExportResult.Outcome.ACCEPTED);
+            assertThat(first.detail()).contains("'" + body.strip() + "'", "not an OTLP response");
+            assertThat(send(connection, payload())).isEqualTo(ExportResult.accepted(0, ""));
+            assertThat(connection.reachability().state()).isEqualTo(Reachability.State.REACHABLE);
         }
     }
 
@@ -192,8 +224,7 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
     @Test
     @Tag("extended")
     void aMessageAboveTheServersLimitIsReportedAsTooLarge() {
-        // The server stops reading, and OkHttp reads the response only after the write has timed out, at 90% of the
-        // request timeout.
+        // The server stops reading, and OkHttp reads the response only after the write has timed out.
         try (OtlpExporter connection = open(OtlpProtocol.GRPC, Map.of("otel.exporter.otlp.timeout", "10s"))) {
             connect(connection);
 
