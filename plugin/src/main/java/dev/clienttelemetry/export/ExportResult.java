@@ -52,6 +52,9 @@ public record ExportResult(
     /** The {@code error.type} of a response with a success status and a body that is not an OTLP response. */
     public static final String INVALID_RESPONSE = "invalid_response";
 
+    /** The {@code error.type} of a new connection that broke before its first response, as after a wrong protocol. */
+    public static final String CONNECTION_CLOSED = "connection_closed";
+
     /** The {@code error.type} of a request that was not sent, because the file with its headers has never been valid. */
     public static final String HEADERS_FILE = "headers_file";
 

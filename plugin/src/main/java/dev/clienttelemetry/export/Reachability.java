@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.message.StateLog;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
@@ -27,7 +28,8 @@ public final class Reachability {
     }
 
     /** The failures that have a remedy of their own, and are therefore logged separately from an outage. */
-    private static final Set<String> SETUP_ERRORS = Set.of(ExportResult.HEADERS_FILE, "INVALID_REPLICATION_FACTOR");
+    private static final Set<String> SETUP_ERRORS =
+            Set.of(ExportResult.HEADERS_FILE, ExportResult.CONNECTION_CLOSED, "INVALID_REPLICATION_FACTOR");
 
     private static final String NEVER_ACCEPTED =
             "; the endpoint has never accepted anything, not even the plugin's own metrics: check its host, port and path";
@@ -49,6 +51,7 @@ public final class Reachability {
     private volatile State state = State.UNKNOWN;
     private volatile long processed;
     private volatile long lastReachableNanos;
+    private volatile BooleanSupplier clientDataPending = () -> true;
 
     @GuardedBy("this")
     private boolean everAccepted;
@@ -83,6 +86,16 @@ public final class Reachability {
         this.stateLog = new StateLog(log, nanoClock);
     }
 
+    /**
+     * Sets how to find out whether pushes or application metrics are waiting for this backend. Until then, they are
+     * assumed to be waiting.
+     *
+     * @param pending called on any thread; it must not take a lock
+     */
+    public void watchClientData(BooleanSupplier pending) {
+        clientDataPending = pending;
+    }
+
     /** Returns the state now. */
     public State state() {
         return state;
@@ -113,7 +126,7 @@ public final class Reachability {
      * @param processedBefore {@link #processed} when the request was sent. If other requests were processed since then,
      *     a failure does not show that the backend is unreachable
      * @param ownMetrics whether the request contained the plugin's own metrics. Such requests are small, so if they are
-     *     accepted while pushes fail, the backend still counts as unreachable
+     *     accepted while pushes are failing and still waiting, the backend still counts as unreachable
      */
     public synchronized void answered(ExportResult result, long processedBefore, boolean ownMetrics) {
         switch (result.outcome()) {
@@ -124,9 +137,7 @@ public final class Reachability {
                 if (rejectsOwnMetrics) {
                     // Some backends respond to a wrong path as if the content were malformed.
                     unreachable(result.withOutcome(ExportResult.Outcome.ENDPOINT_REJECTS, NEVER_ACCEPTED));
-                } else if (!ownMetrics
-                        || !pushesFail
-                        || nanoClock.getAsLong() - pushFailedNanos >= PUSH_GIVEN_UP_NANOS) {
+                } else if (!ownMetrics || ownMetricsEndOutage(result)) {
                     reachable();
                 }
             }
@@ -143,6 +154,13 @@ public final class Reachability {
                 // These outcomes say nothing about the backend.
             }
         }
+    }
+
+    @GuardedBy("this")
+    private boolean ownMetricsEndOutage(ExportResult result) {
+        return !pushesFail
+                || nanoClock.getAsLong() - pushFailedNanos >= PUSH_GIVEN_UP_NANOS
+                || (result.outcome() == ExportResult.Outcome.ACCEPTED && !clientDataPending.getAsBoolean());
     }
 
     @GuardedBy("this")

@@ -123,6 +123,7 @@ final class Exporters {
         DeliveryLoop ownLoop =
                 new DeliveryLoop(settings.withoutLinger(1), ownQueue, exporter, nanoClock, random, DELIVERY_LOG);
         routes.add(new Route(name, exporter, queue, loop, ownLoop));
+        exporter.reachability().watchClientData(queue::hasItems);
 
         // Read the stages in the order in which pushes move through them, so that no push is missed.
         metrics.provide(Instrument.PUSHES_PENDING, () -> (long) intake.pushes() + queue.pushes());

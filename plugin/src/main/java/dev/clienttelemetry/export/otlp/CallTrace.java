@@ -17,6 +17,7 @@ import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
@@ -97,7 +98,8 @@ final class CallTrace extends EventListener {
             // OkHttp throws an exception if this status does not come from a proxy.
             return OtlpResponses.http(status, null, "", Instant.EPOCH);
         }
-        String within = " within " + settings.timeout().toMillis() + " ms";
+        Duration limit = stage == Stage.CONNECTING ? settings.connectTimeout() : settings.timeout();
+        String within = " within " + limit.toMillis() + " ms";
         Connection used = connection;
         int port = used == null ? 0 : used.socket().getLocalPort();
         if (causes(failure).anyMatch(InterruptedIOException.class::isInstance)) {
@@ -111,8 +113,7 @@ final class CallTrace extends EventListener {
             return ExportResult.of(
                     Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no response" + within);
         }
-        return ExportResult.of(
-                stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, ErrorTypes.of(failure), explain(failure, settings));
+        return explain(stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, failure, settings);
     }
 
     /**
@@ -134,13 +135,30 @@ final class CallTrace extends EventListener {
                 + " (set in the JVM): " + detail);
     }
 
-    private String explain(IOException failure, OtlpSettings settings) {
+    private ExportResult explain(Outcome outcome, IOException failure, OtlpSettings settings) {
         String reason = causes(failure)
                 .map(Throwable::getMessage)
                 .filter(Objects::nonNull)
                 .reduce((outer, inner) -> inner)
                 .map(Quoted::line)
                 .orElse(failure.getClass().getSimpleName());
+        String cause = evidentCause(failure, reason, settings);
+        if (cause != null) {
+            return ExportResult.of(outcome, ErrorTypes.of(failure), cause);
+        }
+        // With TLS 1.3, a client learns only after its handshake that its certificate was rejected.
+        String speaks = "the endpoint speaks " + settings.protocol().description();
+        return ExportResult.of(
+                outcome,
+                ExportResult.CONNECTION_CLOSED,
+                "the connection broke before a response arrived: " + reason
+                        + (settings.url().isHttps()
+                                ? CHECK_CLIENT_CERTIFICATE + speaks
+                                : "; check that " + speaks + " without TLS"));
+    }
+
+    /** Returns null if a new connection broke before its first response, in which case the exception varies by chance. */
+    private @Nullable String evidentCause(IOException failure, String reason, OtlpSettings settings) {
         if (failure instanceof UnknownHostException) {
             return "unknown host";
         }
@@ -161,10 +179,7 @@ final class CallTrace extends EventListener {
         if (!newConnection || stage == Stage.READING || (tls && stage == Stage.CONNECTING)) {
             return "the connection broke: " + reason;
         }
-        // With TLS 1.3, a client learns only after its handshake that its certificate was rejected.
-        String speaks = "the endpoint speaks " + settings.protocol().description();
-        return "the connection broke before a response arrived: " + reason
-                + (tls ? CHECK_CLIENT_CERTIFICATE + speaks : "; check that " + speaks + " without TLS");
+        return null;
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

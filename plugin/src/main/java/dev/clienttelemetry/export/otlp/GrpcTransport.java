@@ -37,7 +37,8 @@ final class GrpcTransport extends OtlpTransport {
     void prepare(Request.Builder request) {
         request.url(settings().url().newBuilder().encodedPath(METHOD).build())
                 .header("te", "trailers")
-                .header("grpc-timeout", settings().timeout().toMillis() + "m")
+                // With a shorter deadline, the server's cancellation would race with the read timeout.
+                .header("grpc-timeout", settings().callTimeout().toMillis() + "m")
                 // Without this header, OkHttp offers gzip for the whole body, whereas gRPC compresses individual
                 // messages.
                 .header("accept-encoding", "identity");

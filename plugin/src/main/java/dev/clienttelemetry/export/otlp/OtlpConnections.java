@@ -10,7 +10,6 @@ import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Reachability;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -31,7 +30,6 @@ import org.slf4j.LoggerFactory;
 final class OtlpConnections {
     private static final Logger LOG = LoggerFactory.getLogger(OtlpConnections.class);
 
-    private static final long MAX_CONNECT_MILLIS = 10_000;
     private static final long MAX_AGE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /**
@@ -64,7 +62,7 @@ final class OtlpConnections {
         this.reachability = reachability;
         this.nanoClock = nanoClock;
         this.limitedLog = new RateLimitedLog(LOG, nanoClock);
-        this.sockets = new OtlpSocketFactory(settings.timeout());
+        this.sockets = new OtlpSocketFactory(settings.callTimeout());
         this.client = clientWithoutTls(settings).dns(dns).socketFactory(sockets).build();
         this.poolCreatedNanos = nanoClock.getAsLong();
     }
@@ -76,23 +74,16 @@ final class OtlpConnections {
     private static OkHttpClient.Builder clientWithoutTls(OtlpSettings settings) {
         boolean cleartextGrpc =
                 settings.protocol() == OtlpProtocol.GRPC && !settings.url().isHttps();
-        Duration timeout = settings.timeout();
-        // The read and write timeouts are slightly shorter than the call timeout, for two reasons. Only a read or write
-        // timeout makes OkHttp ping an HTTP/2 connection; after a call timeout, a broken connection would stay in the
-        // pool and the next request would hang. And only after such a timeout does OkHttp read a response that arrived
-        // before the whole request body was written.
-        long slack = Math.min(1_000, timeout.toMillis() / 10);
-        Duration stall = timeout.minusMillis(slack);
         return new OkHttpClient.Builder()
                 .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
                 .protocols(
                         cleartextGrpc
                                 ? List.of(Protocol.H2_PRIOR_KNOWLEDGE)
                                 : List.of(Protocol.HTTP_2, Protocol.HTTP_1_1))
-                .callTimeout(timeout)
-                .connectTimeout(Math.min(stall.toMillis(), MAX_CONNECT_MILLIS), TimeUnit.MILLISECONDS)
-                .readTimeout(stall)
-                .writeTimeout(stall)
+                .callTimeout(settings.callTimeout())
+                .connectTimeout(settings.connectTimeout())
+                .readTimeout(settings.timeout())
+                .writeTimeout(settings.timeout())
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)
                 .followSslRedirects(false)

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * @param url the endpoint, without user and password; for HTTP it includes the complete path
  * @param headers the configured headers, which may contain secrets
  * @param headersPath the {@link HeadersFile}, if there is one
- * @param timeout for one request, from connecting to the last byte of the response
+ * @param timeout how long the endpoint may take to read a request, or to respond to it
  */
 record OtlpSettings(
         OtlpProtocol protocol,
@@ -46,6 +46,8 @@ record OtlpSettings(
 
     private static final Logger LOG = LoggerFactory.getLogger(OtlpSettings.class);
     private static final String HTTP_PATH = "/v1/metrics";
+    private static final long MAX_CONNECT_MILLIS = 10_000;
+    private static final long MAX_CALL_SLACK_MILLIS = 1_000;
 
     /** The headers that only the transport may set: those for encodings, and hop-by-hop headers (RFC 9110, 7.6.1). */
     private static final Set<String> OWN_HEADERS = Set.of(
@@ -110,6 +112,20 @@ record OtlpSettings(
 
     OtlpSettings withHeadersPath(@Nullable Path path) {
         return new OtlpSettings(protocol, url, headers, path, gzip, timeout, tls, proxyVariables);
+    }
+
+    Duration connectTimeout() {
+        return Duration.ofMillis(Math.min(timeout.toMillis(), MAX_CONNECT_MILLIS));
+    }
+
+    /**
+     * Returns the limit for a whole request, from connecting to the last byte of the response. It is slightly longer than
+     * the timeout for reads and writes, for two reasons. Only a read or write timeout makes OkHttp ping an HTTP/2
+     * connection; after a call timeout, a broken connection would stay in the pool and the next request would hang. And
+     * only after such a timeout does OkHttp read a response that arrived before the whole request body was written.
+     */
+    Duration callTimeout() {
+        return timeout.plusMillis(Math.min(MAX_CALL_SLACK_MILLIS, timeout.toMillis() / 10));
     }
 
     /** Returns a URL without the parts that may be secret. */

@@ -73,6 +73,11 @@ public final class SendQueue {
         return pushes.get();
     }
 
+    /** Returns whether any item is neither delivered nor dropped. Takes no lock. */
+    public boolean hasItems() {
+        return heldBytes.get() > 0;
+    }
+
     /** Returns how many data points have been sent at least once but are not yet delivered or dropped. */
     public long pointsInFlight() {
         return pointsInFlight.get();

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
+import dev.clienttelemetry.testing.junit.CapturedLog;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,26 @@ class OtlpTransportConnectionTest extends OtlpTransportFixture {
                     .as(answer.detail())
                     .isIn(ExportResult.Outcome.RETRY, ExportResult.Outcome.TIMEOUT);
             assertThat(answer.detail()).contains("the endpoint speaks " + protocol.description());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(OtlpProtocol.class)
+    void theWrongProtocolIsLoggedOnceAfterRefusedConnections(OtlpProtocol protocol) {
+        URI other = protocol == OtlpProtocol.GRPC ? receiver.httpEndpoint() : receiver.grpcEndpoint();
+        try (CapturedLog log = new CapturedLog();
+                OtlpExporter connection = openAt(protocol, other.toString(), Map.of())) {
+            ExportResult refused =
+                    ExportResult.of(ExportResult.Outcome.RETRY, "java.net.ConnectException", "connection refused");
+            connection.reachability().answered(refused, 0, false);
+
+            for (int i = 0; i < 3; i++) {
+                send(connection, payload());
+            }
+
+            assertThat(log.lines("WARN OTLP endpoint " + other))
+                    .satisfiesExactly(line -> assertThat(line).contains("connection refused"), line -> assertThat(line)
+                            .contains("the endpoint speaks " + protocol.description()));
         }
     }
 

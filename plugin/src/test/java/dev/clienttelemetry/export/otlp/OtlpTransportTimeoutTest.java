@@ -10,18 +10,23 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.export.ExportResult;
+import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.testing.receiver.Answer.Stall;
 import io.opentelemetry.sdk.common.export.MessageWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import okhttp3.Dns;
+import okhttp3.OkHttpClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +34,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * Requests to endpoints that hang, stall or go silent. The tests are concurrent, because they mostly wait. The class is
@@ -48,6 +55,25 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
 
             assertThat(answer.outcome()).as(answer.detail()).isEqualTo(ExportResult.Outcome.TIMEOUT);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 10_000, 3_600_000})
+    void noTimeoutOfTheHttpClientExpiresBeforeTheConfiguredOne(int timeoutMs) throws Exception {
+        OtlpSettings settings = OtlpSettings.parse(
+                OtelProperties.of(Map.of("otel.exporter.otlp.timeout", timeoutMs + "ms"), Map.of(), Map.of()));
+        Reachability reachability = new Reachability("endpoint", NOPLogger.NOP_LOGGER, () -> 0);
+
+        OkHttpClient client = new OtlpConnections(settings, reachability, Dns.SYSTEM, () -> 0).acquire();
+
+        assertThat(client.readTimeoutMillis()).isEqualTo(timeoutMs);
+        assertThat(client.writeTimeoutMillis()).isEqualTo(timeoutMs);
+        assertThat(client.callTimeoutMillis()).isBetween(timeoutMs + 1, timeoutMs + 1_000);
+        assertThat(client.connectTimeoutMillis()).isEqualTo(Math.min(timeoutMs, 10_000));
+        assertThat(new CallTrace(new OtlpSocketFactory(settings.timeout()))
+                        .failed(new SocketTimeoutException(), settings)
+                        .detail())
+                .isEqualTo("no connection within " + client.connectTimeoutMillis() + " ms");
     }
 
     @Test
