@@ -44,8 +44,8 @@ public final class BrokerClientMetrics {
         this.metrics = metrics;
         this.network = new BrokerNetworkMetrics(metrics, redaction, zstdWorks);
         this.quotas = new BrokerQuotaMetrics(redaction);
-        metrics.addHostInstruments(network::register);
-        metrics.addHostInstruments(quotas::register);
+        metrics.addHostInstruments((meter, temporality) -> network.register(meter));
+        metrics.addHostInstruments((meter, temporality) -> quotas.register(meter));
         metrics.addHostInstruments(new BrokerWriteMetrics(redaction, network::hasSocketServer)::register);
     }
 

@@ -4,25 +4,20 @@
  */
 package dev.clienttelemetry.metrics;
 
-import com.yammer.metrics.core.Metered;
 import dev.clienttelemetry.core.label.Redaction;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableLongMeasurement;
-import java.util.ArrayList;
-import java.util.Comparator;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 
 /**
  * Exports the writes that the broker has rejected, because only Java producers push their errors. It reads Kafka's own
  * meters when the metrics are collected, and does no work on request threads. Thread-safe.
  */
 final class BrokerWriteMetrics {
-    static final int MAX_TOPICS = 50;
-
     private static final String DENIED = "TOPIC_AUTHORIZATION_FAILED";
 
     /**
@@ -46,14 +41,12 @@ final class BrokerWriteMetrics {
     private final Redaction redaction;
     private final BooleanSupplier isBroker;
 
-    private record TopicMeter(String topic, long count, double recentRate) {}
-
     BrokerWriteMetrics(Redaction redaction, BooleanSupplier isBroker) {
         this.redaction = redaction;
         this.isBroker = isBroker;
     }
 
-    void register(Meter meter) {
+    void register(Meter meter, AggregationTemporality temporality) {
         meter.counterBuilder("client_telemetry.broker.produce.errors")
                 .setUnit("{error}")
                 .setDescription("Record batches that the broker rejected with an error that a retry cannot fix")
@@ -63,14 +56,16 @@ final class BrokerWriteMetrics {
                 .setDescription("Topics in Metadata requests for which the client was not authorized")
                 .buildWithCallback(this::observeDenials);
         if (!redaction.keys().contains(TOPIC.getKey())) {
+            TopicCounter rejected = new TopicCounter("BytesRejectedPerSec", temporality);
+            TopicCounter failures = new TopicCounter("FailedProduceRequestsPerSec", temporality);
             meter.counterBuilder("client_telemetry.broker.topic.rejected")
                     .setUnit("By")
                     .setDescription("The size of the record batches that were too large for a topic")
-                    .buildWithCallback(measurement -> observeTopics(measurement, "BytesRejectedPerSec"));
+                    .buildWithCallback(measurement -> observeTopics(measurement, rejected));
             meter.counterBuilder("client_telemetry.broker.topic.failures")
                     .setUnit("{error}")
                     .setDescription("Record batches that could not be appended to a topic, for example invalid ones")
-                    .buildWithCallback(measurement -> observeTopics(measurement, "FailedProduceRequestsPerSec"));
+                    .buildWithCallback(measurement -> observeTopics(measurement, failures));
         }
     }
 
@@ -90,22 +85,9 @@ final class BrokerWriteMetrics {
         }
     }
 
-    private void observeTopics(ObservableLongMeasurement measurement, String meterName) {
-        if (!isBroker.getAsBoolean()) {
-            return;
+    private void observeTopics(ObservableLongMeasurement measurement, TopicCounter counter) {
+        if (isBroker.getAsBoolean()) {
+            counter.collect().forEach((topic, count) -> measurement.record(count, Attributes.of(TOPIC, topic)));
         }
-        // Only the name of the MBean has the exact topic. The meter's scope has underscores instead of dots.
-        String prefix = "kafka.server:type=BrokerTopicMetrics,name=" + meterName + ",topic=";
-        List<TopicMeter> topics = new ArrayList<>();
-        KafkaYammerMetrics.defaultRegistry().allMetrics().forEach((name, metric) -> {
-            if (name.getMBeanName().startsWith(prefix) && metric instanceof Metered meter && meter.count() > 0) {
-                topics.add(new TopicMeter(
-                        name.getMBeanName().substring(prefix.length()), meter.count(), meter.oneMinuteRate()));
-            }
-        });
-        topics.stream()
-                .sorted(Comparator.comparingDouble(TopicMeter::recentRate).reversed())
-                .limit(MAX_TOPICS)
-                .forEach(each -> measurement.record(each.count(), Attributes.of(TOPIC, each.topic())));
     }
 }

@@ -71,7 +71,7 @@ public final class OpenTelemetryExposition implements Exposition {
         this.meter = provider.meterBuilder(SCOPE)
                 .setInstrumentationVersion(identity.version())
                 .build();
-        metrics.registerHostInstruments(meter);
+        metrics.registerHostInstruments(meter, reader.getAggregationTemporality(InstrumentType.OBSERVABLE_COUNTER));
         metrics.show(this);
     }
 

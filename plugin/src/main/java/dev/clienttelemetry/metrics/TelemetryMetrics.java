@@ -7,12 +7,13 @@ package dev.clienttelemetry.metrics;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.otlp.RejectionReason;
 import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,7 +41,7 @@ public final class TelemetryMetrics {
             counters.counter(Instrument.STATE_DROPPED, StateDropReason.class);
 
     private final List<ExporterMetrics> exporters = new CopyOnWriteArrayList<>();
-    private final List<Consumer<Meter>> hostInstruments = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<Meter, AggregationTemporality>> hostInstruments = new CopyOnWriteArrayList<>();
 
     @GuardedBy("this")
     private final List<InstrumentSeries> series = new ArrayList<>();
@@ -171,12 +172,13 @@ public final class TelemetryMetrics {
     }
 
     /** Adds OpenTelemetry instruments of the host to each {@link OpenTelemetryExposition} that is created afterwards. */
-    void addHostInstruments(Consumer<Meter> registration) {
+    void addHostInstruments(BiConsumer<Meter, AggregationTemporality> registration) {
         hostInstruments.add(registration);
     }
 
-    void registerHostInstruments(Meter meter) {
-        hostInstruments.forEach(registration -> registration.accept(meter));
+    /** Registers the host's instruments for a reader that collects observable counters with the given temporality. */
+    void registerHostInstruments(Meter meter, AggregationTemporality temporality) {
+        hostInstruments.forEach(registration -> registration.accept(meter, temporality));
     }
 
     /** Publishes all current and future series in an exposition. */

@@ -11,7 +11,9 @@ import dev.clienttelemetry.core.label.Redaction;
 import dev.clienttelemetry.core.otlp.RejectionReason;
 import dev.clienttelemetry.testing.junit.CapturedLog;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,8 +32,12 @@ import org.apache.kafka.server.metrics.KafkaYammerMetrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BrokerNetworkMetricsTest {
+    private static final String FAILURES = "FailedProduceRequestsPerSec";
+
     private final TelemetryMetrics metrics = new TelemetryMetrics();
     private final BrokerClientMetrics broker = new BrokerClientMetrics(metrics, new Redaction(Set.of()), true);
     private final CollectingReader reader = new CollectingReader("cumulative");
@@ -40,7 +46,7 @@ class BrokerNetworkMetricsTest {
 
     @BeforeEach
     void register() {
-        metrics.registerHostInstruments(provider.get("test"));
+        metrics.registerHostInstruments(provider.get("test"), AggregationTemporality.CUMULATIVE);
     }
 
     @AfterEach
@@ -167,30 +173,101 @@ class BrokerNetworkMetricsTest {
     @Test
     void oldRejectionsDoNotHideANewOneBeyondTheCap() throws Exception {
         connect("kgo", 0, 1);
-        // Each tick ages a meter by five seconds.
-        Method tick = Meter.class.getDeclaredMethod("tick");
-        tick.setAccessible(true);
         for (int topic = 0; topic <= 500; topic++) {
             Meter meter = topicMeter("BytesRejectedPerSec", "t" + topic);
             meter.mark(topic < 500 ? 1_000_000 : 1);
-            for (int ticks = topic < 500 ? 720 : 1; ticks > 0; ticks--) {
-                tick.invoke(meter);
-            }
+            age(meter, topic < 500 ? 720 : 1);
         }
 
-        assertThat(values("topic.rejected"))
-                .hasSize(BrokerWriteMetrics.MAX_TOPICS)
-                .containsKey("t500");
+        assertThat(values("topic.rejected")).hasSize(TopicCounter.MAX_TOPICS).containsKey("t500");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"delta, 1000, 3, 2000", "cumulative, 1000, 1003, 3003", "lowmemory, 1000, 1003, 3003"})
+    void aTopicsCountContinuesIfKafkaRecreatesItsMeter(String temporality, long first, long second, long third) {
+        connect("kgo", 0, 1);
+        CollectingReader exported = expose(temporality);
+        List<Long> values = new ArrayList<>();
+
+        for (int failures : List.of(1000, 3, 2000)) {
+            topicMeter(FAILURES, "orders").mark(failures);
+            values.add(values(exported, "topic.failures").get("orders"));
+            removeTopicMeter("orders");
+        }
+
+        assertThat(values).containsExactly(first, second, third);
+    }
+
+    @Test
+    void aRecreatedTopicStartsAtZeroEvenIfNoTopicWasExportedInBetween() {
+        connect("kgo", 0, 1);
+        CollectingReader exported = expose("delta");
+        topicMeter(FAILURES, "orders").mark(1000);
+        exported.collect();
+        removeTopicMeter("orders");
+        assertThat(values(exported, "topic.failures")).isEmpty();
+
+        topicMeter(FAILURES, "orders").mark(3);
+
+        assertThat(values(exported, "topic.failures")).isEqualTo(Map.of("orders", 3L));
+    }
+
+    @Test
+    void aTopicThatReturnsToTheTopIsNotCountedTwice() throws Exception {
+        connect("kgo", 0, 1);
+        CollectingReader deltas = expose("delta");
+        CollectingReader totals = expose("cumulative");
+        Meter orders = topicMeter(FAILURES, "orders");
+        orders.mark(1000);
+        age(orders, 720);
+        assertThat(values(deltas, "topic.failures")).containsEntry("orders", 1000L);
+        assertThat(values(totals, "topic.failures")).containsEntry("orders", 1000L);
+        for (int topic = 0; topic < TopicCounter.MAX_TOPICS; topic++) {
+            topicMeter(FAILURES, "t" + topic).mark(100);
+            age(topicMeter(FAILURES, "t" + topic), 1);
+        }
+        orders.mark(2);
+        assertThat(values(deltas, "topic.failures")).doesNotContainKey("orders");
+        assertThat(values(totals, "topic.failures")).doesNotContainKey("orders");
+
+        removeTopicMeter("t0");
+        orders.mark(5);
+
+        assertThat(values(deltas, "topic.failures")).containsEntry("orders", 7L);
+        assertThat(values(totals, "topic.failures")).containsEntry("orders", 1007L);
+        orders.mark(1);
+        assertThat(values(deltas, "topic.failures")).containsEntry("orders", 1L);
     }
 
     @Test
     void anExcludedTopicAttributeIsNotExported() {
         topicMeter("BytesRejectedPerSec", "secret").mark();
 
-        new BrokerWriteMetrics(new Redaction(Set.of("topic")), () -> true).register(provider.get("redacted"));
+        new BrokerWriteMetrics(new Redaction(Set.of("topic")), () -> true)
+                .register(provider.get("redacted"), AggregationTemporality.CUMULATIVE);
 
         assertThat(values("produce.errors")).isNotEmpty();
         assertThat(values("topic.rejected")).isEmpty();
+    }
+
+    /** Each tick ages a meter by five seconds. */
+    private static void age(Meter meter, int ticks) throws ReflectiveOperationException {
+        Method tick = Meter.class.getDeclaredMethod("tick");
+        tick.setAccessible(true);
+        for (int i = 0; i < ticks; i++) {
+            tick.invoke(meter);
+        }
+    }
+
+    private CollectingReader expose(String temporality) {
+        CollectingReader exported = new CollectingReader(temporality);
+        new OpenTelemetryExposition(
+                metrics, exported, List.of(), new ServiceIdentity("cluster", "1", "1", Map.of(), Map.of()));
+        return exported;
+    }
+
+    private static void removeTopicMeter(String topic) {
+        new KafkaMetricsGroup("kafka.server", "BrokerTopicMetrics").removeMetric(FAILURES, Map.of("topic", topic));
     }
 
     private static Meter topicMeter(String name, String topic) {
@@ -219,6 +296,10 @@ class BrokerNetworkMetricsTest {
 
     /** Returns the values of a metric, by the values of its attributes. */
     private Map<String, Long> values(String name) {
+        return values(reader, name);
+    }
+
+    private static Map<String, Long> values(CollectingReader reader, String name) {
         return reader.collect().stream()
                 .filter(metric -> metric.getName().equals("client_telemetry.broker." + name))
                 .flatMap(metric -> metric.getLongSumData().getPoints().stream())

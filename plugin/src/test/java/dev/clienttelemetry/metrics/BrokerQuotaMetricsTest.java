@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.core.label.Redaction;
 import io.opentelemetry.api.common.AttributeKey;
 import io.opentelemetry.sdk.metrics.SdkMeterProvider;
+import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.LongPointData;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ class BrokerQuotaMetricsTest {
         CollectingReader reader = new CollectingReader("cumulative");
         try (SdkMeterProvider provider =
                 SdkMeterProvider.builder().registerMetricReader(reader).build()) {
-            metrics.registerHostInstruments(provider.get("test"));
+            metrics.registerHostInstruments(provider.get("test"), AggregationTemporality.CUMULATIVE);
             return reader.collect().stream()
                     .flatMap(metric -> metric.getLongGaugeData().getPoints().stream())
                     .toList();
