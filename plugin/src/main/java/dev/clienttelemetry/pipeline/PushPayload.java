@@ -83,7 +83,7 @@ final class PushPayload {
 
     private static byte @Nullable [] checked(byte @Nullable [] bytes) throws MalformedPushException {
         if (bytes != null) {
-            PushCheck.check(bytes, bytes.length);
+            PushCheck.checkAndRepair(bytes);
         }
         return bytes;
     }

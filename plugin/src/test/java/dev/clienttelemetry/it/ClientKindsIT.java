@@ -16,6 +16,7 @@ import io.opentelemetry.proto.metrics.v1.ResourceMetrics;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -191,7 +192,11 @@ class ClientKindsIT {
     /** This test needs kcat, whose path is taken from an environment variable. See CONTRIBUTING.md. */
     @Test
     @EnabledIfEnvironmentVariable(named = "KCAT", matches = ".+")
-    void librdkafka() throws Exception {
+    void librdkafka(@TempDir Path directory) throws Exception {
+        // librdkafka cuts the name of its scope inside the last of these characters.
+        String clientId = "訂".repeat(43);
+        // The encoding of a command's arguments depends on the locale.
+        Path settings = Files.writeString(directory.resolve("kcat.conf"), "client.id=" + clientId + "\n");
         Process kcat = new ProcessBuilder(
                         System.getenv("KCAT"),
                         "-P",
@@ -199,8 +204,8 @@ class ClientKindsIT {
                         broker.cluster().bootstrapServers(),
                         "-t",
                         "librdkafka",
-                        "-X",
-                        "client.id=kcat")
+                        "-F",
+                        settings.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -208,8 +213,9 @@ class ClientKindsIT {
             records.write("value\n".getBytes(StandardCharsets.UTF_8));
             records.flush();
 
-            ReceivedPoint point = broker.awaitPoint(any ->
-                    "kcat".equals(any.resource().get("client_id")) && any.name().startsWith("org.apache.kafka."));
+            ReceivedPoint point =
+                    broker.awaitPoint(any -> clientId.equals(any.resource().get("client_id"))
+                            && any.name().startsWith("org.apache.kafka."));
 
             assertThat(point.resource()).containsEntry("client_software_name", "librdkafka");
         } finally {

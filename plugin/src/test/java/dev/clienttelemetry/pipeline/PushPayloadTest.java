@@ -7,6 +7,8 @@ package dev.clienttelemetry.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import dev.clienttelemetry.convert.Codec;
 import dev.clienttelemetry.core.otlp.MalformedPushException;
 import dev.clienttelemetry.core.otlp.RejectionReason;
@@ -15,7 +17,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Random;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -193,6 +197,62 @@ public class PushPayloadTest {
         byte[] compressed = compress(codec, Arrays.copyOf(PUSH, PUSH.length - 1));
 
         assertRejected(compressed, RejectionReason.TRUNCATED);
+    }
+
+    /** librdkafka names its scope after the client id, and cuts that name at 127 bytes. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theInvalidBytesOfAScopesNameAreOverwrittenInTheCopy(boolean compressed) throws Exception {
+        byte[] cut = Arrays.copyOf("訂".repeat(43).getBytes(StandardCharsets.UTF_8), 127);
+        byte[] name = field(1, cut);
+        // The second scope has its name after its version.
+        byte[] push = concat(scope(name), scope(concat(field(2, new byte[] {'1'}), field(1, hex("e8a861ffc3a4")))));
+        byte[] sent = compressed ? compress(Codec.ZSTD, push) : push;
+        ByteBuffer data = ByteBuffer.wrap(sent.clone());
+
+        byte[] valid = payloads.read(data);
+
+        assertThat(MetricsData.parseFrom(valid).getResourceMetricsList())
+                .extracting(resource -> resource.getScopeMetrics(0).getScope().getName())
+                .containsExactly("訂".repeat(42) + "?", "??a?ä");
+        assertThat(valid).hasSameSizeAs(push);
+        assertThat(data.array()).isEqualTo(sent);
+    }
+
+    @Test
+    void anInvalidScopeNameExcusesNoOtherFault() {
+        byte[] name = field(1, hex("e8"));
+
+        assertRejected(scope(concat(name, field(2, hex("e8")))), RejectionReason.INVALID_UTF8);
+        assertRejected(scope(concat(name, field(3, name))), RejectionReason.INVALID_UTF8);
+        assertRejected(concat(scope(name), field(1, field(2, field(2, name)))), RejectionReason.INVALID_UTF8);
+        assertRejected(scope(concat(name, name)), RejectionReason.REPEATED_SINGULAR);
+        assertRejected(concat(scope(name), hex("0a05")), RejectionReason.TRUNCATED);
+    }
+
+    /** A replacement that scans the rest of the name again for each byte would not finish. */
+    @Test
+    void aScopeNameMayConsistOnlyOfInvalidBytes() throws Exception {
+        byte[] name = new byte[1_000_000];
+        Arrays.fill(name, (byte) 0xff);
+
+        assertThat(payloads.read(ByteBuffer.wrap(scope(field(1, name)))))
+                .isEqualTo(scope(field(1, "?".repeat(name.length).getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    private static byte[] scope(byte[] fields) {
+        return field(1, field(2, field(1, fields)));
+    }
+
+    private static byte[] field(int number, byte[] content) {
+        UnknownFieldSet.Field value = UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFrom(content))
+                .build();
+        return UnknownFieldSet.newBuilder().addField(number, value).build().toByteArray();
+    }
+
+    private static byte[] hex(String digits) {
+        return HexFormat.of().parseHex(digits);
     }
 
     private void assertRejected(byte[] bytes, RejectionReason reason) {

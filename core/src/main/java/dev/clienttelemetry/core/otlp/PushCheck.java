@@ -29,7 +29,19 @@ public final class PushCheck {
     /** The maximum nesting depth of messages, counting {@code MetricsData} as the first level. */
     private static final int MAX_DEPTH = 32;
 
+    /** The position of a scope's name in the schema. */
+    private static final int SCOPE_NAME = Schema.INSTRUMENTATION_SCOPE + 1;
+
+    /** What to do with a scope's name that is not UTF-8. */
+    private enum InvalidScopeName {
+        REJECT,
+        NOTE,
+        OVERWRITE
+    }
+
     private final byte[] bytes;
+    private final InvalidScopeName onInvalidScopeName;
+    private boolean hasInvalidScopeName;
 
     /**
      * The position of the previous resource. The Java
@@ -43,8 +55,9 @@ public final class PushCheck {
     /** The position after the varint that {@link #longVarint} has read. */
     private int afterVarint;
 
-    private PushCheck(byte[] bytes) {
+    private PushCheck(byte[] bytes, InvalidScopeName onInvalidScopeName) {
         this.bytes = bytes;
+        this.onInvalidScopeName = onInvalidScopeName;
     }
 
     /**
@@ -55,7 +68,23 @@ public final class PushCheck {
      * @throws MalformedPushException if the bytes are malformed
      */
     public static void check(byte[] payload, int length) throws MalformedPushException {
-        new PushCheck(payload).metricsData(length);
+        new PushCheck(payload, InvalidScopeName.REJECT).metricsData(length);
+    }
+
+    /**
+     * Checks a payload like {@link #check}, but replaces each invalid byte in the name of a scope with {@code ?}. librdkafka
+     * names its scope after the client id, and cuts that name at 127 bytes, even inside a character. Only such a payload
+     * is walked a second time.
+     *
+     * @param payload the caller's own copy. It is unchanged if it is rejected, so it can still be decompressed
+     * @throws MalformedPushException if the bytes are malformed in any other way
+     */
+    public static void checkAndRepair(byte[] payload) throws MalformedPushException {
+        PushCheck check = new PushCheck(payload, InvalidScopeName.NOTE);
+        check.metricsData(payload.length);
+        if (check.hasInvalidScopeName) {
+            new PushCheck(payload, InvalidScopeName.OVERWRITE).metricsData(payload.length);
+        }
     }
 
     // Each common message has its own method that expects the fields in the usual order, which is faster than using the
@@ -251,10 +280,20 @@ public final class PushCheck {
         return skip(length, afterVarint, end);
     }
 
-    private void utf8(int start, int end) throws MalformedPushException {
+    private void utf8(int field, int start, int end) throws MalformedPushException {
         int valid = Wire.validUtf8(bytes, start, end);
         if (valid < end) {
-            throw rejection(RejectionReason.INVALID_UTF8, valid, "a string that is not UTF-8");
+            invalidUtf8(field, valid, end);
+        }
+    }
+
+    private void invalidUtf8(int field, int at, int end) throws MalformedPushException {
+        if (field != SCOPE_NAME || onInvalidScopeName == InvalidScopeName.REJECT) {
+            throw rejection(RejectionReason.INVALID_UTF8, at, "a string that is not UTF-8");
+        }
+        hasInvalidScopeName = true;
+        if (onInvalidScopeName == InvalidScopeName.OVERWRITE) {
+            Wire.overwriteInvalidUtf8(bytes, at, end);
         }
     }
 
@@ -306,7 +345,7 @@ public final class PushCheck {
             }
             message(Schema.child(field), start, end, depth + 1, 0);
         } else if (kind == Schema.STRING) {
-            utf8(start, end);
+            utf8(field, start, end);
         } else if (kind == Schema.REPEATED_FIXED64) {
             if ((end - start & 7) != 0) {
                 throw truncated(end);

@@ -146,6 +146,19 @@ final class Wire {
         }
     }
 
+    /** Replaces each byte of a range that is not part of a valid UTF-8 sequence with a question mark. */
+    static void overwriteInvalidUtf8(byte[] bytes, int start, int end) {
+        int at = start;
+        while (at < end) {
+            int length = bytes[at] >= 0 ? 1 : sequenceLength(bytes, at, end);
+            if (length == 0) {
+                bytes[at++] = '?';
+            } else {
+                at += length;
+            }
+        }
+    }
+
     /** Returns the length of the well-formed multi-byte sequence at a position, or 0 if there is none. */
     private static int sequenceLength(byte[] bytes, int at, int end) {
         int lead = bytes[at] & 0xff;
