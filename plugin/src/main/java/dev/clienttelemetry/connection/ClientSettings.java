@@ -138,11 +138,12 @@ public final class ClientSettings {
      */
     public static ConnectionFailure failure(PluginClient kind, Map<String, Object> settings) {
         return new ConnectionFailure(
-                ConfigText.of(settings.get(BOOTSTRAP_SERVERS)),
-                ConfigText.of(settings.getOrDefault(SECURITY_PROTOCOL, "PLAINTEXT")),
-                key -> kind.prefix() + key,
-                kind.permission(),
-                new ListenerProbe(PROBE_TIMEOUT));
+                        ConfigText.of(settings.get(BOOTSTRAP_SERVERS)),
+                        ConfigText.of(settings.getOrDefault(SECURITY_PROTOCOL, "PLAINTEXT")),
+                        key -> kind.prefix() + key,
+                        kind.permission(),
+                        new ListenerProbe(PROBE_TIMEOUT))
+                .withTlsDiagnosis(failure -> KeyStoreExpiry.explain(failure, kind, settings));
     }
 
     private Map<String, Object> derive(String clientId) {

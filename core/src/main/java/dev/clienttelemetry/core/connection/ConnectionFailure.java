@@ -56,6 +56,7 @@ public final class ConnectionFailure {
     private final ListenerProbe probe;
     private final @Nullable Function<String, Optional<Exception>> kerberosProbe;
     private final @Nullable File keytab;
+    private final Function<Throwable, Optional<String>> tlsDiagnosis;
 
     /**
      * Creates an instance that explains the failures of one client.
@@ -73,7 +74,15 @@ public final class ConnectionFailure {
             UnaryOperator<String> settingName,
             String permission,
             ListenerProbe probe) {
-        this(bootstrapServers, securityProtocol, settingName, permission, probe, null, null);
+        this(
+                bootstrapServers,
+                securityProtocol,
+                settingName,
+                permission,
+                probe,
+                null,
+                null,
+                failure -> Optional.empty());
     }
 
     private ConnectionFailure(
@@ -83,7 +92,8 @@ public final class ConnectionFailure {
             String permission,
             ListenerProbe probe,
             @Nullable Function<String, Optional<Exception>> kerberosProbe,
-            @Nullable File keytab) {
+            @Nullable File keytab,
+            Function<Throwable, Optional<String>> tlsDiagnosis) {
         this.bootstrapServers = bootstrapServers;
         this.securityProtocol = securityProtocol == null ? "PLAINTEXT" : securityProtocol.toUpperCase(Locale.ROOT);
         this.settingName = settingName;
@@ -91,6 +101,7 @@ public final class ConnectionFailure {
         this.probe = probe;
         this.kerberosProbe = kerberosProbe;
         this.keytab = keytab;
+        this.tlsDiagnosis = tlsDiagnosis;
     }
 
     /**
@@ -102,7 +113,17 @@ public final class ConnectionFailure {
      */
     public ConnectionFailure withKerberos(Function<String, Optional<Exception>> ticketProbe, @Nullable File keytab) {
         return new ConnectionFailure(
-                bootstrapServers, securityProtocol, settingName, permission, probe, ticketProbe, keytab);
+                bootstrapServers, securityProtocol, settingName, permission, probe, ticketProbe, keytab, tlsDiagnosis);
+    }
+
+    /**
+     * Returns a copy that prefers a specific explanation of a failed TLS handshake to the general advice.
+     *
+     * @param diagnosis returns the cause and the remedy without a final period, if it knows them. It must be thread-safe
+     */
+    public ConnectionFailure withTlsDiagnosis(Function<Throwable, Optional<String>> diagnosis) {
+        return new ConnectionFailure(
+                bootstrapServers, securityProtocol, settingName, permission, probe, kerberosProbe, keytab, diagnosis);
     }
 
     /** Returns the addresses that the client was given. */
@@ -245,6 +266,10 @@ public final class ConnectionFailure {
             }
         }
         if (cause instanceof SslAuthenticationException) {
+            Optional<String> diagnosis = tlsDiagnosis.apply(cause);
+            if (diagnosis.isPresent()) {
+                return cannotReach() + diagnosis.get() + ".";
+            }
             return cannotReach()
                     + ExceptionText.text(cause) + ". Check "
                     + settingName.apply("ssl.truststore.location")

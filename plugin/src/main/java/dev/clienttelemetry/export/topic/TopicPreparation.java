@@ -4,6 +4,9 @@
  */
 package dev.clienttelemetry.export.topic;
 
+import dev.clienttelemetry.connection.KeyStoreExpiry;
+import dev.clienttelemetry.connection.PluginClient;
+import dev.clienttelemetry.core.message.RateLimitedLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,6 +35,7 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.BrokerNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.resource.PatternType;
@@ -53,12 +57,14 @@ final class TopicPreparation implements TopicProducer.Preparation {
     private final TopicSettings settings;
     private final Supplier<Admin> clients;
     private final Logger log;
+    private final RateLimitedLog limitedLog;
     private boolean examined;
 
     TopicPreparation(TopicSettings settings, Supplier<Admin> clients, Logger log) {
         this.settings = settings;
         this.clients = clients;
         this.log = log;
+        this.limitedLog = new RateLimitedLog(log, System::nanoTime);
     }
 
     @Override
@@ -75,6 +81,12 @@ final class TopicPreparation implements TopicProducer.Preparation {
                 warnIfEveryoneMayWrite(admin);
             }
             examined = true;
+        } catch (SslAuthenticationException e) {
+            // A producer that already exists reports only timeouts.
+            KeyStoreExpiry.explain(e, PluginClient.PRODUCER, settings.producer())
+                    .ifPresent(cause ->
+                            limitedLog.warn("tls", "Cannot write to the topic " + settings.name() + ": " + cause));
+            throw e;
         } finally {
             admin.close(Duration.ZERO);
         }

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 import okhttp3.tls.HeldCertificate;
 
@@ -56,6 +58,18 @@ public final class Certificates {
         return new Identity(write(keyStore(name, issued), name + ".p12"), certificate, key);
     }
 
+    /**
+     * Issues a certificate like {@link #issue}, which is valid for the 30 days before the given time.
+     *
+     * @return its PKCS#12 file
+     */
+    public Path keyStoreThatExpires(String name, Instant expiry) throws IOException {
+        HeldCertificate issued = forLoopback(name)
+                .validityInterval(expiry.minus(30, ChronoUnit.DAYS).toEpochMilli(), expiry.toEpochMilli())
+                .build();
+        return write(keyStore(name, issued), name + ".p12");
+    }
+
     /** Returns a PEM file with the authority's certificate. */
     public Path authorityPem() throws IOException {
         return Files.writeString(directory.resolve("authority.pem"), authority.certificatePem());
@@ -82,11 +96,14 @@ public final class Certificates {
     }
 
     private HeldCertificate issued(String name) {
+        return forLoopback(name).build();
+    }
+
+    private HeldCertificate.Builder forLoopback(String name) {
         return builder(name)
                 .addSubjectAlternativeName("localhost")
                 .addSubjectAlternativeName("127.0.0.1")
-                .signedBy(authority)
-                .build();
+                .signedBy(authority);
     }
 
     private static HeldCertificate.Builder builder(String commonName) {

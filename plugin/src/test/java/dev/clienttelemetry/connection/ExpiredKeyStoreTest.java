@@ -1,0 +1,146 @@
+/*
+ * Copyright Kafka Client Telemetry authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package dev.clienttelemetry.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import dev.clienttelemetry.export.topic.TopicExporter;
+import dev.clienttelemetry.export.topic.TopicSettings;
+import dev.clienttelemetry.metrics.ServiceIdentity;
+import dev.clienttelemetry.testing.junit.CapturedLog;
+import dev.clienttelemetry.testing.receiver.Certificates;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kafka's real clients connect to a TLS listener that requires a valid client certificate. */
+class ExpiredKeyStoreTest {
+    private static final Instant EXPIRY = Instant.parse("2020-01-02T03:04:05Z");
+
+    @TempDir
+    private Path directory;
+
+    private Certificates authority;
+    private Path expired;
+    private ServerSocket listener;
+
+    @BeforeEach
+    void listen() throws Exception {
+        authority = new Certificates(directory);
+        expired = authority.keyStoreThatExpires("old", EXPIRY);
+        SSLSocketFactory tls = authority.mutualTls().context().getSocketFactory();
+        listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        Thread thread = new Thread(() -> {
+            while (!listener.isClosed()) {
+                catchThrowable(() -> handshake(tls));
+            }
+        });
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void handshake(SSLSocketFactory tls) throws IOException {
+        try (Socket socket = listener.accept()) {
+            SSLSocket secured = (SSLSocket) tls.createSocket(socket, null, false);
+            secured.setNeedClientAuth(true);
+            try {
+                secured.startHandshake();
+            } catch (SSLException rejected) {
+                // Closing a socket with unread bytes could discard the alert.
+                socket.getInputStream().readAllBytes();
+            }
+        }
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        listener.close();
+    }
+
+    @Test
+    void theAdminClientsFailureNamesTheKeyStoreAndItsExpiry() throws Exception {
+        assertThat(adminFailure(expired, authority.trustStore()))
+                .contains("key store " + expired + " expired at " + EXPIRY, "dynamic SSL settings")
+                .doesNotContain("truststore");
+    }
+
+    @Test
+    void theTopicExporterLogsTheKeyStoreAndItsExpiry() throws Exception {
+        Map<String, Object> producer =
+                TopicSettings.producer(settings(PluginClient.PRODUCER, expired, authority.trustStore()), 64 << 20);
+        try (CapturedLog log = new CapturedLog();
+                TopicExporter exporter =
+                        TopicExporter.open(new TopicSettings("telemetry", true, 1, 1, -1, -1, producer), () -> null)) {
+            exporter.start(new ServiceIdentity("cluster", "1", "1", Map.of(), Map.of()));
+
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> !log.lines("Topic telemetry").isEmpty());
+
+            assertThat(log.lines("key store " + expired + " expired at " + EXPIRY))
+                    .singleElement()
+                    .asString()
+                    .contains("WARN", "client.telemetry.producer.ssl.keystore.location");
+        }
+    }
+
+    @Test
+    void otherFailuresAreNotBlamedOnAnExpiry() throws Exception {
+        Certificates other = new Certificates(Files.createDirectory(directory.resolve("other")));
+
+        assertThat(adminFailure(expired, other.trustStore()))
+                .as("the client does not trust the broker")
+                .contains("ssl.truststore.location")
+                .doesNotContain("key store");
+        assertThat(adminFailure(other.issue("stranger").keyStore(), authority.trustStore()))
+                .as("the broker does not trust the client")
+                .contains("client certificate")
+                .doesNotContain("key store");
+    }
+
+    private String adminFailure(Path keyStore, Path trustStore) {
+        Map<String, Object> settings = settings(PluginClient.ADMIN, keyStore, trustStore);
+        try (Admin admin = Admin.create(settings)) {
+            Throwable failure =
+                    catchThrowable(() -> admin.describeCluster().nodes().get());
+            assertThat(failure).hasCauseInstanceOf(SslAuthenticationException.class);
+            return ClientSettings.failure(PluginClient.ADMIN, settings).text(failure);
+        }
+    }
+
+    private Map<String, Object> settings(PluginClient kind, Path keyStore, Path trustStore) {
+        String password = new String(authority.password());
+        Map<String, String> broker = Map.of(
+                "listeners",
+                "SSL://127.0.0.1:" + listener.getLocalPort(),
+                "inter.broker.listener.name",
+                "SSL",
+                "ssl.keystore.location",
+                keyStore.toString(),
+                "ssl.keystore.password",
+                password,
+                "ssl.truststore.location",
+                trustStore.toString(),
+                "ssl.truststore.password",
+                password);
+        return ClientSettings.of(kind, broker, "expiry");
+    }
+}
