@@ -84,23 +84,25 @@ final class BuiltInRules {
 
     /** Derives the application name of one client. */
     Match match(String clientId, String groupId, String principal, boolean streams) {
+        String unquoted = withoutQuotes(clientId);
         // Only its metrics distinguish the admin client of Kafka Streams from an application such as shop-admin. It is
         // named as if it were one of the threads.
-        String id = streams && clientId.endsWith(ADMIN)
-                ? clientId.substring(0, clientId.length() - ADMIN.length()) + "-StreamThread-1-consumer"
-                : clientId;
+        String id = streams && unquoted.endsWith(ADMIN)
+                ? unquoted.substring(0, unquoted.length() - ADMIN.length()) + "-StreamThread-1-consumer"
+                : unquoted;
         Match byId = byClientId(id, groupId);
         if (byId != null && !byId.name().isBlank()) {
             return byId;
         }
-        Match byGroup = withoutUuids(groupId, "group", GROUP);
+        Match byGroup = named(groupId, "group", GROUP);
         if (!byGroup.name().isBlank()) {
             return byGroup;
         }
         MatchResult commonName = budget.match(COMMON_NAME, principal);
-        String user = commonName != null
-                ? commonName.group(1).replace("\\", "")
-                : principal.substring(principal.indexOf(':') + 1);
+        String user = withoutQuotes(
+                commonName != null
+                        ? commonName.group(1).replace("\\", "")
+                        : principal.substring(principal.indexOf(':') + 1));
         return user.isBlank() || user.equals("ANONYMOUS")
                 ? new Match(ApplicationRules.UNNAMED, "unnamed", Set.of())
                 : new Match(user, "principal", Set.of("principal"));
@@ -108,11 +110,11 @@ final class BuiltInRules {
 
     private @Nullable Match byClientId(String clientId, String groupId) {
         if (!groupId.isEmpty() && clientId.startsWith("consumer-" + groupId + "-")) {
-            return withoutUuids(groupId, "java-consumer", GROUP);
+            return named(groupId, "java-consumer", GROUP);
         }
         if (clientId.startsWith("kafka-consumer-")) {
             // Without a configured group, SmallRye uses a random UUID.
-            Match byGroup = withoutUuids(groupId, "smallrye", GROUP);
+            Match byGroup = named(groupId, "smallrye", GROUP);
             if (!byGroup.name().isBlank()) {
                 return byGroup;
             }
@@ -127,13 +129,21 @@ final class BuiltInRules {
         for (Rule rule : RULES) {
             MatchResult match = budget.match(rule.clientId, stableId);
             if (match != null && (!rule.startsWithGroup || match.group(1).startsWith(groupId))) {
-                return withoutUuids(match.group(1), rule.name, rule.sources);
+                return named(match.group(1), rule.name, rule.sources);
             }
         }
         return new Match(clientId, "client-id", CLIENT_ID);
     }
 
-    private Match withoutUuids(String name, String rule, Set<String> sources) {
-        return new Match(budget.removeAll(UUIDS, name), rule, sources);
+    /** Returns a match whose name has no surrounding quotes and no UUIDs. */
+    private Match named(String name, String rule, Set<String> sources) {
+        return new Match(budget.removeAll(UUIDS, withoutQuotes(name)), rule, sources);
+    }
+
+    /** Removes the quotes that a properties file or an environment file leaves around a value. */
+    private static String withoutQuotes(String text) {
+        int last = text.length() - 1;
+        boolean quoted = last > 0 && text.charAt(0) == text.charAt(last) && "\"'".indexOf(text.charAt(0)) >= 0;
+        return quoted ? text.substring(1, last) : text;
     }
 }

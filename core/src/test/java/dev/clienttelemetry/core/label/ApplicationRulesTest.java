@@ -92,6 +92,31 @@ class ApplicationRulesTest {
                 .containsExactly(name, rule);
     }
 
+    /** A properties file or an environment file keeps the quotes around a value, and frameworks add their suffixes. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            "orders"                      |           | orders
+            'orders'                      |           | orders
+            "orders"-0                    |           | orders
+            "orders"-producer-1           |           | orders
+            "orders-7d9f8b6c5d-x2k4p"     |           | orders
+            "orders"-StreamThread-1-consumer |        | orders
+            producer-"orders"             |           | orders
+            consumer-"billing"-1          | "billing" | billing
+            rdkafka                       | "billing" | billing
+            "rdkafka"                     | billing   | billing
+            ""                            | ""        | alice
+            "                             |           | "
+            "orders'                      |           | "orders'
+            o'reilly's                    |           | o'reilly's
+            """)
+    void surroundingQuotesAreRemoved(String clientId, String groupId, String name) {
+        assertThat(ApplicationRules.BUILT_IN
+                        .match(clientId, groupId, "User:\"alice\"")
+                        .name())
+                .isEqualTo(name);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
