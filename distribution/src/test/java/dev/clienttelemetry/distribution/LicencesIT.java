@@ -65,9 +65,12 @@ class LicencesIT {
                 .isNotEmpty()
                 .allSatisfy(library -> assertThat(entry(archive, library)).isNotEmpty())
                 .filteredOn(library -> !library.licences().contains("Apache-2.0"))
-                .allSatisfy(library -> assertThat(entry(archive, library))
-                        .containsPattern(TEXT)
-                        .contains(library.licences()));
+                .allSatisfy(library -> {
+                    String entry = entry(archive, library);
+                    assertThat(entry).containsPattern(TEXT);
+                    // RE2/J's POM names its licence without an SPDX identifier, so its list is empty.
+                    assertThat(library.licences()).allMatch(entry::contains);
+                });
     }
 
     @ParameterizedTest
