@@ -50,10 +50,12 @@ public final class ClientTelemetryGateway
     /**
      * Starts a gateway, or returns the running one with the same name and settings.
      *
-     * @throws PluginConfigurationException if a setting is invalid, which prevents the proxy from starting
+     * @throws PluginConfigurationException if a setting is invalid or the proxy's version is not supported, which
+     *     prevents the proxy from starting
      */
     @Override
     public Running initialize(FilterFactoryContext context, @Nullable ClientTelemetryGatewayConfig config) {
+        FilterApi.requireSupported();
         try {
             if (config == null) {
                 throw new ConfigException("config must be set, at least with subscriptions.path");
