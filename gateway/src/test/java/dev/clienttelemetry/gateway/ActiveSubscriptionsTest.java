@@ -53,9 +53,12 @@ class ActiveSubscriptionsTest {
     }
 
     private ActiveSubscriptions read() {
+        return read(CountingProvider.class);
+    }
+
+    private ActiveSubscriptions read(Class<? extends ConfigProvider> provider) {
         return ActiveSubscriptions.read(
-                new GatewaySettings.Subscriptions(
-                        CountingProvider.class.getName(), Map.of("poll.ms", "100"), file().toString(), 100),
+                new GatewaySettings.Subscriptions(provider.getName(), Map.of("poll.ms", "100"), file().toString(), 100),
                 IncludedMetrics.DEFAULT,
                 scheduler);
     }
@@ -173,9 +176,13 @@ class ActiveSubscriptionsTest {
 
     @Test
     void anInvalidSourceFailsTheStartup() throws Exception {
-        assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("subscriptions.yaml");
+        assertThatThrownBy(() -> read(ClientMetricsConfigProvider.class))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("subscriptions.yaml");
         write("subscriptions:\n- name: a\n  metrics: m.\n  nonsense: 1\n");
-        assertThatThrownBy(this::read).isInstanceOf(ConfigException.class).hasMessageContaining("nonsense");
+        assertThatThrownBy(() -> read(ClientMetricsConfigProvider.class))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("nonsense");
     }
 
     @Test
@@ -210,7 +217,7 @@ class ActiveSubscriptionsTest {
             assertThat(captured.lines())
                     .filteredOn(line -> line.startsWith("The last valid subscriptions stay active: "))
                     .hasSize(2)
-                    .allSatisfy(line -> assertThat(line).contains("'b'"));
+                    .allSatisfy(line -> assertThat(line).contains(file() + ":1"));
         }
     }
 
