@@ -31,8 +31,8 @@ final class Rereading implements Cause {
                                 Severity.WARNING,
                                 "The consumer keeps consuming the same records.",
                                 "The application is seeking back after a failure, so look for the exception in its"
-                                        + " log. Fix the cause, or limit the"
-                                        + " retries and send the record to a dead-letter topic.")
+                                        + " log. The record that fails is at or after this offset. Fix the cause, or"
+                                        + " limit the retries and send the record to a dead-letter topic.")
                         .at(partition));
     }
 

@@ -98,7 +98,8 @@ final class UnexplainedImpact {
                 "No client metrics show the cause.",
                 ConnectTasks.remedy(symptoms)
                                 .orElse("Take a thread dump and check the consumer's log to see whether it is"
-                                        + " hanging, is failing on this record, or has paused the partition.")
+                                        + " hanging, is failing on a record at or after this offset, or has paused the"
+                                        + " partition.")
                         + " If this much time without progress is normal for the consumer, set its max-lag in the"
                         + " rules file.");
     }

@@ -169,4 +169,18 @@ class StuckPartitionTest {
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(390)).changes())
                 .isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"none, No client metrics", "frozen, position is not advancing", "rereads, the same records"})
+    void theCommittedOffsetIsNotPresentedAsTheRecordThatFails(String pushes, String evidence) {
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
+        if (!pushes.equals("none")) {
+            story.pushingMember("billing")
+                    .position(0, steady().stoppingAt(ofSeconds(901)), second -> 5)
+                    .with(Signal.RECORDS_CONSUMED, second -> pushes.equals("rereads") ? 1000 * second : Double.NaN);
+        }
+
+        assertThat(story.runUntil(ofSeconds(1200)).finding().evidence()).contains(evidence);
+        assertThat(story.finding().remedy()).contains("at or after this offset");
+    }
 }
