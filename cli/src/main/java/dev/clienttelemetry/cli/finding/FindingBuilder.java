@@ -41,6 +41,7 @@ public final class FindingBuilder {
     private String remedy = "";
     private Severity severity;
     private boolean impact;
+    private boolean sharedByPrincipals;
     private boolean event;
     private boolean recovering;
     private long pendingMs;
@@ -78,6 +79,15 @@ public final class FindingBuilder {
     public FindingBuilder pushedBy(ApplicationId id) {
         principal = id.principal();
         return application(id.name());
+    }
+
+    /**
+     * Merges the reports of all principals into one finding, because the subject belongs to none of them. The finding
+     * names the principal whose evidence it shows.
+     */
+    public FindingBuilder sharedByPrincipals() {
+        sharedByPrincipals = true;
+        return this;
     }
 
     /** See {@link Report#event()}. */
@@ -189,7 +199,9 @@ public final class FindingBuilder {
     }
 
     public String id() {
-        return (impact ? "" : rule + " ") + subject + (principal == null ? "" : " as " + principal);
+        return (impact ? "" : rule + " ")
+                + subject
+                + (principal == null || sharedByPrincipals ? "" : " as " + principal);
     }
 
     public Scope scope() {

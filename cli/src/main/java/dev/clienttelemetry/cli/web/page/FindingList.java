@@ -104,7 +104,7 @@ final class FindingList {
         Element title = tag(
                 "h3",
                 tag("span.badge", tone),
-                application == null
+                application == null || finding.subject().startsWith("broker ")
                         ? tag("span", finding.subject())
                         : link(Location.named("application", application), application),
                 tag("span", finding.title()));

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.doctor.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.clienttelemetry.cli.finding.Finding;
 import java.util.List;
@@ -26,6 +27,10 @@ class SlowBrokersTest {
         "50, 100, NODE_LATENCY@1=300; NODE_LATENCY@2=600, warning slow-broker",
         "50, 100, NODE_LATENCY@1=300; NODE_LATENCY@2=599, ''",
         "50, 100, NODE_LATENCY@1=10; NODE_LATENCY@2=10 900, ''",
+        "50, 100, NODE_LATENCY@1=1099; NODE_LATENCY@2=10 10 8929, ''",
+        "50, 100, NODE_LATENCY@1=1099; NODE_LATENCY@2=NaN 8929 8929, ''",
+        "50, 100, NODE_LATENCY@1=1099 500 3000; NODE_LATENCY@2=10 200 1400, warning slow-broker",
+        "50, 100, NODE_LATENCY@1=10 NaN 10; NODE_LATENCY@2=10; NODE_LATENCY@3=900, warning slow-broker",
         "50, 100, NODE_LATENCY@1=0; NODE_LATENCY@2=900, ''",
         "50, 100, NODE_LATENCY@1=10; NODE_LATENCY@2=900; PRODUCE_THROTTLE=0, warning slow-broker",
         "50, 100, NODE_LATENCY@1=10; NODE_LATENCY@2=900; PRODUCE_THROTTLE=1, advice throttled-by-quota",
@@ -71,5 +76,19 @@ class SlowBrokersTest {
         scene.client("remote").pushes(3, SLOW);
 
         assertThat(scene.verdicts(120)).isEmpty();
+    }
+
+    @Test
+    void aBrokerGetsOneFindingHoweverManyPrincipalsFindItSlow() {
+        scene.client("b").as("bob").pushes(3, SLOW);
+        scene.client("a").as("alice").pushes(3, SLOW);
+        scene.client("c").as("carol").pushes(3, "NODE_LATENCY@1=10; NODE_LATENCY@2=600");
+
+        assertThat(scene.findings(120))
+                .extracting(Finding::subject, Finding::principal, Finding::clientIds)
+                .containsExactly(
+                        tuple("broker 2", "User:carol", List.of("c")),
+                        tuple("broker 3", "User:alice", List.of("a", "b")));
+        assertThat(scene.findings(120).get(1).evidence()).startsWith("Broker 3 is slow");
     }
 }
