@@ -18,6 +18,7 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param application the application of most members; an empty group keeps its last application
  * @param firstSampleMs when the group was first sampled, which may be before the window
+ * @param lastEmptyMs the time of the last sample in which the group had no members, or 0 if there was none
  * @param formerMembers the members that have left the group within the window; their assignments are empty
  * @param partitions the partitions with a committed offset and all partitions of the assigned topics, provided that
  *     their log offsets have been read at least once
@@ -41,6 +42,7 @@ public record Group(
         ApplicationId application,
         long firstSampleMs,
         long lastSampleMs,
+        long lastEmptyMs,
         List<Member> members,
         List<Member> formerMembers,
         List<GroupPartition> partitions,

@@ -64,6 +64,7 @@ final class GroupHistory {
     private GroupType type = GroupType.UNKNOWN;
     private GroupState state = GroupState.UNKNOWN;
     private long lastMs;
+    private long lastEmptyMs;
     /** When the group last had a member, a new commit or a push; 0 if none has been seen. */
     private long activeMs;
 
@@ -133,7 +134,9 @@ final class GroupHistory {
         current = true;
         commitsDue = false;
         updateMembers(sample, downsampling);
-        if (!members.isEmpty()) {
+        if (members.isEmpty()) {
+            lastEmptyMs = timeMs;
+        } else {
             activeMs = timeMs;
         }
         Set<TopicPartition> assigned = new HashSet<>();
@@ -386,6 +389,7 @@ final class GroupHistory {
                 owner,
                 firstMs,
                 lastMs,
+                lastEmptyMs,
                 joined,
                 join.former(former.values()),
                 partitions,

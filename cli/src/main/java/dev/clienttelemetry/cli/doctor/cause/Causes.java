@@ -42,7 +42,8 @@ public final class Causes {
             new StuckPartition(),
             new EndedPushes(),
             new UncleanClose(),
-            new HotPartition());
+            new HotPartition(),
+            CrashLoop::adviseOnShortRuns);
 
     private Causes() {}
 

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recognizes consumers that keep restarting. A deployment is different because it replaces each member only once. A
@@ -33,8 +34,31 @@ final class CrashLoop implements Cause {
         if (symptoms.changedWithin(Limits.MINUTE_MS)) {
             symptoms.suspect();
         }
-        return withoutProgress(symptoms)
-                .or(() -> symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group)));
+        return withoutProgress(symptoms).or(() -> despiteProgress(symptoms)
+                .filter(each -> each.minSeverity() != Severity.ADVICE
+                        || !symptoms.impacted().isEmpty()
+                        || !pausesBetweenRuns(symptoms)));
+    }
+
+    /** Gives the advice that {@link #explain} leaves out, because it would permanently hide the warnings of later causes. */
+    static Optional<Explanation> adviseOnShortRuns(Symptoms symptoms) {
+        return despiteProgress(symptoms);
+    }
+
+    /**
+     * Returns whether the group has committed, and has been empty since its first short-lived member, as between the
+     * runs of a worker.
+     */
+    private static boolean pausesBetweenRuns(Symptoms symptoms) {
+        return symptoms.consumer().hasOffsets()
+                && symptoms.consumer().group().stream().anyMatch(group -> shortLived(group)
+                        .anyMatch(member -> member.lastSeenMs() < group.lastEmptyMs()));
+    }
+
+    private static Stream<Member> shortLived(Group group) {
+        return group.formerMembers().stream()
+                .filter(member -> member.firstSeenMs() > group.firstSampleMs()
+                        && member.lastSeenMs() - member.firstSeenMs() < Limits.SHORT_LIFE_MS);
     }
 
     /** Counts the consumers that have started and stopped since the last progress. */
@@ -70,11 +94,12 @@ final class CrashLoop implements Cause {
                 REMEDY));
     }
 
+    private static Optional<Explanation> despiteProgress(Symptoms symptoms) {
+        return symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group));
+    }
+
     private static Optional<Explanation> despiteProgress(Symptoms symptoms, Group group) {
-        List<Member> crashed = group.formerMembers().stream()
-                .filter(member -> member.firstSeenMs() > group.firstSampleMs()
-                        && member.lastSeenMs() - member.firstSeenMs() < Limits.SHORT_LIFE_MS)
-                .toList();
+        List<Member> crashed = shortLived(group).toList();
         if (crashed.stream().noneMatch(member -> group.lastSampleMs() - member.lastSeenMs() < Limits.SHORT_LIFE_MS)) {
             return symptoms.changedWithin(Limits.MINUTE_MS)
                             && !group.formerMembers().isEmpty()
@@ -89,7 +114,7 @@ final class CrashLoop implements Cause {
                 crashed.stream().mapToLong(Member::firstSeenMs).distinct().count() >= Limits.MIN_SHORT_LIVED_MEMBERS;
         Explanation seen = new Explanation(
                 Rule.CRASH_LOOP,
-                certain ? Severity.WARNING : Severity.ADVICE,
+                certain && !pausesBetweenRuns(symptoms) ? Severity.WARNING : Severity.ADVICE,
                 HumanFormat.count(crashed.size(), "member") + " joined and left within "
                         + HumanFormat.duration(group.lastSampleMs() - sinceMs) + ", including "
                         + crashed.get(0).clientId() + ".",

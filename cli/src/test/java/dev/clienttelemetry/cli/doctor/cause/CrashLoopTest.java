@@ -9,6 +9,7 @@ import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
 import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
 import static dev.clienttelemetry.cli.doctor.GroupMember.idleMember;
 import static dev.clienttelemetry.cli.doctor.GroupMember.member;
+import static dev.clienttelemetry.cli.doctor.Offsets.noCommits;
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.doctor.Story.ms;
 import static dev.clienttelemetry.cli.finding.Rule.CRASH_LOOP;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,12 +54,57 @@ class CrashLoopTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"45, ''", "75, warning crash-loop"})
+    @CsvSource({"45, ''", "75, advice crash-loop", "90, warning crash-loop"})
     void aPeriodicJobThatLeavesItsGroupEmptyIsNotACrashLoop(int run, String expected) {
         story.group("job", steady())
                 .members(second -> second % 90 < run ? List.of(member("worker" + second / 90)) : List.of());
 
         assertThat(story.runUntil(ofSeconds(585)).verdicts()).isEqualTo(expected);
+    }
+
+    /** Adds a group whose only member runs for 90 s of every 120 s. */
+    private void worker(LongUnaryOperator committed) {
+        story.group("job", second -> committed.applyAsLong(Math.min(second, second / 120 * 120 + 75)))
+                .members(second -> second % 120 < 90 ? List.of(member("worker" + second / 120)) : List.of());
+    }
+
+    @Test
+    void aWorkerThatPausesBrieflyBetweenRunsGetsOnlyAdvice() {
+        worker(steady());
+
+        assertThat(story.runUntil(ofSeconds(1830)).changes()).isEmpty();
+        assertThat(story.verdicts()).isEqualTo("advice crash-loop");
+    }
+
+    @Test
+    void theRestartsOfSuchAWorkerStillExplainAnImpact() {
+        worker(second -> 5 * second);
+
+        assertThat(story.runUntil(ofSeconds(1830)).verdicts()).isEqualTo("critical crash-loop");
+    }
+
+    @Test
+    void theAdviceAboutSuchAWorkerHidesNoWarning() {
+        story.orders().end(second -> 100);
+        story.group("job", second -> 100)
+                .members(second -> second % 120 < 90 ? List.of(idleMember("worker" + second / 120)) : List.of());
+
+        assertThat(story.runUntil(ofSeconds(1860)).verdicts()).isEqualTo("warning no-assignment");
+    }
+
+    @Test
+    void suchAWorkerGetsAWarningIfItHasNeverCommitted() {
+        worker(noCommits());
+
+        assertThat(story.runUntil(ofSeconds(630)).verdicts()).isEqualTo("warning crash-loop");
+    }
+
+    @Test
+    void aGroupThatWasEmptyOnlyBeforeItsCrashLoopGetsAWarning() {
+        story.group("billing", steady())
+                .members(second -> second < 60 ? List.of() : List.of(member("worker" + second / 30)));
+
+        assertThat(story.runUntil(ofSeconds(300)).timeline()).isEqualTo("warning crash-loop at 180 s");
     }
 
     @Test
