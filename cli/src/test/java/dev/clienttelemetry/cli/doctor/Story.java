@@ -372,7 +372,7 @@ public final class Story {
         private LongFunction<List<GroupMember>> members = second -> List.of(WORKER);
         private LongPredicate exists = second -> true;
         private LongPredicate unreadable = second -> false;
-        private GroupState state = GroupState.STABLE;
+        private LongFunction<GroupState> state = second -> GroupState.STABLE;
         private GroupType type = GroupType.CLASSIC;
         private UnaryOperator<String> clientIds;
 
@@ -416,7 +416,12 @@ public final class Story {
         }
 
         public Consumers state(GroupState value) {
-            state = value;
+            return state(second -> value);
+        }
+
+        /** Sets the state that the group has while it has members. */
+        public Consumers state(LongFunction<GroupState> bySecond) {
+            state = bySecond;
             return this;
         }
 
@@ -440,7 +445,7 @@ public final class Story {
             Map<TopicPartition, Long> offsets = new HashMap<>();
             committed.forEach((partition, offset) -> offsets.put(partition, offset.applyAsLong(second)));
             offsets.values().removeIf(offset -> offset < 0);
-            return new GroupSample(id, type, all.isEmpty() ? GroupState.EMPTY : state, all, offsets);
+            return new GroupSample(id, type, all.isEmpty() ? GroupState.EMPTY : state.apply(second), all, offsets);
         }
 
         private MemberSample member(GroupMember member) {

@@ -10,18 +10,16 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.finding.Threshold;
 import dev.clienttelemetry.cli.fleet.Group;
 import java.util.Optional;
-import org.apache.kafka.common.GroupState;
 
-/** Recognizes a group that is stuck in a rebalance. */
+/** Recognizes a group that is stuck in a rebalance. The time in which the group was empty does not count. */
 final class EndlessRebalance implements Cause {
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        Optional<Group> rebalancing = symptoms.consumer()
-                .group()
-                .filter(group -> symptoms.consumer().hasMembers() && group.state() != GroupState.STABLE);
+        Optional<Group> rebalancing = symptoms.consumer().group().filter(group -> symptoms.isRebalancing());
         rebalancing.ifPresent(group -> symptoms.suspect());
         return rebalancing
                 .filter(group -> symptoms.hasStopped()
+                        && group.lastSampleMs() - group.lastEmptyMs() > Limits.STANDSTILL_MS
                         && symptoms.stopped().get(0).timeWithoutProgressMs() >= Limits.STANDSTILL_MS
                         && symptoms.stopped().get(0).owner().isEmpty())
                 .map(group -> new Explanation(

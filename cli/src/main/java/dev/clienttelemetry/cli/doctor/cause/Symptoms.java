@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.common.GroupState;
 
 /**
  * Gives the causes access to the evidence about one consumer. Both lists are sorted by lag, highest first.
@@ -159,6 +160,11 @@ record Symptoms(
     Stream<Member> allMembers() {
         return consumer.group().stream()
                 .flatMap(group -> Stream.concat(group.members().stream(), group.formerMembers().stream()));
+    }
+
+    /** Returns whether the group has members, but is not stable. */
+    boolean isRebalancing() {
+        return consumer.hasMembers() && consumer.group().orElseThrow().state() != GroupState.STABLE;
     }
 
     /** Returns whether a member joined or left within a period. */

@@ -38,7 +38,7 @@ final class UnexplainedImpact {
                         default -> symptoms.is(Impact.RECOVERING) ? recovering() : slow(symptoms, worst);
                     });
         }
-        if (symptoms.consumer().group().isEmpty()) {
+        if (symptoms.consumer().group().isEmpty() || isStarting(symptoms)) {
             return Optional.empty();
         }
         for (ConsumedPartition partition : Symptoms.lagging(symptoms.consumer())) {
@@ -75,6 +75,12 @@ final class UnexplainedImpact {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether members are joining a group that had no active consumer. */
+    private static boolean isStarting(Symptoms symptoms) {
+        return symptoms.isRebalancing()
+                && symptoms.consumer().partitions().stream().noneMatch(ConsumedPartition::hasActiveConsumer);
     }
 
     private static String totalLoss(Symptoms symptoms) {
@@ -116,6 +122,12 @@ final class UnexplainedImpact {
                     "The application's consumers have closed, and no other consumer has taken over.",
                     start
                             + "If the application is retired, silence it in the rules file; otherwise the finding expires after a day.");
+        }
+        if (isStarting(symptoms)) {
+            return advice(
+                    Rule.GROUP_EMPTY,
+                    "A member is joining the group, but has no partitions yet.",
+                    "If no commit follows, look for an exception in the application's log.");
         }
         if (consumer.hasMembers()) {
             return advice(
