@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Recognizes a consumer that is blocked at the first record of an open transaction. */
 final class OpenTransaction implements Cause {
+    /** Nearly every sample of a busy transactional topic shows an open transaction, so a younger one is no finding. */
+    private static final long MIN_OPEN_MS = 30 * Limits.SECOND_MS;
+
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         return symptoms.stopped().stream()
@@ -46,19 +49,22 @@ final class OpenTransaction implements Cause {
         if (!partition.hasActiveConsumer() && !symptoms.is(Impact.STALLED)) {
             return Optional.empty();
         }
-        Optional<Transaction> visible = symptoms.snapshot().transactions().values().stream()
+        Optional<Transaction> oldest = symptoms.snapshot().transactions().values().stream()
                 .filter(each -> each.open() && each.partitions().contains(partition.id()))
                 .min(Comparator.comparingLong(Transaction::startMs));
+        Optional<Transaction> visible = oldest.filter(each -> partition.sampleMs() - each.startMs() >= MIN_OPEN_MS);
+        if (visible.isEmpty() && !mayBeInvisible(symptoms, partition, oldest.isPresent())) {
+            return Optional.empty();
+        }
         long openMs = visible.map(each -> partition.sampleMs() - each.startMs())
                 .orElse(partition.timeWithoutProgressMs() < Limits.STANDSTILL_MS ? 0 : partition.timeLagMs());
         Severity minSeverity = openMs >= symptoms.limitMs(Threshold.OPEN_SECONDS) ? Severity.WARNING : Severity.ADVICE;
         if (visible.isEmpty()) {
-            symptoms.suspect();
             return Optional.of(new Explanation(
                             Rule.OPEN_TRANSACTION,
                             minSeverity,
                             "The consumer is blocked at the last stable offset of " + partition.id()
-                                    + ", and no open transaction is visible.",
+                                    + ", and the transaction that blocks it is not visible.",
                             "Look for a hanging transaction with 'kafka-transactions.sh find-hanging'. If it lists one"
                                     + " in this partition, end it with 'kafka-transactions.sh abort', which discards its"
                                     + " records. A transaction is also invisible if the"
@@ -76,6 +82,19 @@ final class OpenTransaction implements Cause {
                                 + " A lower transaction.timeout.ms limits how long read_committed consumers wait.")
                 .at(partition)
                 .by(producer(symptoms, transaction)));
+    }
+
+    /**
+     * Returns whether the first blocked record is old, although no old transaction is visible. Records can have old
+     * timestamps, so a young transaction explains the block until the samples show that the block has lasted longer.
+     */
+    private static boolean mayBeInvisible(Symptoms symptoms, ConsumedPartition partition, boolean hasYoungTransaction) {
+        double stable = partition.log().lastStable().latest();
+        boolean old = partition.recordAgeMs(stable) >= MIN_OPEN_MS;
+        if (old || !hasYoungTransaction) {
+            symptoms.suspect();
+        }
+        return old && (!hasYoungTransaction || partition.timeWithoutProgressMs() >= MIN_OPEN_MS);
     }
 
     /** Returns the producer that pushes the transactional id, unless several principals claim it. */

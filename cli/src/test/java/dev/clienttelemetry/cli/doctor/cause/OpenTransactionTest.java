@@ -154,4 +154,29 @@ class OpenTransactionTest {
         assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(330)).verdicts())
                 .isEqualTo("warning open-transaction");
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, true, ''", "1, false, ''", "30, true, advice open-transaction", "40, false, advice open-transaction"
+    })
+    void aYoungTransactionIsNoFinding(int age, boolean visible, String expected) {
+        story.orders().stable(steady().stoppingAt(ofSeconds(300 - age)));
+        story.group("billing", steady().stoppingAt(ofSeconds(300 - age)));
+        if (visible) {
+            open(300 - age);
+        }
+
+        assertThat(story.startAt(ofSeconds(300)).runUntil(ofSeconds(300)).verdicts())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aYoungTransactionDoesNotHideAHangingOne() {
+        story.orders().stable(steady().stoppingAt(ofSeconds(900)));
+        story.group("billing", steady().stoppingAt(ofSeconds(900)));
+        story.runUntil(ofSeconds(1185));
+        open(1199);
+
+        assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo("critical open-transaction");
+        assertThat(story.finding().remedy()).contains("find-hanging");
+    }
 }
