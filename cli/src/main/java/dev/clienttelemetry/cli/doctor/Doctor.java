@@ -147,8 +147,11 @@ public final class Doctor {
             examination.guard(consumer.subject(), () -> skippedRecords.examine(examination, consumer));
         }
         Checks.examine(examination);
-        List<Change> changes =
-                lifecycle.update(examination.reports(), snapshot.timeMs(), finding -> visibility(examination, finding));
+        List<Change> changes = lifecycle.update(
+                examination.reports(),
+                snapshot.timeMs(),
+                finding -> visibility(examination, finding),
+                lostOffsets::lastOffsets);
         return new Diagnosis(
                 lifecycle.findings(),
                 lifecycle.resolved(),

@@ -10,6 +10,10 @@ import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import dev.clienttelemetry.cli.command.CommandRun;
+import dev.clienttelemetry.cli.command.inspection.ExaminationLoop;
+import dev.clienttelemetry.cli.doctor.Doctor;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.RuleSettings;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Instance;
 import dev.clienttelemetry.cli.fleet.Member;
@@ -27,6 +31,7 @@ import dev.clienttelemetry.cli.web.Viewer;
 import dev.clienttelemetry.core.client.Software;
 import dev.clienttelemetry.core.label.Label;
 import dev.clienttelemetry.testing.broker.FreePorts;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.RawClient;
 import dev.clienttelemetry.testing.product.BrokerWithPlugin;
 import dev.clienttelemetry.testing.product.ClientMetricsScript;
@@ -43,9 +48,13 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -356,6 +365,84 @@ class LiveIT {
                     .atMost(BrokerWithPlugin.ARRIVAL)
                     .until(() -> !reader.nextSample().groups().containsKey("gone"));
         }
+    }
+
+    @Test
+    @Tag("extended")
+    void theRemedyForLostOffsetsRestoresEveryPartition() throws Exception {
+        List<TopicPartition> partitions = IntStream.range(0, 3)
+                .mapToObj(i -> new TopicPartition("refunds", i))
+                .toList();
+        Function<ToLongFunction<TopicPartition>, Map<TopicPartition, OffsetAndMetadata>> offsets =
+                offset -> partitions.stream()
+                        .collect(Collectors.toMap(id -> id, id -> new OffsetAndMetadata(offset.applyAsLong(id))));
+        Map<TopicPartition, OffsetAndMetadata> old = offsets.apply(id -> 10 + id.partition());
+        try (Admin admin = broker.admin();
+                FleetReader reader = reader("operator")) {
+            ExaminationLoop doctor = new ExaminationLoop(new Doctor(RuleSettings.defaults())).follow(reader.history());
+            admin.createTopics(List.of(new NewTopic("refunds", 3, (short) 1)))
+                    .all()
+                    .get();
+            try (KafkaProducer<String, String> producer = broker.producer(
+                    "refunds", Map.of("enable.metrics.push", "false", "max.in.flight.requests.per.connection", "1"))) {
+                IntStream.range(0, 60).forEach(i -> producer.send(new ProducerRecord<>("refunds", i % 3, "", "")));
+            }
+            admin.alterConsumerGroupOffsets("lost", old).all().get();
+            examineUntil(reader, doctor, group -> group != null && group.lag() == 27);
+            admin.deleteConsumerGroups(List.of("lost")).all().get();
+            examineUntil(reader, doctor, group -> group == null);
+            admin.alterConsumerGroupOffsets("lost", offsets.apply(id -> 20))
+                    .all()
+                    .get();
+            String remedy = examineUntil(reader, doctor, group -> group != null && group.lag() == 0).stream()
+                    .filter(finding -> finding.id().equals("offsets-reset group lost"))
+                    .findFirst()
+                    .orElseThrow()
+                    .remedy();
+
+            Path file = Files.write(
+                    dir.resolve("offsets.csv"),
+                    List.of(remedy.substring(remedy.lastIndexOf(": ") + 2).split(" ")));
+            String options = remedy.replaceAll(".*'kafka-consumer-groups.sh (.*?)'.*", "$1")
+                    .replace("offsets.csv", file.toString());
+            assertThat(runGroupsTool(options)).containsPattern("refunds +2 +12");
+            assertThat(admin.listConsumerGroupOffsets("lost")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .isEqualTo(offsets.apply(id -> 20));
+            runGroupsTool(options.replace("--dry-run", "--execute"));
+
+            assertThat(admin.listConsumerGroupOffsets("lost")
+                            .partitionsToOffsetAndMetadata()
+                            .get())
+                    .isEqualTo(old);
+            admin.deleteConsumerGroups(List.of("lost")).all().get();
+        }
+    }
+
+    /** Examines each sample until the group {@code lost}, which is null if it is missing, meets a condition. */
+    private static List<Finding> examineUntil(FleetReader reader, ExaminationLoop doctor, Predicate<Group> condition) {
+        return await().pollInSameThread()
+                .atMost(BrokerWithPlugin.ARRIVAL)
+                .until(
+                        () -> {
+                            Snapshot snapshot = reader.nextSample();
+                            List<Finding> findings = doctor.examine(snapshot).findings();
+                            return Optional.of(findings)
+                                    .filter(all ->
+                                            condition.test(snapshot.groups().get("lost")));
+                        },
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private static String runGroupsTool(String options) throws IOException {
+        String all = options + " --group lost --timeout 60000 --bootstrap-server "
+                + broker.cluster().bootstrapServers();
+        KafkaDistribution.ToolRun run = KafkaDistribution.of("4.4.0")
+                .run("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", all.split(" "));
+        assertThat(run.exitCode()).as(run.output()).isZero();
+        return run.output();
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
@@ -49,9 +50,9 @@ public final class LostOffsets {
     public void update(Snapshot snapshot) {
         long nowMs = snapshot.timeMs();
         lost.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.EVENT_MS);
-        // The lifecycle keeps the event open. A jump is kept for a while so that partitions that commit later can be
-        // added to the same finding.
-        jumps.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) > Limits.LONG_GAP_MS);
+        // The lifecycle keeps the event open. A jump is kept so that partitions that commit later can be added to the
+        // same finding.
+        jumps.values().removeIf(each -> Math.abs(nowMs - each.timeMs()) >= Limits.EVENT_MS);
         groups.values().forEach(before -> findLost(before, snapshot));
         if (!lost.isEmpty()) {
             snapshot.groups().values().forEach(group -> findJumps(group, snapshot));
@@ -72,6 +73,7 @@ public final class LostOffsets {
         }
         committed(before).filter(each -> !kept.contains(each.id())).forEach(each -> {
             Topic topic = topics.get(each.id().topic());
+            jumps.remove(new Key(before.id(), each.id()));
             if (topic != null && lost.size() + jumps.size() < Limits.MAX_LOST_OFFSETS) {
                 lost.put(
                         new Key(before.id(), each.id()),
@@ -132,6 +134,18 @@ public final class LostOffsets {
                 && lost.containsKey(new Key(groupId, new TopicPartition(topic, partition)));
     }
 
+    /** Returns the lost offsets of a group in the partitions that still exist, and in which it has not committed again. */
+    public Map<TopicPartition, Long> lastOffsets(String groupId) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        lost.forEach((key, each) -> {
+            Topic topic = topics.get(key.partition().topic());
+            if (key.groupId().equals(groupId) && topic != null && topic.id().equals(each.topicId())) {
+                offsets.put(key.partition(), (long) each.offset());
+            }
+        });
+        return offsets;
+    }
+
     /** Reports the jumps of a group. If it has jumped in both directions, the skipped records matter more. */
     public void report(Examination examination, ObservedConsumer consumer) {
         if (jumps.isEmpty() || consumer.group().isEmpty()) {
@@ -149,12 +163,21 @@ public final class LostOffsets {
         if (reported.isEmpty()) {
             return;
         }
+        // A partition without a new commit has lost its offset too, although its jump is not visible yet.
+        Map<TopicPartition, Long> lastOffsets =
+                lastOffsets(consumer.group().get().id());
+        lastOffsets
+                .keySet()
+                .retainAll(consumer.partitions().stream()
+                        .map(ConsumedPartition::id)
+                        .collect(Collectors.toSet()));
+        Stream.of(forward, back).forEach(each -> each.forEach((id, jump) -> lastOffsets.put(id, (long) jump.from())));
         Map.Entry<TopicPartition, Jump> first = reported.entrySet().iterator().next();
         double records = reported.values().stream()
                 .mapToDouble(jump -> Math.abs(jump.to() - jump.from()))
                 .sum();
         Causes.start(Symptoms.of(examination, consumer), Rule.OFFSETS_RESET, Severity.WARNING)
-                .event(first.getValue().timeMs())
+                .event(reported.values().stream().mapToLong(Jump::timeMs).max().orElseThrow())
                 .at(first.getKey(), first.getValue().to())
                 .evidence("The group lost its committed offsets in " + HumanFormat.list(reported.keySet())
                         + ". With its next commit, they jumped " + (forward.isEmpty() ? "back" : "forward") + " by "
@@ -164,8 +187,7 @@ public final class LostOffsets {
                                 ? "The group is consuming these records again."
                                 : "The group has skipped these records, unless the application stores its own positions.")
                 .remedy("Find out whether the group or its offsets were deleted, or whether the offsets expired"
-                        + " (offsets.retention.minutes). The last committed offset of " + first.getKey() + " was "
-                        + (long) first.getValue().from() + ". If the group should continue from there, "
-                        + Remedies.resetOffset(first.getKey(), first.getValue().from()));
+                        + " (offsets.retention.minutes). If the group should continue from its last committed offsets, "
+                        + Remedies.resetTo(lastOffsets));
     }
 }

@@ -14,10 +14,12 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Group;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Recognizes a stable group whose members have no partitions at all, or that leaves a partition of one of its topics
@@ -46,7 +48,7 @@ final class NoAssignment implements Cause {
                             + " result with the subscription."));
         }
         return Stream.concat(symptoms.stopped().stream(), symptoms.impacted().stream())
-                .filter(each -> each.hasActiveConsumer() && each.owner().isEmpty())
+                .filter(NoAssignment::isUnassigned)
                 .findFirst()
                 .map(partition -> new Explanation(
                                 Rule.NO_ASSIGNMENT,
@@ -58,7 +60,7 @@ final class NoAssignment implements Cause {
                                 "The group consumes " + partition.id().topic() + ", but no member is assigned"
                                         + " partition "
                                         + partition.id().partition() + ".",
-                                remedy(partition))
+                                remedy(consumer, partition))
                         .at(partition))
                 .or(() -> beforeFirstCommit(symptoms));
     }
@@ -82,7 +84,10 @@ final class NoAssignment implements Cause {
                                 partition.id() + " has now been assigned, but the group has not committed an offset"
                                         + " in it yet.",
                                 "If no commit follows, look for an exception in the application's log. "
-                                        + skipRisk(partition))
+                                        + skipRisk(Symptoms.lagging(symptoms.consumer()).stream()
+                                                .filter(NoAssignment::awaitsFirstCommit)
+                                                .map(ConsumedPartition::id)
+                                                .toList()))
                         .at(partition));
     }
 
@@ -92,22 +97,29 @@ final class NoAssignment implements Cause {
         return partition.owner().isPresent() && partition.committed().isEmpty() && !pushesLag;
     }
 
-    private static String remedy(ConsumedPartition unassigned) {
-        String restart =
-                "If the partition stays unassigned, restart a member. If the group uses a custom assignor, check that too. ";
-        return unassigned.committed().isEmpty()
-                ? "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. " + restart
-                        + skipRisk(unassigned)
-                : restart + "The group will resume at its committed offset "
-                        + (long) unassigned.committed().latest() + ".";
+    private static boolean isUnassigned(ConsumedPartition partition) {
+        return partition.hasActiveConsumer() && partition.owner().isEmpty();
     }
 
-    private static String skipRisk(ConsumedPartition partition) {
+    private static String remedy(ObservedConsumer consumer, ConsumedPartition unassigned) {
+        String restart =
+                "If the partition stays unassigned, restart a member. If the group uses a custom assignor, check that too. ";
+        List<TopicPartition> withoutCommit = consumer.partitions().stream()
+                .filter(each -> isUnassigned(each) && each.committed().isEmpty())
+                .map(ConsumedPartition::id)
+                .toList();
+        String remedy = unassigned.committed().isEmpty()
+                ? "Consumers notice an added partition after metadata.max.age.ms, 5 minutes by default. " + restart
+                : restart + "The group will resume at its committed offset "
+                        + (long) unassigned.committed().latest() + ". ";
+        return withoutCommit.isEmpty() ? remedy.strip() : remedy + skipRisk(withoutCommit);
+    }
+
+    private static String skipRisk(List<TopicPartition> withoutCommit) {
         return "A consumer with auto.offset.reset=latest, the default, skips the records that arrive before it is assigned"
-                + " the partition. If it has skipped records that you need, and can safely process the later"
-                + " ones again, "
-                + Remedies.resetOffsets("--topic " + partition.id().topic() + ":"
-                        + partition.id().partition() + " --to-earliest");
+                + " a partition without a committed offset. If it has skipped records that you need, and can safely"
+                + " process the later ones again, "
+                + Remedies.resetToEarliest(withoutCommit);
     }
 
     private static long unassignedSinceMs(ObservedConsumer consumer) {

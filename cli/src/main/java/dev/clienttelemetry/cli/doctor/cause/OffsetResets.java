@@ -62,12 +62,13 @@ final class OffsetResets {
     static void examine(Symptoms symptoms) {
         List<Jump> back = new ArrayList<>();
         List<Jump> forward = new ArrayList<>();
+        List<ConsumedPartition> beyondEnd = new ArrayList<>();
         for (ConsumedPartition partition : symptoms.consumer().partitions()) {
             Series committed = partition.committed();
             if (partition.isCurrent()
                     && committed.latest() > partition.log().end().latest()
                     && !symptoms.consumer().group().orElseThrow().inactive()) {
-                reportBeyondEnd(symptoms, partition);
+                beyondEnd.add(partition);
             }
             int since = 0;
             for (int i = 1; i < committed.size(); i++) {
@@ -83,13 +84,16 @@ final class OffsetResets {
                 since = size == 0 ? since : i;
             }
         }
+        if (!beyondEnd.isEmpty()) {
+            reportBeyondEnd(symptoms, beyondEnd);
+        }
         report(
                 symptoms,
                 latest(back.stream().filter(jump -> isRewind(symptoms, jump))),
                 "back by %s. The group is consuming these records again.");
         report(
                 symptoms,
-                latest(forward.stream().filter(isSkip(symptoms))),
+                forward.stream().filter(isSkip(symptoms)).toList(),
                 "forward by %s, but no consumer was seen consuming these records.");
     }
 
@@ -236,43 +240,53 @@ final class OffsetResets {
         if (!jumps.isEmpty()) {
             Jump first = jumps.get(0);
             Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
-                    .event(first.timeMs())
+                    .event(jumps.stream().mapToLong(Jump::timeMs).max().orElseThrow())
                     .at(first.partition().id(), first.to())
                     .evidence("The offsets of "
                             + HumanFormat.list(jumps.stream()
                                     .map(jump -> jump.partition().id())
+                                    .distinct()
                                     .toList()) + " jumped "
                             + direction.formatted(HumanFormat.count(
                                     Math.abs(jumps.stream()
                                             .mapToDouble(Jump::size)
                                             .sum()),
                                     "record")))
-                    .remedy(REMEDY + " " + describeReturn(first));
+                    .remedy(REMEDY + " " + describeReturn(jumps));
         }
     }
 
     /** Offers no command that skips records, because a commit does not prove that they were processed. */
-    private static String describeReturn(Jump jump) {
-        TopicPartition id = jump.partition().id();
+    private static String describeReturn(List<Jump> jumps) {
+        Jump jump = jumps.get(0);
         return jump.size() > 0
-                ? "If the group should continue from its old offset in " + id + ", "
-                        + Remedies.resetOffset(id, jump.from())
-                : "Do not move " + id + " forward to its old offset " + (long) jump.from()
+                ? "If the group should continue from its old offsets, "
+                        + Remedies.resetTo(jumps.stream()
+                                .collect(Collectors.toMap(
+                                        each -> each.partition().id(), each -> (long) each.from(), Math::min)))
+                : "Do not move " + jump.partition().id() + " forward to its old offset " + (long) jump.from()
                         + " unless you know that the records before it were processed. A consumer that retries a"
                         + " record can commit past it without having processed it.";
     }
 
-    private static void reportBeyondEnd(Symptoms symptoms, ConsumedPartition partition) {
+    private static void reportBeyondEnd(Symptoms symptoms, List<ConsumedPartition> partitions) {
+        ConsumedPartition partition = partitions.get(0);
+        List<TopicPartition> ids =
+                partitions.stream().map(ConsumedPartition::id).toList();
         Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
                 .at(partition.id(), partition.offset())
                 .evidence("The committed offset of " + partition.id() + " is " + (long) partition.offset()
                         + ", but the partition ends at "
                         + (long) partition.log().end().latest() + ".")
+                .evidence(
+                        ids.size() == 1
+                                ? ""
+                                : "The offset is also beyond the end in " + HumanFormat.list(ids.subList(1, ids.size()))
+                                        + ".")
                 .consequence("The group will either skip the records up to that offset, or restart according to"
                         + " auto.offset.reset.")
                 .remedy("The topic was probably recreated or truncated. If the group should consume all"
-                        + " records that the partition has now, "
-                        + Remedies.resetOffsets("--topic " + partition.id().topic() + ":"
-                                + partition.id().partition() + " --to-earliest"));
+                        + " records that are there now, "
+                        + Remedies.resetToEarliest(ids));
     }
 }

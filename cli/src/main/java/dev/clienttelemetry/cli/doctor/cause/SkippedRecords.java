@@ -25,8 +25,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -222,15 +220,6 @@ public final class SkippedRecords {
         List<String> ranges = new ArrayList<>();
         growth.added.forEach((partition, each) -> ranges.add((long) each.start() + " to "
                 + ((long) (single ? each.start() + records : each.end()) - 1) + " of " + partition));
-        String partitions = growth.added.keySet().stream()
-                .collect(Collectors.groupingBy(
-                        TopicPartition::topic,
-                        TreeMap::new,
-                        Collectors.mapping(each -> Integer.toString(each.partition()), Collectors.joining(","))))
-                .entrySet()
-                .stream()
-                .map(each -> "--topic " + each.getKey() + ":" + each.getValue())
-                .collect(Collectors.joining(" "));
         Causes.start(symptoms, Rule.OFFSETS_RESET, Severity.WARNING)
                 .event(growth.unassignedMs)
                 .at(first, growth.added.values().iterator().next().start())
@@ -242,7 +231,7 @@ public final class SkippedRecords {
                 .consequence("These records have never been consumed, although the group has no lag.")
                 .remedy("If you need these records, and the application can safely process the later records of "
                         + (single ? "that partition" : "those partitions") + " again, "
-                        + Remedies.resetOffsets(partitions + " --to-earliest")
+                        + Remedies.resetToEarliest(growth.added.keySet())
                         + " To prevent such a loss, set auto.offset.reset=earliest.");
     }
 }

@@ -4,24 +4,51 @@
  */
 package dev.clienttelemetry.cli.doctor.evidence;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** Provides the instructions that several remedies share. */
+/**
+ * Provides the instructions for resetting offsets safely. Each text continues a sentence that has stated when a reset is
+ * right, and covers all the given partitions, of which there must be at least one.
+ */
 public final class Remedies {
+    private static final Comparator<TopicPartition> ORDER =
+            Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
     private Remedies() {}
 
-    /**
-     * Returns how to reset offsets safely. The text continues a sentence that has stated when a reset is right.
-     *
-     * @param options the options of {@code kafka-consumer-groups.sh} that select the partitions and their new offsets
-     */
-    public static String resetOffsets(String options) {
-        return "stop the group's consumers and run 'kafka-consumer-groups.sh --reset-offsets " + options
-                + " --dry-run' for the group. If it prints the right offsets, replace --dry-run with --execute.";
+    /** Returns how to reset partitions to their first record. */
+    public static String resetToEarliest(Collection<TopicPartition> partitions) {
+        Map<String, StringJoiner> byTopic = new TreeMap<>();
+        partitions.stream().sorted(ORDER).forEach(id -> byTopic.computeIfAbsent(
+                        id.topic(), topic -> new StringJoiner(",", "--topic " + topic + ":", ""))
+                .add(Integer.toString(id.partition())));
+        return reset(byTopic.values().stream().map(StringJoiner::toString).collect(Collectors.joining(" "))
+                + " --to-earliest");
     }
 
-    /** Returns the instructions of {@link #resetOffsets} for one offset of one partition. */
-    public static String resetOffset(TopicPartition id, double offset) {
-        return resetOffsets("--topic " + id.topic() + ":" + id.partition() + " --to-offset " + (long) offset);
+    /** Returns how to reset each partition to its own offset. The text can end with a long list, so nothing should follow it. */
+    public static String resetTo(Map<TopicPartition, Long> offsets) {
+        List<TopicPartition> partitions =
+                offsets.keySet().stream().sorted(ORDER).toList();
+        if (partitions.size() == 1) {
+            TopicPartition id = partitions.get(0);
+            return reset("--topic " + id.topic() + ":" + id.partition() + " --to-offset " + offsets.get(id));
+        }
+        return reset("--from-file offsets.csv") + " The file offsets.csv needs one line for each of these entries: "
+                + partitions.stream()
+                        .map(id -> id.topic() + "," + id.partition() + "," + offsets.get(id))
+                        .collect(Collectors.joining(" "));
+    }
+
+    private static String reset(String options) {
+        return "stop the group's consumers and run 'kafka-consumer-groups.sh --reset-offsets " + options
+                + " --dry-run' for the group. If it prints the right offsets, replace --dry-run with --execute.";
     }
 }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.doctor.lifecycle;
 
+import dev.clienttelemetry.cli.doctor.evidence.Remedies;
 import dev.clienttelemetry.cli.doctor.state.SavedFinding;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,8 +86,13 @@ public final class Lifecycle {
      * @param reports the reports, which must have distinct ids
      * @param nowMs the time of the snapshot, in milliseconds since the epoch
      * @param visibility tells whether a missing or less severe report means that the subject has recovered
+     * @param lastOffsets returns the offsets that a group has lost, by its id
      */
-    public List<Change> update(List<Report> reports, long nowMs, Function<Finding, Visibility> visibility) {
+    public List<Change> update(
+            List<Report> reports,
+            long nowMs,
+            Function<Finding, Visibility> visibility,
+            Function<String, Map<TopicPartition, Long>> lastOffsets) {
         Map<String, Report> alerts = new LinkedHashMap<>();
         reports.stream()
                 .filter(each -> each.finding().severity() != Severity.ADVICE)
@@ -112,7 +119,7 @@ public final class Lifecycle {
                 after = null;
             }
             if (after == null) {
-                changes.add(resolve(before, offsetsLost, nowMs));
+                changes.add(resolve(before, offsetsLost, lastOffsets, nowMs));
             } else {
                 change(finding, after).ifPresent(changes::add);
             }
@@ -135,6 +142,10 @@ public final class Lifecycle {
 
     private static Open fire(Report report, @Nullable Open before, long nowMs) {
         Finding found = report.finding();
+        if (before != null && before.event() && report.event() && !isLater(found, before.finding())) {
+            // The evidence of an event leaves the window piece by piece, so its first description is the most complete.
+            return before;
+        }
         Instant now = Instant.ofEpochSecond(nowMs / Limits.SECOND_MS);
         Instant start = before == null ? now : before.finding().start();
         // Keep the original start of the problem, even after it has left the window that the evidence covers.
@@ -151,6 +162,10 @@ public final class Lifecycle {
                         ? !before.worst().severity().isAtLeast(severity)
                         : severity.isAtLeast(before.worst().severity()));
         return new Open(finding, before == null || isWorst ? finding : before.worst(), report.event(), nowMs, 0);
+    }
+
+    private static boolean isLater(Finding event, Finding other) {
+        return Objects.requireNonNull(event.since()).isAfter(other.since());
     }
 
     /**
@@ -172,7 +187,8 @@ public final class Lifecycle {
                 : new Open(before.finding(), before.worst(), false, before.reportedMs(), observedMs);
     }
 
-    private Change resolve(Open before, boolean offsetsLost, long nowMs) {
+    private Change resolve(
+            Open before, boolean offsetsLost, Function<String, Map<TopicPartition, Long>> lastOffsets, long nowMs) {
         Finding worst = before.worst();
         Finding ended = worst.with(
                 worst.severity(),
@@ -181,14 +197,15 @@ public final class Lifecycle {
                 worst.criticalSince(),
                 Instant.ofEpochSecond(nowMs / Limits.SECOND_MS));
         if (offsetsLost) {
-            Finding last = before.finding();
+            Map<TopicPartition, Long> offsets = lastOffsets.apply(Objects.requireNonNull(worst.groupId()));
             ended = ended.describedAs(
                     OFFSETS_LOST + " The earlier evidence was: " + worst.evidence(),
                     worst.consequences(),
-                    "If the group is still needed, set its offsets before you start it: preview them with"
-                            + " 'kafka-consumer-groups.sh --reset-offsets --dry-run', and if they are right, replace --dry-run"
-                            + " with --execute. Without offsets, the group starts according to auto.offset.reset. Its last offset in "
-                            + last.topic() + "-" + last.partition() + " was " + last.offset() + ".");
+                    "Without offsets, the group starts according to auto.offset.reset."
+                            + (offsets.isEmpty()
+                                    ? ""
+                                    : " If the group should continue from its last committed offsets, "
+                                            + Remedies.resetTo(offsets)));
         }
         open.remove(ended.id());
         resolved.addFirst(ended);

@@ -14,7 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.doctor.lifecycle.Change;
+import dev.clienttelemetry.cli.drill.Verdicts;
 import dev.clienttelemetry.cli.finding.Finding;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -138,5 +140,60 @@ class LostOffsetsTest {
         assertThat(story.runUntil(ofSeconds(1800)).diagnosis().resolved())
                 .singleElement()
                 .matches(finding -> !finding.evidence().contains("expired"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {990, 1020, 1800, 4000})
+    void theRemedyRestoresEveryPartitionWheneverItCommits(int now) {
+        restarting(steady())
+                .commits(
+                        "orders",
+                        1,
+                        second -> second <= 915 ? 9 * Math.min(second, 900) : second < 1020 ? -1 : 10 * second)
+                .commits(
+                        "refunds",
+                        0,
+                        second -> second <= 915 ? 8 * Math.min(second, 900) : second < 1800 ? -1 : 10 * second);
+
+        assertThat(resets(now).get(0).remedy())
+                .contains("--from-file offsets.csv --dry-run")
+                .endsWith(": orders,0,9000 orders,1,8100 refunds,0,7200");
+    }
+
+    @Test
+    void theRemedyLeavesOutAPartitionWhoseOffsetWasRestored() {
+        restarting(steady())
+                .commits("orders", 1, second -> second > 915 && second < 990 ? -1 : 10 * Math.min(second, 900));
+
+        assertThat(resets(990).get(0).remedy()).contains("--topic orders:0 --to-offset 9000 --dry-run");
+    }
+
+    @Test
+    void theLossIsNotReportedAgainAfterItsRepair() {
+        restarting(second -> second < 1200 ? 10 * second : Math.min(10 * second, 9000 + 100 * (second - 1200)));
+
+        assertThat(resets(1200).get(0).evidence()).contains("jumped back");
+        assertThat(resets(3000).get(0).evidence()).contains("jumped back");
+    }
+
+    @Test
+    void theResolutionNamesTheExpiredOffsetsOfAllPartitionsThatStillExist() {
+        LongUnaryOperator expiring = second -> second < 1500 ? 10 * Math.min(second, 900) : -1;
+        story.log("retired", 0).deletedAt(ofSeconds(1200));
+        story.group("billing", expiring)
+                .commits("orders", 1, expiring)
+                .commits("retired", 0, expiring)
+                .leavesAt(ofSeconds(900));
+
+        assertThat(story.runUntil(ofSeconds(1500)).diagnosis().resolved().get(0).remedy())
+                .endsWith(": orders,0,9000 orders,1,9000");
+    }
+
+    @Test
+    void theRecordedGroupThatWasDeletedGetsAllThreeOffsetsBack() throws IOException {
+        assertThat(Verdicts.of("twins").about("group x-lost"))
+                .filteredOn(finding -> finding.rule().equals("offsets-reset"))
+                .isNotEmpty()
+                .allMatch(finding -> finding.remedy().endsWith(": x-lost,0,44 x-lost,1,44 x-lost,2,44"));
     }
 }

@@ -105,4 +105,19 @@ class NoAssignmentTest {
             assertThat(finding.remedy()).contains("--topic orders:1 --to-earliest --dry-run");
         }
     }
+
+    @Test
+    void theResetCoversEveryUnassignedPartitionWithoutACommit() {
+        story.log("orders", 1);
+        story.log("orders", 3);
+        story.group("billing", steady())
+                .commits("orders", 2, second -> 9000)
+                .members(member("worker").assigned("orders", 0));
+
+        assertThat(story.startAt(ofSeconds(1000))
+                        .runUntil(ofSeconds(1200))
+                        .finding()
+                        .remedy())
+                .contains("--topic orders:1,3 --to-earliest");
+    }
 }

@@ -283,4 +283,23 @@ class OffsetResetsTest {
 
         assertThat(resets()).hasSize(expected);
     }
+
+    @ParameterizedTest
+    @CsvSource({"960, 990", "975, 990", "975, 3000"})
+    void theRemedyCoversEveryPartitionThatWasSkipped(int secondJump, int now) {
+        story.group("billing", second -> second < 960 ? 10 * Math.min(second, 900) : 9600)
+                .commits("orders", 1, second -> second < secondJump ? 10 * Math.min(second, 890) : 9600)
+                .leavesAt(ofSeconds(900));
+        story.runUntil(ofSeconds(now));
+
+        assertThat(resets().get(0).remedy()).endsWith(": orders,0,9000 orders,1,8900");
+    }
+
+    @Test
+    void theRemedyCoversEveryPartitionBeyondItsEndAndNoOther() {
+        story.group("billing", second -> 5000).commits("orders", 1, steady()).commits("orders", 2, second -> 4000);
+
+        assertThat(story.runUntil(ofSeconds(60)).finding().remedy()).contains("--topic orders:0,2 --to-earliest");
+        assertThat(story.finding().evidence()).contains("orders-0", "orders-2");
+    }
 }

@@ -15,6 +15,7 @@ import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.core.label.ApplicationId;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,11 @@ class LifecycleTest {
 
     private List<String> at(long second, FindingBuilder... reports) {
         return lifecycle
-                .update(Stream.of(reports).map(FindingBuilder::build).toList(), 1000 * second, finding -> visibility)
+                .update(
+                        Stream.of(reports).map(FindingBuilder::build).toList(),
+                        1000 * second,
+                        finding -> visibility,
+                        group -> Map.of())
                 .stream()
                 .map(change -> change.kind() + " " + change.finding().severity() + " "
                         + change.finding().rule())
@@ -149,10 +154,12 @@ class LifecycleTest {
     void theLogShowsTheRemedyWhenAFindingFiresAndItsStartTimeWhenItResolves() {
         List<Report> reports =
                 List.of(stuck().evidence("It rests.").remedy("Restart it.").build());
-        String firing =
-                lifecycle.update(reports, 10_000, finding -> visibility).get(0).text();
+        String firing = lifecycle
+                .update(reports, 10_000, finding -> visibility, group -> Map.of())
+                .get(0)
+                .text();
         String resolved = lifecycle
-                .update(List.of(), 20_000, finding -> Visibility.GONE)
+                .update(List.of(), 20_000, finding -> Visibility.GONE, group -> Map.of())
                 .get(0)
                 .text();
 
