@@ -42,6 +42,7 @@ public final class Causes {
             new StuckPartition(),
             new EndedPushes(),
             new UncleanClose(),
+            new SlowOrStuck(),
             new HotPartition(),
             CrashLoop::adviseOnShortRuns);
 
@@ -136,6 +137,10 @@ public final class Causes {
     }
 
     private static void report(Symptoms symptoms, Explanation explanation) {
+        boolean proven = symptoms.is(Impact.STALLED) || explanation.minSeverity() != Severity.ADVICE;
+        if (!proven && !symptoms.notAdvancing().isEmpty()) {
+            symptoms.suspect();
+        }
         ObservedConsumer consumer = symptoms.consumer();
         List<ConsumedPartition> affected = !symptoms.impacted().isEmpty()
                 ? symptoms.impacted()

@@ -162,6 +162,19 @@ record Symptoms(
                 .flatMap(group -> Stream.concat(group.members().stream(), group.formerMembers().stream()));
     }
 
+    /**
+     * Returns the partitions that have a member and old lag, but whose offset has not advanced recently. Without a
+     * baseline, only further samples can show whether the member is stuck there.
+     */
+    List<ConsumedPartition> notAdvancing() {
+        return lagging(consumer).stream()
+                .filter(each -> each.owner().isPresent()
+                        && !each.hasBaseline()
+                        && !each.movedWithin(Limits.STANDSTILL_MS)
+                        && each.mayBeAsOldAs(examination.limitMs(Threshold.LAG_SECONDS, each.scope())))
+                .toList();
+    }
+
     /** Returns whether the group has members, but is not stable. */
     boolean isRebalancing() {
         return consumer.hasMembers() && consumer.group().orElseThrow().state() != GroupState.STABLE;

@@ -16,7 +16,11 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
+import dev.clienttelemetry.cli.drill.Verdicts;
+import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Signal;
+import java.io.IOException;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
@@ -182,5 +186,84 @@ class StuckPartitionTest {
 
         assertThat(story.runUntil(ofSeconds(1200)).finding().evidence()).contains(evidence);
         assertThat(story.finding().remedy()).contains("at or after this offset");
+    }
+
+    /** Samples as {@code doctor --for} does, and returns for how many seconds. */
+    private int sampleFor(int seconds) {
+        story.examinedEvery(ofSeconds(5)).startAt(ofSeconds(1800));
+        int sampled = 0;
+        while (story.runUntil(ofSeconds(1800 + sampled)).needsSamples() && sampled < seconds) {
+            sampled += 5;
+        }
+        return sampled;
+    }
+
+    private void stuckInOneOfTwoPartitions(boolean retries) {
+        story.group("billing", steady().stoppingAt(ofSeconds(300))).commits("orders", 1, steady());
+        if (retries) {
+            story.pushingMember("billing")
+                    .position(0, second -> 3400 + second / 60 % 3 * 40, second -> 10 * second - 3400)
+                    .position(1, steady(), second -> 0)
+                    .with(Signal.RECORDS_CONSUMED, second -> 500 * second);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 'silence: []'", "true, 'silence: []'", "false, 'overrides: [{group: billing, max-lag: 5m}]'"})
+    void aSingleRunSamplesUntilItCanTellThatOnePartitionIsStuck(boolean retries, String rules) {
+        stuckInOneOfTwoPartitions(retries);
+        story.rules(rules);
+
+        assertThat(sampleFor(300)).isBetween(45, 130);
+        assertThat(story.finding())
+                .extracting(Finding::rule, Finding::partition)
+                .containsExactly("partition-stuck", 0);
+    }
+
+    @Test
+    void aRunThatIsTooShortToTellSaysSo() {
+        stuckInOneOfTwoPartitions(false);
+        sampleFor(30);
+
+        assertThat(story.verdicts()).isEqualTo("warning lag-grows");
+        assertThat(story.finding().evidence()).contains("too short to tell");
+        assertThat(story.finding().remedy()).contains("--for 5m").doesNotContain("add members");
+    }
+
+    @Test
+    void theRecordedRunOf24SecondsTellsASlowGroupFromOneThatMayBeStuck() throws IOException {
+        Verdicts run = Verdicts.of("single-run");
+
+        assertThat(run.about("group invoicing")).last().satisfies(finding -> {
+            assertThat(finding.evidence()).contains("payments-1 has stayed at offset 3345", "too short to tell");
+            assertThat(finding.remedy()).doesNotContain("add members");
+        });
+        assertThat(run.about("group analytics")).last().matches(finding -> finding.remedy()
+                .contains("add members"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 25", "false, 60"})
+    void aSlowMemberIsStillToldToScaleOut(boolean commitsBoth, int sampled) {
+        story.group("billing", second -> 4 * (commitsBoth ? second : 1500)).commits("orders", 1, second -> 4 * second);
+
+        assertThat(sampleFor(60)).isEqualTo(sampled);
+        assertThat(story.finding().remedy()).contains("add members");
+    }
+
+    @Test
+    void aHealthyGroupBetweenTwoCommitsNeedsNoSamples() {
+        story.group("billing", second -> 10 * (second - 20)).commits("orders", 1, steady());
+
+        assertThat(sampleFor(60)).isZero();
+    }
+
+    @Test
+    void anAdvancingPositionDoesNotEndTheSampling() {
+        stuckInOneOfTwoPartitions(false);
+        story.pushingMember("billing").position(steady()).position(1, steady(), second -> 0);
+
+        assertThat(sampleFor(300)).isBetween(45, 130);
+        assertThat(story.finding().severity()).isNotEqualTo(Severity.ADVICE);
     }
 }
