@@ -22,6 +22,8 @@ final class Activity {
     /** The last time that the consumer committed, or was a member without lag. */
     private long keptUpMs;
 
+    private long firstKeptUpMs;
+
     /** Whether the topic has been without an active consumer since the last commit, but has not had lag for long. */
     private boolean scaledToZero;
 
@@ -40,13 +42,23 @@ final class Activity {
         established = saved.established();
         lastCycle = saved.lastCycle();
         keptUpMs = saved.keptUpMs();
+        firstKeptUpMs = saved.firstKeptUpMs();
         scaledToZero = saved.scaledToZero();
         restarts = saved.restarts();
     }
 
     SavedConsumer.Activity save() {
         return new SavedConsumer.Activity(
-                moves, firstMoveMs, lastMoveMs, steadyMs, established, lastCycle, keptUpMs, scaledToZero, restarts);
+                moves,
+                firstMoveMs,
+                lastMoveMs,
+                steadyMs,
+                established,
+                lastCycle,
+                keptUpMs,
+                firstKeptUpMs,
+                scaledToZero,
+                restarts);
     }
 
     /**
@@ -71,6 +83,7 @@ final class Activity {
     /** Notes that the consumer has committed, or is a member without lag. Both count towards its steady time. */
     void keptUp(long nowMs) {
         steadyMs += keptUpMs == 0 ? 0 : Math.max(0, Math.min(nowMs - keptUpMs, Limits.STEADY_GAP_MS));
+        firstKeptUpMs = keptUpMs == 0 ? nowMs : firstKeptUpMs;
         keptUpMs = nowMs;
         established |= steadyMs >= Limits.STEADY_MS;
     }
@@ -122,6 +135,11 @@ final class Activity {
     /** Returns when the consumer was first seen to make progress, or 0 if it never was. */
     long firstMoveMs() {
         return firstMoveMs;
+    }
+
+    /** Returns when the consumer first committed or was a member without lag, or 0 if that is unknown. */
+    long firstKeptUpMs() {
+        return firstKeptUpMs;
     }
 
     /** Returns when the consumer last committed or was a member without lag, or 0 if that is unknown. */

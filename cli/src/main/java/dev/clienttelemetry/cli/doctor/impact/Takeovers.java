@@ -5,12 +5,25 @@
 package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.finding.Limits;
+import dev.clienttelemetry.cli.fleet.Group;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Recognizes deployments that move a topic to another group, or that remove a topic from a group's subscription. */
 final class Takeovers {
+    /** Captures a group id without its last segment, such as {@code pricing-} of {@code pricing-blue}. */
+    private static final Pattern STEM = Pattern.compile("(.+[-_.:])[^-_.:]+");
+
+    private static final Set<String> UNAUTHENTICATED = Set.of("", "User:ANONYMOUS");
+
     private final List<ObservedConsumer> consumers;
 
     Takeovers(List<ObservedConsumer> consumers) {
@@ -27,7 +40,69 @@ final class Takeovers {
         successor.ifPresent(memory -> memory.inherit(partition.memory()));
         if (successor.isPresent() || isDropped(consumer, partition, deployedMs)) {
             partition.memory().handOver();
+        } else if (!consumer.hasMembers()) {
+            renamed(consumer).ifPresent(next -> handOver(consumer, next));
         }
+    }
+
+    /**
+     * Returns the group that has replaced a group whose application is only named after it, because its consumers set
+     * no client id. A wrong match would end a page, so the names, the principal, the topics and the times must all fit.
+     */
+    private Optional<ObservedConsumer> renamed(ObservedConsumer old) {
+        String principal = old.application().principal();
+        Optional<String> stem = stem(old);
+        if (stem.isEmpty() || UNAUTHENTICATED.contains(principal)) {
+            return Optional.empty();
+        }
+        return consumers.stream()
+                .filter(next -> next.application().principal().equals(principal)
+                        && stem(next).equals(stem)
+                        && next.byTopic().keySet().equals(old.byTopic().keySet())
+                        && tookOver(next, lastMoveMs(old)))
+                .max(Comparator.comparingLong(Takeovers::lastMoveMs));
+    }
+
+    private static Optional<String> stem(ObservedConsumer consumer) {
+        return consumer.group()
+                .map(Group::id)
+                .filter(consumer.application().name()::equals)
+                .map(STEM::matcher)
+                .filter(Matcher::matches)
+                .map(matcher -> matcher.group(1));
+    }
+
+    /**
+     * Returns whether a group began to commit around another group's last commit, and continued after it. On a quiet
+     * topic, a group that has long been running can also make its first observed commit at that time.
+     */
+    private static boolean tookOver(ObservedConsumer next, long oldCommitMs) {
+        return lastMoveMs(next) > oldCommitMs
+                && times(next, Activity::firstKeptUpMs).getMin() >= oldCommitMs - Limits.HANDOVER_MS
+                && times(next, Activity::firstMoveMs).getMin() <= oldCommitMs + Limits.HANDOVER_MS;
+    }
+
+    private static long lastMoveMs(ObservedConsumer consumer) {
+        return times(consumer, Activity::lastMoveMs).getMax();
+    }
+
+    /** Returns the known values of a time over all topics of a consumer. */
+    private static LongSummaryStatistics times(ObservedConsumer consumer, ToLongFunction<Activity> time) {
+        return consumer.partitions().stream()
+                .map(each -> each.memory().activity())
+                .mapToLong(time)
+                .filter(ms -> ms != 0)
+                .summaryStatistics();
+    }
+
+    /** Hands over all topics at once, because doing so discards the times by which the successor was recognized. */
+    private static void handOver(ObservedConsumer old, ObservedConsumer next) {
+        Map<String, List<ConsumedPartition>> successors = next.byTopic();
+        old.byTopic().forEach((topic, partitions) -> {
+            TopicMemory memory = partitions.get(0).memory();
+            Objects.requireNonNull(successors.get(topic)).get(0).memory().inherit(memory);
+            memory.handOver();
+        });
     }
 
     /**

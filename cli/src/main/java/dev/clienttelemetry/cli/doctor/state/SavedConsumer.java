@@ -84,6 +84,7 @@ public record SavedConsumer(
             @JsonProperty("established") boolean established,
             @JsonProperty("lastCycle") Interval lastCycle,
             @JsonProperty("keptUpMs") long keptUpMs,
+            @JsonProperty("firstKeptUpMs") long firstKeptUpMs,
             @JsonProperty("scaledToZero") boolean scaledToZero,
             @JsonProperty("restarts") int restarts) {
         public Activity {

@@ -189,4 +189,73 @@ class DeparturesTest {
 
         assertThat(story.runUntil(ofSeconds(4200)).changes()).isEmpty();
     }
+
+    /** Adds a group whose consumer has the default client id, and pushes as a user. */
+    private Story.Consumers deployAs(String user, String group, long from, long to, LongUnaryOperator committed) {
+        String clientId = "consumer-" + group + "-1";
+        story.client(clientId)
+                .as(user)
+                .group(group, second -> group)
+                .firstPushAt(ofSeconds(from + 10))
+                .lastPushAt(ofSeconds(to));
+        return story.group(group, second -> committed.applyAsLong(Math.min(second, to)))
+                .exists(second -> second >= from)
+                .members(second -> second <= to ? List.of(member(group)) : List.of())
+                .clientId(clientId);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "pricing, pricing, pricing-green, 930, ''",
+        "pricing, pricing, pricing-green, 615, ''",
+        "pricing, pricing, pricing-green, 1185, ''",
+        "pricing, pricing, pricing-green, 1200, group pricing-blue",
+        "pricing, pricing, pricing-green, 570, group pricing-blue",
+        "pricing, pricing, pricing-green, 0, group pricing-blue",
+        "pricing, pricing, audit-blue, 930, group pricing-blue",
+        "pricing, pricing, pricing-audit-green, 930, group pricing-blue",
+        "pricing, pricing, pricing, 930, group pricing-blue",
+        "pricing, audit, pricing-green, 930, group pricing-blue",
+        "ANONYMOUS, ANONYMOUS, pricing-green, 930, group pricing-blue"
+    })
+    void withoutClientIdsAReplacementNeedsTheSamePrincipalASimilarNameAndTheRightTime(
+            String oldUser, String user, String group, int from, String expected) {
+        deployAs(oldUser, "pricing-blue", 0, 900, steady());
+        deployAs(user, group, from, 9999, steady());
+        story.runUntil(ofSeconds(1800));
+
+        assertThat(String.join(";", alerts())).isEqualTo(expected);
+    }
+
+    @Test
+    void aRenamedSuccessorAlertsInPlaceOfItsPredecessorEvenInAQuietTopic() throws IOException {
+        LongUnaryOperator quiet = second -> second < 1500 ? 0 : 50;
+        story.log("refunds", 0).end(quiet);
+        deployAs("pricing", "pricing-blue", 0, 900, steady()).commits("refunds", 0, second -> 0);
+        deployAs("pricing", "pricing-green", 930, 1800, steady()).commits("refunds", 0, quiet);
+        story.runUntil(ofSeconds(990)).restartAt(ofSeconds(1005));
+
+        assertThat(story.runUntil(ofSeconds(2100)).timeline()).isEqualTo("critical group-empty at 1950 s");
+        assertThat(alerts()).containsExactly("group pricing-green");
+    }
+
+    @Test
+    void aSimilarGroupWithOtherTopicsIsNoReplacement() {
+        deployAs("pricing", "pricing-blue", 0, 900, steady());
+        deployAs("pricing", "pricing-green", 930, 9999, steady()).commits("refunds", 0, steady());
+        story.runUntil(ofSeconds(1800));
+
+        assertThat(alerts()).containsExactly("group pricing-blue");
+    }
+
+    @Test
+    void aSimilarGroupThatWasIdleOnAQuietTopicIsNoReplacement() {
+        LongUnaryOperator written = second -> 10 * Math.max(0, second - 840);
+        story.orders().end(written);
+        deployAs("pricing", "pricing-eu", 0, 900, written);
+        deployAs("pricing", "pricing-us", 0, 9999, written);
+        story.runUntil(ofSeconds(1800));
+
+        assertThat(alerts()).containsExactly("group pricing-eu");
+    }
 }
