@@ -116,7 +116,7 @@ final class Application {
         boolean complete = true;
         List<SeriesKey> expired = new ArrayList<>();
         for (Map.Entry<SeriesKey, ApplicationSeries> entry : series.entrySet()) {
-            if (entry.getValue().isExpired(interval.endNanos())) {
+            if (entry.getValue().isExpired(interval.endNanos(), this::hasRoomForIdleCounters)) {
                 expired.add(entry.getKey());
             } else {
                 complete &= entry.getValue().publish(resource, interval);
@@ -128,6 +128,14 @@ final class Application {
             close();
         }
         return complete;
+    }
+
+    /**
+     * Returns whether idle counters may stay. They leave half of the state budget and of both series limits free, so that
+     * they do not displace live state.
+     */
+    private synchronized boolean hasRoomForIdleCounters(Owner charged) {
+        return budget.isHalfFree() && limit.isHalfFree(charged, weight);
     }
 
     /** Returns the published values. */

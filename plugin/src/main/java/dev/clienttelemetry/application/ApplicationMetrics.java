@@ -143,7 +143,7 @@ public final class ApplicationMetrics {
     public boolean advance() {
         Interval interval = snapshot.interval().next(nowEpochNanos(), nowNanos());
         if (countsInstances) {
-            instances.forEach(ApplicationMetrics::count);
+            instances.forEach(this::count);
         }
         Map<ApplicationMetric, List<ApplicationSeries.Cell>> byMetric = new TreeMap<>();
         BiConsumer<ApplicationMetric, ApplicationSeries.Cell> published = (metric, cell) ->
@@ -166,10 +166,10 @@ public final class ApplicationMetrics {
         countsInstances = false;
     }
 
-    private static void count(ClientInstance instance) {
+    private void count(ClientInstance instance) {
         Membership membership = instance.state(Membership.class);
         ApplicationSeries.Cell cell = membership == null ? null : membership.cell;
-        if (cell != null) {
+        if (cell != null && !instances.isOverdue(instance)) {
             cell.instances++;
         }
     }

@@ -5,11 +5,13 @@
 package dev.clienttelemetry.application;
 
 import dev.clienttelemetry.instance.ClientInstance;
+import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.StateBudget;
 import io.opentelemetry.api.common.Attributes;
 import io.opentelemetry.sdk.resources.Resource;
 import java.util.DoubleSummaryStatistics;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,11 @@ final class ApplicationSeries {
     private static final double MAX_EXACT_TOTAL = 0x1p53;
 
     private static final long MIN_RETENTION_NANOS = TimeUnit.MINUTES.toNanos(5);
+    /**
+     * Extends the minimum retention to an hour. A client that has moved to another broker often returns within that time, and a
+     * new counter would delay the client's increments by one interval.
+     */
+    private static final long IDLE_COUNTER_NANOS = TimeUnit.HOURS.toNanos(1) - MIN_RETENTION_NANOS;
     /** Never modified. */
     private static final DoubleSummaryStatistics NO_SAMPLES = new DoubleSummaryStatistics();
 
@@ -57,7 +64,7 @@ final class ApplicationSeries {
 
     static final class Cell {
         volatile @Nullable SeriesValues values;
-        /** The number of live instances in this series. Used only by the thread that ends intervals. */
+        /** The number of instances counted in this series. Used only by the thread that ends intervals. */
         int instances;
     }
 
@@ -94,12 +101,17 @@ final class ApplicationSeries {
     /**
      * Returns whether the series can be dropped because all its points are published and no instance updates it. A
      * count of instances is published as zero first, because a backend shows the last value for minutes.
+     *
+     * @param keepsIdleCounters whether there is room for the idle counters of an owner
      */
-    boolean isExpired(long nowNanos) {
+    boolean isExpired(long nowNanos, Predicate<Owner> keepsIdleCounters) {
         return pending.getCount() == 0
                 && cell.instances == 0
                 && (total == 0 || !metric.has(Aggregate.INSTANCES))
-                && (nowNanos > expiresAtNanos || (nowNanos > overdueAtNanos && lease.isUnderPressure()));
+                && (nowNanos > expiresAtNanos || (nowNanos > overdueAtNanos && lease.isUnderPressure()))
+                && !(metric.has(Aggregate.TOTAL)
+                        && nowNanos <= expiresAtNanos + IDLE_COUNTER_NANOS
+                        && keepsIdleCounters.test(lease.owner()));
     }
 
     /**

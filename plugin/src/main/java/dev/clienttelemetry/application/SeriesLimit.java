@@ -93,6 +93,11 @@ final class SeriesLimit {
                 + " limit";
     }
 
+    /** Returns whether an owner and one of its applications each use at most half of their limit. */
+    synchronized boolean isHalfFree(Owner owner, long applicationWeight) {
+        return exported.held(owner) <= maxWeight / 2 && applicationWeight <= maxWeight / 4;
+    }
+
     synchronized void release(Owner owner, long weight) {
         exported.add(owner, -weight);
     }

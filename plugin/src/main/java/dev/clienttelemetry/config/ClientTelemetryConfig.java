@@ -204,7 +204,7 @@ public final class ClientTelemetryConfig extends AbstractConfig {
                 getInt(Keys.REQUESTS_IN_FLIGHT_MAX));
     }
 
-    /** Returns how many short-lived instances an application may have per hour. Only the {@code otlp} exporter has a limit. */
+    /** Returns the churn limit, in instances of an application per hour. Only the {@code otlp} exporter has a limit. */
     public int maxChurnPerHour() {
         return getList(Keys.EXPORTERS).contains(OTLP) ? getInt(Keys.INSTANCES_CHURN_MAX) : Integer.MAX_VALUE;
     }

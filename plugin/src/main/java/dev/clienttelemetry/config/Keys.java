@@ -170,8 +170,8 @@ final class Keys {
                     20,
                     atLeast(1),
                     LOW,
-                    "How many short-lived client instances an application may have per hour. Beyond that,"
-                            + " the otlp exporter skips the first five minutes of its new instances.")
+                    "How many client instances of an application per hour may send a broker nothing but their terminating"
+                            + " push. Beyond that, the otlp exporter skips these pushes.")
             .define(
                     METRICS_INCLUDE,
                     LIST,

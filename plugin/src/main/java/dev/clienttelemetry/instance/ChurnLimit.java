@@ -4,42 +4,49 @@
  */
 package dev.clienttelemetry.instance;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.clienttelemetry.core.label.ApplicationId;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.memory.HeapSize;
+import dev.clienttelemetry.memory.Owner;
 import dev.clienttelemetry.memory.StateBudget;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps an application that constantly replaces its clients from flooding the backend with instance series. Thread-safe.
+ * Keeps an application that creates a client for each request from flooding the backend with instance series. Thread-safe.
  *
- * <p>Each application has a token bucket, which fills in an hour. An instance that ends within five minutes of its first push
- * takes a token. While the bucket is empty, a new instance is exported only once it has lived that long. Counting ends instead
- * of starts exempts deployments and broker restarts of any size, unless they end instances that are still young.
+ * <p>Busy clients move between brokers, so a broker can tell neither a client's age nor whether a silent client has ended.
+ * The limit therefore applies only to the terminating push of an unknown instance, which would add series that never get another
+ * point. Each such push takes a token from its application's bucket, which fills in an hour.
  */
 public final class ChurnLimit {
     private static final Logger LOG = LoggerFactory.getLogger(ChurnLimit.class);
-    private static final long SHORT_LIFE_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final long REFILL_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    /** The heap size of a bucket, its key without the strings, and its map entry. */
-    private static final int BUCKET_BYTES = 160;
+    /**
+     * A long-lived client can also send its terminating push to a broker that does not know it. The warning therefore needs
+     * more skipped pushes than a large deployment causes.
+     */
+    private static final int QUIET_SKIPS_PER_HOUR = 500;
+
+    /** The heap size of the buckets of an application, their key without the strings, and their map entry. */
+    private static final int BUCKETS_BYTES = 224;
 
     private final ClientInstances instances;
-    private final long tokenNanos;
+    private final int maxPerHour;
     private final RateLimitedLog log;
 
-    /** Only the buckets that are not full. */
-    private final ConcurrentMap<ApplicationId, Bucket> buckets = new ConcurrentSkipListMap<>();
+    /** Only the applications whose buckets are not full. */
+    @GuardedBy("this")
+    private final Map<ApplicationId, Buckets> buckets = new TreeMap<>();
 
-    /** A bucket that will be full again at {@code fullNanos}, by the clock of {@link ClientInstances}. */
-    private record Bucket(StateBudget.Lease lease, long fullNanos) {}
+    private record Buckets(StateBudget.Lease lease, TokenBucket exports, TokenBucket quietSkips) {}
 
     /**
      * Creates a limit.
@@ -49,82 +56,92 @@ public final class ChurnLimit {
      */
     public ChurnLimit(ClientInstances instances, int maxPerHour) {
         this.instances = instances;
-        this.tokenNanos = REFILL_NANOS / maxPerHour;
+        this.maxPerHour = maxPerHour;
         this.log = new RateLimitedLog(LOG, instances::now);
     }
 
-    /** Returns whether the latest push of an instance may be exported with the instance's own series. */
-    public boolean admits(ClientInstance instance) {
-        if (!isYoung(instance)) {
-            return true;
-        }
-        ApplicationId application = applicationOf(instance);
-        Bucket bucket = buckets.get(application);
-        if (bucket == null || hasToken(bucket, instances.now()) || instance.isAdmitted()) {
-            instance.admit();
-            return true;
-        }
-        log.warn(
-                "churn",
-                () -> "The application " + Quoted.text(application.name()) + " of "
-                        + Quoted.text(application.principal())
-                        + " creates many short-lived clients, so the otlp exporter skips the first five minutes of its new"
-                        + " instances. Application metrics and the topic stay complete. Make the application reuse its"
-                        + " clients, or raise client.telemetry.instances.churn.max");
-        return false;
+    /**
+     * Returns whether a terminating push may be exported with its instance's own series. It may also be exported if the state
+     * budget has no room for a bucket.
+     */
+    public boolean admitsTerminatingPush(ClientInstance instance) {
+        // Only an earlier push creates state. An instance without an application has pushed no data point.
+        String name = instance.application();
+        return instance.hasState()
+                || name == null
+                || take(
+                        new ApplicationId(
+                                name,
+                                Objects.requireNonNullElse(instance.client().principal(), "")),
+                        instance.owner());
     }
 
-    /** Records that an instance has terminated or expired. The end is ignored if the state budget has no room for a bucket. */
-    public synchronized void ended(ClientInstance instance) {
-        if (!isYoung(instance)) {
-            return;
+    private synchronized boolean take(ApplicationId application, Owner owner) {
+        Buckets own = buckets.get(application);
+        if (own == null) {
+            long bytes = BUCKETS_BYTES + HeapSize.of(application.name()) + HeapSize.of(application.principal());
+            StateBudget.Lease lease = instances.budget().leaseForInstance(owner, bytes, () -> remove(application));
+            if (lease == null) {
+                return true;
+            }
+            own = new Buckets(lease, new TokenBucket(maxPerHour), new TokenBucket(QUIET_SKIPS_PER_HOUR));
+            buckets.put(application, own);
         }
         long now = instances.now();
-        ApplicationId application = applicationOf(instance);
-        Bucket bucket = buckets.get(application);
-        if (bucket == null) {
-            long bytes = BUCKET_BYTES + HeapSize.of(application.name()) + HeapSize.of(application.principal());
-            StateBudget.Lease lease =
-                    instances.budget().leaseForInstance(instance.owner(), bytes, () -> remove(application));
-            if (lease == null) {
-                return;
-            }
-            bucket = new Bucket(lease, now);
+        if (own.exports().take(now)) {
+            return true;
         }
-        long missingNanos = Math.max(0, bucket.fullNanos() - now) + tokenNanos;
-        buckets.put(application, new Bucket(bucket.lease(), now + Math.min(missingNanos, REFILL_NANOS)));
+        if (!own.quietSkips().take(now)) {
+            log.warn(
+                    "churn",
+                    () -> "The application " + Quoted.text(application.name()) + " of "
+                            + Quoted.text(application.principal()) + " has more than " + QUIET_SKIPS_PER_HOUR
+                            + " clients an hour whose only push to this broker is their last, and the otlp exporter skips"
+                            + " these pushes. Application metrics and the topic stay complete. If the application creates"
+                            + " short-lived clients, make it reuse them, or raise client.telemetry.instances.churn.max");
+        }
+        return false;
     }
 
     /** Frees the memory of the buckets that are full again. */
     public synchronized void expire() {
         long now = instances.now();
-        buckets.forEach((application, bucket) -> {
-            if (bucket.fullNanos() <= now) {
-                remove(application);
+        buckets.values().removeIf(own -> {
+            boolean full = own.exports().isFull(now) && own.quietSkips().isFull(now);
+            if (full) {
+                own.lease().close();
             }
+            return full;
         });
     }
 
     private synchronized void remove(ApplicationId application) {
-        Bucket bucket = buckets.remove(application);
-        if (bucket != null) {
-            bucket.lease().close();
+        Buckets own = buckets.remove(application);
+        if (own != null) {
+            own.lease().close();
         }
     }
 
-    private boolean hasToken(Bucket bucket, long now) {
-        return bucket.fullNanos() - now + tokenNanos <= REFILL_NANOS;
-    }
+    /** A bucket that starts full and refills in an hour. Its times are those of {@link ClientInstances#now}. */
+    private static final class TokenBucket {
+        private final long tokenNanos;
+        private long fullAtNanos;
 
-    /** An instance without an application has pushed no data point, so it has no series to limit. */
-    private static boolean isYoung(ClientInstance instance) {
-        return instance.application() != null
-                && instance.lastPushNanos() - instance.firstPushNanos() < SHORT_LIFE_NANOS;
-    }
+        TokenBucket(int tokens) {
+            this.tokenNanos = REFILL_NANOS / tokens;
+        }
 
-    private static ApplicationId applicationOf(ClientInstance instance) {
-        return new ApplicationId(
-                Objects.requireNonNull(instance.application()),
-                Objects.requireNonNullElse(instance.client().principal(), ""));
+        boolean take(long now) {
+            long fullAfterwards = Math.max(fullAtNanos, now) + tokenNanos;
+            if (fullAfterwards - now > REFILL_NANOS) {
+                return false;
+            }
+            fullAtNanos = fullAfterwards;
+            return true;
+        }
+
+        boolean isFull(long now) {
+            return fullAtNanos <= now;
+        }
     }
 }

@@ -49,7 +49,6 @@ public final class ClientInstance {
 
     private final long idMostSignificantBits;
     private final long idLeastSignificantBits;
-    private final long firstPush;
     private final PreviousPush previousPush = new PreviousPush();
     private volatile Client client;
     private volatile Owner owner;
@@ -64,7 +63,6 @@ public final class ClientInstance {
     private volatile long lastPush;
 
     private volatile boolean terminated;
-    private volatile boolean admitted;
     private volatile boolean lastPushDropped;
     private volatile int unconverted;
     // The intervals are ints to save memory, because there may be a million instances.
@@ -84,7 +82,6 @@ public final class ClientInstance {
         this.idLeastSignificantBits = idLeastSignificantBits;
         this.client = client;
         this.owner = Owner.of(client);
-        this.firstPush = now;
         this.lastPush = now;
     }
 
@@ -260,20 +257,6 @@ public final class ClientInstance {
 
     boolean isLastPushDropped() {
         return lastPushDropped;
-    }
-
-    /** Records that the {@link ChurnLimit} has admitted a push, after which it admits all later ones. */
-    void admit() {
-        admitted = true;
-    }
-
-    boolean isAdmitted() {
-        return admitted;
-    }
-
-    /** Returns the time of the first push to this host, in nanoseconds since the table was created. */
-    long firstPushNanos() {
-        return firstPush;
     }
 
     /** Returns the time of the latest push, in nanoseconds since the table was created. */

@@ -200,6 +200,11 @@ public final class ClientInstances {
         return silent && !instance.hasUnconverted();
     }
 
+    /** Returns whether an instance has missed a push, because it has stopped or has moved to another host. */
+    public boolean isOverdue(ClientInstance instance) {
+        return now() - instance.lastPushNanos() > instance.overdueNanos();
+    }
+
     /** Returns the number of live instances. */
     public int size() {
         return live.size();

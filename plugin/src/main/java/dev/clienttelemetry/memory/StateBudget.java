@@ -99,6 +99,11 @@ public final class StateBudget {
         return usedBytes.get();
     }
 
+    /** Returns whether at most half of the budget is in use. */
+    public boolean isHalfFree() {
+        return bytes() <= maxBytes / 2;
+    }
+
     /**
      * Reserves memory for a new application or series. If there is no room, counts the rejection and returns null.
      *

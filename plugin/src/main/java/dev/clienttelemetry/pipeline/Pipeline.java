@@ -289,7 +289,13 @@ public final class Pipeline implements AutoCloseable {
                 metrics,
                 clock::nanos,
                 () -> TimeUnit.MILLISECONDS.toNanos(clock.nowMillis()));
-        timer.every(Duration.ofMillis(settings.intervalMs()), () -> endInterval(created));
+        // All brokers of a cluster end their intervals together, so that the pushes of a client that moves between them
+        // still fall into consecutive intervals. The offset keeps clusters that share a backend from sending together.
+        long offsetMs = Objects.hashCode(identity.clusterId());
+        timer.aligned(
+                Duration.ofMillis(settings.intervalMs()),
+                () -> clock.nowMillis() + offsetMs,
+                () -> endInterval(created));
         return created;
     }
 
@@ -353,10 +359,7 @@ public final class Pipeline implements AutoCloseable {
         }
         workers = List.copyOf(created);
         timer.every(Duration.ofSeconds(1), () -> {
-            instances.expire(instance -> {
-                churn.ended(instance);
-                exporters.intake.ended(instance);
-            });
+            instances.expire(exporters.intake::ended);
             churn.expire();
             firstPush.check();
             exporters.logDrops();

@@ -69,12 +69,9 @@ final class PushProcessor {
 
     private @Nullable OutgoingPush process(ReceivedPush push, Push content) {
         ClientInstance instance = push.instance();
-        ExportItem.Kind kind = selected.test(instance, push.client()) && churn.admits(instance)
-                ? ExportItem.Kind.PUSH
-                : ExportItem.Kind.UNSELECTED_PUSH;
-        if (push.terminating()) {
-            churn.ended(instance);
-        }
+        boolean exported = selected.test(instance, push.client())
+                && (!push.terminating() || churn.admitsTerminatingPush(instance));
+        ExportItem.Kind kind = exported ? ExportItem.Kind.PUSH : ExportItem.Kind.UNSELECTED_PUSH;
         try {
             applications.add(instance, push.client(), content);
         } catch (RuntimeException unexpected) {

@@ -27,13 +27,12 @@ final class Timer {
 
     private static final class Task {
         final Runnable action;
-        final long periodNanos;
+        final LongSupplier delayNanos;
         long dueNanos;
 
-        Task(Runnable action, long periodNanos, long now) {
+        Task(Runnable action, LongSupplier delayNanos) {
             this.action = action;
-            this.periodNanos = periodNanos;
-            this.dueNanos = now + periodNanos;
+            this.delayNanos = delayNanos;
         }
     }
 
@@ -48,7 +47,29 @@ final class Timer {
      * cannot starve the others.
      */
     void every(Duration period, Runnable task) {
-        tasks.add(new Task(task, period.toNanos(), nanoClock.getAsLong()));
+        add(new Task(task, period::toNanos));
+    }
+
+    /**
+     * Adds a task that runs whenever a wall clock reaches a multiple of the period, before the timer is started. The delay
+     * after each run is between 0.5 and 1.5 periods of the monotonic clock, so a step of the wall clock can neither repeat
+     * nor suspend the task.
+     */
+    void aligned(Duration period, LongSupplier wallMillis, Runnable task) {
+        long periodMs = period.toMillis();
+        add(new Task(task, () -> {
+            long delayMs = periodMs - Math.floorMod(wallMillis.getAsLong(), periodMs);
+            return TimeUnit.MILLISECONDS.toNanos(delayMs < periodMs / 2 ? delayMs + periodMs : delayMs);
+        }));
+    }
+
+    private void add(Task task) {
+        schedule(task);
+        tasks.add(task);
+    }
+
+    private void schedule(Task task) {
+        task.dueNanos = task.delayNanos.getAsLong() + nanoClock.getAsLong();
     }
 
     void start() {
@@ -84,7 +105,7 @@ final class Timer {
         for (Task task : tasks) {
             if (lastTask == null && nanoClock.getAsLong() - task.dueNanos >= 0) {
                 run(task.action);
-                task.dueNanos = nanoClock.getAsLong() + task.periodNanos;
+                schedule(task);
             }
         }
         long now = nanoClock.getAsLong();

@@ -75,7 +75,7 @@ class ApplicationExactnessTest {
             }
         }
         processes.forEach(process -> fixture.end(process.instance));
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < 63; i++) {
             check(fixture);
         }
 

@@ -61,7 +61,7 @@ class ApplicationMetricsTest {
         assertThat(fixture.sent("g.max", NONE)).containsExactly(9.0, 4.0);
         assertThat(fixture.sent("g.avg", NONE)).containsExactly(3.0, 4.0);
         assertThat(fixture.sent("g.samples", NONE)).containsExactly(3.0, 1.0);
-        assertThat(fixture.sent("instances", SOFTWARE)).containsExactly(2.0, 2.0, 2.0);
+        assertThat(fixture.sent("instances", SOFTWARE)).containsExactly(2.0, 0.0, 0.0);
     }
 
     @Test
@@ -190,16 +190,19 @@ class ApplicationMetricsTest {
     }
 
     @Test
-    void anApplicationExpiresFiveMinutesAfterItsLastPush() {
+    void anApplicationExpiresAnHourAfterItsLastPush() {
         ClientInstance instance = fixture.instance("app");
         fixture.push(instance, new TestPush(1).delta("c", 1));
         fixture.endInterval();
         fixture.terminate(instance, new TestPush(2).delta("c", 4));
-        for (int minute = 0; minute < 6; minute++) {
+        for (int minute = 0; minute < 61; minute++) {
             fixture.endInterval();
         }
 
-        assertThat(fixture.sent("c.total", NONE)).containsExactly(0.0, 5.0, 5.0, 5.0, 5.0, 5.0);
+        assertThat(fixture.sent("c.total", NONE))
+                .hasSize(61)
+                .startsWith(0.0, 5.0)
+                .endsWith(5.0);
         assertThat(fixture.sent("instances", SOFTWARE)).containsExactly(1.0, 0.0, 0.0, 0.0, 0.0, 0.0);
         assertThat(fixture.scrape()).isEmpty();
         assertThat(fixture.applications().size()).isZero();
@@ -277,7 +280,7 @@ class ApplicationMetricsTest {
             fixture.terminate(fixture.instance(client), new TestPush(1).delta(FETCH + "fetch.total", 1));
             fixture.applications().advance();
             fixture.applications().collect((key, item) -> keys.add(key));
-            fixture.skipMinutes(7);
+            fixture.skipMinutes(62);
         }
 
         assertThat(keys.get(1)).isEqualTo(keys.get(0)).hasSameHashCodeAs(keys.get(0));

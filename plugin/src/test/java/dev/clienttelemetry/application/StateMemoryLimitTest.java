@@ -105,7 +105,7 @@ class StateMemoryLimitTest {
 
         fixture.skipMinutes(2);
         assertThat(fixture.instances().budget().bytes()).isLessThan(SMALL_BUDGET * 13L / 16);
-        fixture.skipMinutes(4);
+        fixture.skipMinutes(59);
 
         assertThat(fixture.instances().budget().bytes()).isZero();
         assertThat(ofSlowScraper.families()).isEmpty();

@@ -56,10 +56,7 @@ class InstanceChurnTest {
 
     @Test
     void aProducerForEachRequestAddsFewInstancesAndLosesNothingElse() {
-        try (CapturedLog log = new CapturedLog()) {
-            producersForOneRequest(400);
-            assertThat(log.lines("short-lived")).singleElement().asString().contains("shop", "User:a");
-        }
+        producersForOneRequest(400);
         pass(3 * INTERVAL_SECONDS);
 
         assertThat(otlp.pushes).hasSize(ALLOWED);
@@ -72,14 +69,33 @@ class InstanceChurnTest {
         assertThat(otlp.applicationTotal).isEqualTo(400);
     }
 
+    @Test
+    void theWarningNeedsMoreSkippedPushesThanADeploymentCauses() {
+        try (CapturedLog log = new CapturedLog()) {
+            producersForOneRequest(ALLOWED + 500);
+            assertThat(log.lines("short-lived")).isEmpty();
+
+            producersForOneRequest(100);
+            assertThat(log.lines("short-lived")).singleElement().asString().contains("shop", "User:a");
+        }
+    }
+
+    @Test
+    void steadyChurnAddsInstancesOnlyAtTheAllowedRate() {
+        for (int minute = 0; minute <= 120; minute++) {
+            producersForOneRequest(5);
+            pass(INTERVAL_SECONDS);
+        }
+
+        assertThat(otlp.pushes).hasSize(3 * ALLOWED);
+    }
+
+    /** To one broker, these clients look like busy producers that arrive from other brokers and leave again. */
     @ParameterizedTest
-    @CsvSource({"1, true", "2, true", "5, true", "1, false", "5, false"})
-    void steadyChurnStopsAddingInstances(int pushesOfEach, boolean closes) {
+    @CsvSource({"2, true", "5, true", "1, false", "5, false"})
+    void clientsWithARegularPushAreNotLimited(int pushesOfEach, boolean closes) {
         Deque<List<Long>> running = new ArrayDeque<>();
-        for (int minute = 0; minute < 130; minute++) {
-            if (minute == 20) {
-                otlp.pushes.clear();
-            }
+        for (int minute = 0; minute < 30; minute++) {
             running.addLast(newIds(5));
             if (running.size() == pushesOfEach) {
                 push(running.removeFirst(), SHOP, closes);
@@ -87,8 +103,10 @@ class InstanceChurnTest {
             running.forEach(ids -> push(ids, SHOP, false));
             pass(INTERVAL_SECONDS);
         }
+        producersForOneRequest(ALLOWED);
+        pass(INTERVAL_SECONDS);
 
-        assertThat(otlp.pushes).isEmpty();
+        assertThat(otlp.pushes.values().stream().mapToInt(count -> count).sum()).isEqualTo(pushes);
     }
 
     /** After a broker's restart, all instances are new, as in the first of these deployments. */
@@ -107,17 +125,17 @@ class InstanceChurnTest {
     }
 
     @Test
-    void churnDelaysOnlyTheLaterInstancesOfItsOwnApplication() {
-        List<Long> ids = newIds(4);
-        run(ids.subList(0, 1), SHOP, 1);
-        for (int minute = 0; minute < 8; minute++) {
-            producersForOneRequest(30);
-            push(ids.subList(0, 2), SHOP, false);
-            push(ids.subList(2, 3), client("billing", "User:a"), false);
-            run(ids.subList(3, 4), client("shop", "User:b"), 1);
-        }
+    void churnAffectsNeitherRunningInstancesNorOtherApplications() {
+        List<Long> ids = newIds(3);
+        producersForOneRequest(100);
 
-        assertThat(ids).map(otlp.pushes::get).containsExactly(9, 3, 8, 8);
+        run(ids.subList(0, 1), SHOP, 1);
+        push(ids.subList(0, 1), SHOP, true);
+        push(ids.subList(1, 2), client("billing", "User:a"), true);
+        push(ids.subList(2, 3), client("shop", "User:b"), true);
+        pass(INTERVAL_SECONDS);
+
+        assertThat(ids).map(otlp.pushes::get).containsExactly(2, 1, 1);
     }
 
     @Test
