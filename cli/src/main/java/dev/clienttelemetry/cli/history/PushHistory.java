@@ -62,8 +62,7 @@ final class PushHistory {
         }
         List<PushSample> pushes = previous == null
                 ? List.of(first(record.receivedMs(), content, keys))
-                : downsampling.append(
-                        previous.pushes(), next(previous, record.receivedMs(), content, keys), PushSample::timeMs);
+                : downsampling.append(previous.pushes(), next(previous, record, content, keys), PushSample::timeMs);
         return new RetainedPushes(identity, firstMs, pushes, payloads, pushedValues, startTimes);
     }
 
@@ -79,9 +78,12 @@ final class PushHistory {
         return new PushSample(timeMs, content.memberId(), false, List.of(keys), values);
     }
 
-    private static PushSample next(RetainedPushes previous, long timeMs, PushContent content, SeriesKey[] keys) {
+    private static PushSample next(
+            RetainedPushes previous, TelemetryRecord record, PushContent content, SeriesKey[] keys) {
         PushSample last = previous.last();
         boolean sameKeys = Arrays.asList(keys).equals(last.keys());
+        // Each broker accumulates its own totals, and starts them again when the client returns.
+        boolean moved = record.nodeId() != previous.identity().nodeId();
         boolean restarted = false;
         double[] values = new double[keys.length];
         for (int i = 0; i < keys.length; i++) {
@@ -94,7 +96,7 @@ final class PushHistory {
                 values[i] = earlier.isEmpty() ? 0 : earlier.latest() + (point.delta() ? point.value() : 0);
             } else if (point.delta()) {
                 values[i] = last.valueAt(before) + point.value();
-            } else if (restarts(previous, point, before)) {
+            } else if (restarts(previous, point, before, moved)) {
                 restarted = true;
                 values[i] = last.valueAt(before) + point.value();
             } else {
@@ -102,13 +104,15 @@ final class PushHistory {
             }
         }
         String memberId = content.memberId().equals(last.memberId()) ? last.memberId() : content.memberId();
-        return new PushSample(timeMs, memberId, restarted, sameKeys ? last.keys() : List.of(keys), values);
+        return new PushSample(record.receivedMs(), memberId, restarted, sameKeys ? last.keys() : List.of(keys), values);
     }
 
-    private static boolean restarts(RetainedPushes previous, Point point, int before) {
-        // A sum over tasks also falls if a task moves to another client.
-        return point.key().signal().form() != Signal.Form.COUNTER_SUM
-                && (point.value() < previous.pushedValueAt(before)
-                        || (previous.startTimeAt(before) != 0 && point.startTime() != previous.startTimeAt(before)));
+    private static boolean restarts(RetainedPushes previous, Point point, int before, boolean moved) {
+        if (point.key().signal().form() == Signal.Form.COUNTER_SUM) {
+            // A sum over tasks also falls if a task moves to another client.
+            return moved;
+        }
+        return point.value() < previous.pushedValueAt(before)
+                || (previous.startTimeAt(before) != 0 && point.startTime() != previous.startTimeAt(before));
     }
 }

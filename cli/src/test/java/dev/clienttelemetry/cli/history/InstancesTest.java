@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class InstancesTest {
@@ -117,6 +118,36 @@ class InstancesTest {
 
         fleet.add(client.with("node_id", "2").at(T + 61_000, new byte[0]));
         assertThat(instance(T + 61_000).state()).isEqualTo(Instance.State.SILENT);
+    }
+
+    /** Each visit to a broker begins a new sequence, whose first value can equal the last value of the previous one. */
+    @ParameterizedTest
+    @EnumSource(names = {"RECORDS_SENT", "DROPPED_RECORDS"})
+    void aClientThatMovesBetweenBrokersIsOneInstanceWithASteadyRate(Signal counter) {
+        int[] brokers = {1, 1, 1, 2, 1, 3, 2, 2, 2, 1, 1};
+        long startMs = 0;
+        double total = 0;
+        for (int push = 0; push < brokers.length; push++) {
+            long timeMs = T + push * 10_000L;
+            boolean arrives = push == 0 || brokers[push] != brokers[push - 1];
+            startMs = arrives ? timeMs - 5_000 : startMs;
+            total = (arrives ? 0 : total) + 1000;
+            fleet.add(client.with("node_id", Integer.toString(brokers[push]))
+                    .at(
+                            timeMs,
+                            PushBytes.cumulative(startMs, timeMs)
+                                    .with(counter, total)
+                                    .bytes()));
+
+            assertThat(at(timeMs).applications().values())
+                    .singleElement()
+                    .matches(application -> application.load().instances() == 1);
+            if (push > 0) {
+                assertThat(instance(timeMs).series(counter).last(2).rate())
+                        .as("the rate after push %d", push)
+                        .isEqualTo(100);
+            }
+        }
     }
 
     @Test
