@@ -84,7 +84,7 @@ final class ApplicationDashboard {
                         .about(Applications.STATUS_DESCRIPTION)
                         .value("max(" + Applications.status() + ")"),
                 stat("Instances (click to list)", COUNT)
-                        .about("Client instances that push. A stopped instance counts for up to three push intervals.")
+                        .about("Client instances that push. A stopped instance counts for up to 1.5 push intervals.")
                         .value("sum(%s) or 0 * group(last_over_time(%<s[$__range]))".formatted(Applications.INSTANCES))
                         .link(Link.INSTANCES),
                 stat("Committed lag", COUNT)
@@ -213,7 +213,7 @@ final class ApplicationDashboard {
 
     private static Dashboard.Section allClients() {
         Graph instances = detail("Instances over time", COUNT)
-                .about("An instance that has stopped or moved to another broker still counts for three push intervals.")
+                .about("An instance that has stopped or moved to another broker still counts for 1.5 push intervals.")
                 .lines(
                         "instances",
                         "sum("

@@ -72,12 +72,15 @@ final class Applications {
                         UNLESS_RETIRED);
     }
 
-    /** Returns the rate at which each application would have to consume to keep up with its topics. */
+    /**
+     * Returns the rate at which each application would have to consume to keep up with its topics. A gauge says which topics a
+     * group reads, because the brokers export a counter for another hour after the group has stopped.
+     */
     static String incoming() {
         return "sum by (%s) (0 * %s + on (cluster_id, topic) group_left () %s %s)"
                 .formatted(
                         KEY,
-                        rate(Console.GROUP + ", topic", CONSUMED.ofApplications()),
+                        highest(Console.GROUP + ", topic", "@application.consumer.fetch.manager.records.lead.min"),
                         producedToTopics(),
                         UNLESS_RETIRED);
     }

@@ -39,11 +39,12 @@ import static dev.clienttelemetry.dashboards.Format.THROTTLE_TIME;
 import static dev.clienttelemetry.dashboards.Format.TIME_SINCE_POLL;
 import static dev.clienttelemetry.dashboards.Graph.graph;
 import static dev.clienttelemetry.dashboards.Promql.highest;
-import static dev.clienttelemetry.dashboards.Promql.peak;
+import static dev.clienttelemetry.dashboards.Promql.instancePeak;
+import static dev.clienttelemetry.dashboards.Promql.instanceTrough;
+import static dev.clienttelemetry.dashboards.Promql.latest;
 import static dev.clienttelemetry.dashboards.Promql.perMinute;
 import static dev.clienttelemetry.dashboards.Promql.rate;
 import static dev.clienttelemetry.dashboards.Promql.total;
-import static dev.clienttelemetry.dashboards.Promql.trough;
 import static dev.clienttelemetry.dashboards.Promql.union;
 import static dev.clienttelemetry.dashboards.Table.table;
 
@@ -82,14 +83,14 @@ final class InstancesDashboard {
                 .label("Host", "client_source_address")
                 .width(120)
                 .value("Last push", SECONDS, "round(time() - " + lastPush + ")")
-                .value("Partitions", COUNT, highest(INSTANCE, "@consumer.coordinator.assigned.partitions"))
+                .value("Partitions", COUNT, latest(INSTANCE, "@consumer.coordinator.assigned.partitions"))
                 .value("Consumed", PER_SECOND, CONSUME_RATE)
-                .value("Last poll", TIME_SINCE_POLL, highest(INSTANCE, LAST_POLL.ofInstances()) + " >= 0")
-                .value("Idle time", RATIO, "round(" + highest(INSTANCE, IDLE_RATIO.ofInstances()) + ", 0.01)")
+                .value("Last poll", TIME_SINCE_POLL, latest(INSTANCE, LAST_POLL.ofInstances()) + " >= 0")
+                .value("Idle time", RATIO, "round(" + latest(INSTANCE, IDLE_RATIO.ofInstances()) + ", 0.01)")
                 .value("Sent", PER_SECOND, rate(INSTANCE, SENT_BY_TOPIC.ofInstances()))
                 .value("Failed records", ERROR_COUNT, total(INSTANCE, FAILED.ofInstances()) + " > 0")
                 .width(135)
-                .value("Throttling", THROTTLE_TIME, highest(INSTANCE, THROTTLING.ofInstances()))
+                .value("Throttling", THROTTLE_TIME, latest(INSTANCE, THROTTLING.ofInstances()))
                 .label("Instance id", "client_instance_id")
                 .width(220)
                 .sortedBy("Failed records", "Throttling", "Last poll")
@@ -142,7 +143,7 @@ final class InstancesDashboard {
 
     private static Dashboard.Row lagAndThroughput() {
         String committed = committedLag(Promql.PEAK_IN_STEP);
-        String reported = peak(PARTITION, REPORTED_LAG.ofInstances()) + " unless " + committedLag("%s @ end()");
+        String reported = instancePeak(PARTITION, REPORTED_LAG.ofInstances()) + " unless " + committedLag("%s @ end()");
         return row(
                 7,
                 graph("Lag by partition", COUNT)
@@ -173,15 +174,15 @@ final class InstancesDashboard {
                 .top(INSTANCE_NAME, rate(INSTANCE, SENT_BY_TOPIC.ofInstances()));
         Graph brokers = graph("Request latency by broker", MILLISECONDS)
                 .about("Java clients label broker 1 as node-1, and librdkafka labels it as 1.")
-                .top("__auto", peak("node_id, node.id", "@producer.node.request.latency.avg"))
+                .top("__auto", instancePeak("node_id, node.id", "@producer.node.request.latency.avg"))
                 .legendAtRight();
         Graph batching = graph("Records per request", NUMBER)
                 .about("If this is near 1 for a busy producer, increase linger.ms and batch.size.")
-                .bottom(INSTANCE_NAME, trough(INSTANCE, "@producer.records.per.request.avg"))
+                .bottom(INSTANCE_NAME, instanceTrough(INSTANCE, "@producer.records.per.request.avg"))
                 .legendAtRight();
         Graph throttling = comparison("Throttling", MILLISECONDS, THROTTLING)
-                .nonZero(INSTANCE_NAME, peak(INSTANCE, PRODUCE_THROTTLING.ofInstances()))
-                .nonZero(INSTANCE_NAME, peak(INSTANCE, FETCH_THROTTLING.ofInstances()));
+                .nonZero(INSTANCE_NAME, instancePeak(INSTANCE, PRODUCE_THROTTLING.ofInstances()))
+                .nonZero(INSTANCE_NAME, instancePeak(INSTANCE, FETCH_THROTTLING.ofInstances()));
         return collapsed(
                 "Producers and quotas: the top 10 of the time range",
                 row(9, sent, events("Failed records", FAILED)),
@@ -193,7 +194,7 @@ final class InstancesDashboard {
     private static Dashboard.Section streams() {
         Graph state = graph("Thread state", COUNT)
                 .about("State 4 means running. States 2 and 3 mean that the thread is rebalancing or restoring.")
-                .bottom(INSTANCE_NAME, trough(INSTANCE, "@stream.thread.thread.state"))
+                .bottom(INSTANCE_NAME, instanceTrough(INSTANCE, "@stream.thread.thread.state"))
                 .legendAtRight();
         return collapsed(
                 "Kafka Streams 4.0 and later",
@@ -202,11 +203,11 @@ final class InstancesDashboard {
     }
 
     private static Graph peaks(String title, Format format, ClientMetric gauge) {
-        return comparison(title, format, gauge).top(INSTANCE_NAME, peak(INSTANCE, gauge.ofInstances()));
+        return comparison(title, format, gauge).top(INSTANCE_NAME, instancePeak(INSTANCE, gauge.ofInstances()));
     }
 
     private static Graph troughs(String title, Format format, ClientMetric gauge) {
-        return comparison(title, format, gauge).bottom(INSTANCE_NAME, trough(INSTANCE, gauge.ofInstances()));
+        return comparison(title, format, gauge).bottom(INSTANCE_NAME, instanceTrough(INSTANCE, gauge.ofInstances()));
     }
 
     private static Graph events(String title, ClientMetric counter) {

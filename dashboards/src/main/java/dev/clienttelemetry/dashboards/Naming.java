@@ -44,6 +44,15 @@ enum Naming {
     },
     /** Names with dots and without suffixes, as VictoriaMetrics keeps them; MetricsQL escapes dots in lists of labels. */
     VICTORIAMETRICS("victoriametrics") {
+        /**
+         * MetricsQL's {@code rate} divides by the time between the first and the last sample. A client that moves to another
+         * broker would therefore count in full on both brokers.
+         */
+        @Override
+        String translate(String expression) {
+            return super.translate(INSTANCE_RATE.matcher(expression).replaceAll("(increase($1) / \\$__rate_interval)"));
+        }
+
         @Override
         String groupedLabels(String expression) {
             return replace(expression, label -> label.replace(".", "\\."));
@@ -53,6 +62,9 @@ enum Naming {
     static final Pattern METRIC = Pattern.compile("@([a-z0-9_.]+)(?:#([a-z]+))?(?:\\{([^}]*)})?");
     private static final Pattern DOTTED_LABEL = Pattern.compile(
             "(?<![\\w.])(error\\.type|client_telemetry\\.(?:reason|exporter|request)|node\\.id|kafka\\.(?:cluster|node)\\.id)(?![\\w.])");
+
+    private static final Pattern INSTANCE_RATE =
+            Pattern.compile("\\brate[(](@(?:producer|consumer|stream)[^(\\[]*\\[[$]__rate_interval])[)]");
 
     private static final Pattern TEMPLATE_LABEL = Pattern.compile("\\$labels[.]([a-z_.]+)");
 

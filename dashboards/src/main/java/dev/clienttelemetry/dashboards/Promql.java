@@ -6,6 +6,8 @@ package dev.clienttelemetry.dashboards;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Builds the PromQL idioms that all dashboards share. The parameter {@code labels} is the content of a {@code by} clause,
@@ -17,6 +19,9 @@ final class Promql {
 
     /** Matches the fallback with which {@link #peak} and {@link #trough} fill a step that has no sample. */
     private static final Pattern GAP_FILLER = Pattern.compile("(_over_time[(](\\S+)\\[[$]__interval][)]) or \\2");
+
+    /** Matches {@link #instancePeak} and {@link #instanceTrough}, and captures the part before their fallback. */
+    private static final Pattern WITH_FALLBACK = Pattern.compile("^[(](.*_over_time.*) or m(?:ax|in) by .*[)]$");
 
     private static final int MAX_SERIES = 10;
 
@@ -50,6 +55,34 @@ final class Promql {
     /** Returns the lowest value in the same way as {@link #peak}. */
     static String trough(String labels, String... gauges) {
         return aggregate("min", labels, "min_over_time(%s[$__interval]) or %<s", gauges);
+    }
+
+    /**
+     * Returns {@link #peak} for the gauges of client instances. A client that moves to another broker leaves its last values
+     * behind, so these are used only if no series of the client has a sample in the step.
+     */
+    static String instancePeak(String labels, String... gauges) {
+        return instanceExtreme("max", labels, gauges);
+    }
+
+    /** Returns the lowest value in the same way as {@link #instancePeak}. */
+    static String instanceTrough(String labels, String... gauges) {
+        return instanceExtreme("min", labels, gauges);
+    }
+
+    /** The gauges must belong to different kinds of clients, so that their labels differ. */
+    private static String instanceExtreme(String operator, String labels, String... gauges) {
+        String inStep = Stream.of(gauges)
+                .map(gauge -> operator + "_over_time(" + gauge + "[$__interval])")
+                .collect(Collectors.joining(" or "));
+        return firstOf(
+                aggregate(operator, labels, "%s", inStep),
+                aggregate(operator, labels, "%s", String.join(" or ", gauges)));
+    }
+
+    /** Returns the most recent value of gauges that have one series for each broker to which a client has pushed. */
+    static String latest(String labels, String... gauges) {
+        return aggregate("max", labels, "%s and topk by (client_instance_id) (1, timestamp(%<s))", gauges);
     }
 
     private static String aggregate(String operator, String labels, String format, String... metrics) {
@@ -98,6 +131,7 @@ final class Promql {
 
     /** Returns all steps of the time range. Filling their gaps would not change the extremes, but would read the samples again. */
     private static String wholeRange(String expression) {
-        return "(" + GAP_FILLER.matcher(expression).replaceAll("$1") + ")[$__range:$__interval] @ end()";
+        String unfilled = GAP_FILLER.matcher(expression).replaceAll("$1");
+        return "(" + WITH_FALLBACK.matcher(unfilled).replaceAll("$1") + ")[$__range:$__interval] @ end()";
     }
 }

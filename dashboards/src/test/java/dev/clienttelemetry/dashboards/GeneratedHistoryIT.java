@@ -46,6 +46,7 @@ class GeneratedHistoryIT {
     private static final String APPLICATION = "client_application";
     private static final String SEVERITY = "client_metrics_application_severity";
     private static final String CONSUMED = CLIENT + "consumer_fetch_manager_records_consumed_total";
+    private static final String LEAD = CLIENT + "consumer_fetch_manager_records_lead_min";
     private static final StringBuilder SAMPLES = new StringBuilder();
 
     private static Prometheus prometheus;
@@ -61,6 +62,8 @@ class GeneratedHistoryIT {
         consoleThatHasStopped();
         consolesThatDisagree();
         largeFleet();
+        clientThatHasMoved();
+        groupsAfterADeployment();
         constant("kafka_consumergroup_lag", "cluster_id=main,client_application=stuck,consumergroup=scraped", 1);
         constant("kafka_consumer_group_lag_ratio", "cluster_id=main,client_application=stuck,group=sent", 2);
         constant("kafka_consumergroup_lag_sum", "cluster_id=main,client_application=stuck,consumergroup=scraped", 9);
@@ -131,6 +134,7 @@ class GeneratedHistoryIT {
                     "cluster_id=main,client_application=switched,topic=bills,group_id=" + group,
                     MINUTES,
                     minute -> 1800 * minute);
+            constant(LEAD, "cluster_id=main,client_application=switched,topic=bills,group_id=" + group, 1);
         }
         String slow = pushing("main", "slow") + ",topic=orders";
         series(CONSUMED, slow + ",group_id=slow", MINUTES, minute -> minute / 17 * 10_200);
@@ -212,12 +216,42 @@ class GeneratedHistoryIT {
     private static void consuming(String application, int recordsPerMinute, int rebalancesPerMinute) {
         String labels = pushing("unwatched", application) + ",group_id=" + application;
         series(CONSUMED, labels + ",topic=orders", MINUTES, minute -> recordsPerMinute * minute);
+        constant(LEAD, labels + ",topic=orders", 1);
         series(
                 CLIENT + "consumer_coordinator_rebalance_total",
                 labels,
                 MINUTES,
                 minute -> rebalancesPerMinute * minute);
         constant(CLIENT + "consumer_last_poll_seconds_ago_max", labels, 1);
+    }
+
+    /** The client sends 100 records a second. Its last two pushes went to broker 2, when it was no longer slow. */
+    private static void clientThatHasMoved() {
+        String producer = "org_apache_kafka_producer_";
+        String before = "cluster_id=moves,client_application=busy,client_instance_id=one,broker_id=1";
+        String after = before.replace("broker_id=1", "broker_id=2");
+        int last = MINUTES - 2;
+        series(producer + "topic_record_send_total", before, last, minute -> 6000 * minute);
+        sample(producer + "topic_record_send_total", after, last + 0.5, 0);
+        sample(producer + "topic_record_send_total", after, last + 1, 6000);
+        sample(producer + "topic_record_send_total", after, last + 2, 12_000);
+        for (String gauge : List.of("produce_throttle_time_avg", "request_latency_avg", "buffer_available_bytes")) {
+            series(producer + gauge, before, last, minute -> gauge.startsWith("buffer") ? 0 : 900);
+            sample(producer + gauge, after, last + 1, 7);
+            sample(producer + gauge, after, last + 2, 7);
+        }
+    }
+
+    /** The brokers still export the idle counter of the old group. The stuck group is idle too, but its consumer pushes. */
+    private static void groupsAfterADeployment() {
+        String topic = "cluster_id=deployed,topic=orders";
+        series(CLIENT + "producer_topic_record_send_total", topic, MINUTES, minute -> 600 * minute);
+        constant(CONSUMED, topic + ",client_application=shop,group_id=blue", 5000);
+        series(CONSUMED, topic + ",client_application=shop,group_id=green", MINUTES, minute -> 600 * minute);
+        constant(CONSUMED, topic + ",client_application=stuck,group_id=stuck", 5000);
+        series(LEAD, topic + ",client_application=shop,group_id=blue", MINUTES - 20, minute -> 1);
+        constant(LEAD, topic + ",client_application=shop,group_id=green", 1);
+        constant(LEAD, topic + ",client_application=stuck,group_id=stuck", 1);
     }
 
     /** Each application has one peak at a time of its own, and many peaks are equal. */
@@ -427,6 +461,48 @@ class GeneratedHistoryIT {
     }
 
     @Test
+    void theGaugesOfAClientThatHasMovedComeFromItsCurrentBroker() throws Exception {
+        GrafanaDashboard instances = dashboard("instances", "moves");
+
+        for (String query : List.of(
+                instances.query("Instances", "Throttling"),
+                instances.query("Request latency"),
+                instances.query("Free buffer"))) {
+            assertThat(shown(query, "client_instance_id")).as(query).containsOnly(entry("one", 7L));
+        }
+    }
+
+    /** Prometheus extrapolates the series on the previous broker by half an interval, which dashboards.md documents. */
+    @Test
+    void theRateOfAClientThatHasMovedCountsItsRecordsOnce() throws Exception {
+        String query = dashboard("instances", "moves").query("Instances", "Sent");
+        String ofVictoriaMetrics = GrafanaDashboard.example("victoriametrics", "instances")
+                .set("cluster", "moves")
+                .set("__rate_interval", "4m")
+                .query("Instances", "Sent")
+                .replace(
+                        "org.apache.kafka.producer.topic.record.send.total",
+                        "org_apache_kafka_producer_topic_record_send_total");
+
+        assertThat(PromqlAnswer.of(victoria.query(ofVictoriaMetrics, END))
+                        .values()
+                        .values())
+                .containsExactly(100.0);
+        assertThat(prometheus
+                        .query(query, END, END, Duration.ofMinutes(1))
+                        .values()
+                        .values())
+                .singleElement()
+                .satisfies(rate -> assertThat(rate).isBetween(100.0, 130.0));
+    }
+
+    @Test
+    void theIdleCounterOfAnOldGroupDoesNotAddToTheIncomingRate() throws Exception {
+        assertThat(shown(overview("deployed").query(APPLICATIONS, "Incoming"), APPLICATION))
+                .containsOnly(entry("shop", 10L), entry("stuck", 10L));
+    }
+
+    @Test
     void aGraphOfALargeFleetHasTenCompleteLines() throws Exception {
         for (PromqlAnswer lines : drawn(overview("large").query("Time since the last poll"), Duration.ofHours(2), 1)) {
             assertThat(lines.series().values())
@@ -501,10 +577,13 @@ class GeneratedHistoryIT {
     }
 
     private static void series(String name, String labels, int lastMinute, IntUnaryOperator value) {
-        String quoted = labels.replaceAll("=([^,]+)", "=\"$1\"");
         for (int minute = 0; minute <= lastMinute; minute++) {
-            long time = END.minus(Duration.ofMinutes(MINUTES - minute)).getEpochSecond() - 10;
-            SAMPLES.append("%s{%s} %s %s\n".formatted(name, quoted, value.applyAsInt(minute), time));
+            sample(name, labels, minute, value.applyAsInt(minute));
         }
+    }
+
+    private static void sample(String name, String labels, double minute, int value) {
+        long time = END.getEpochSecond() - Math.round(60 * (MINUTES - minute)) - 10;
+        SAMPLES.append("%s{%s} %s %s\n".formatted(name, labels.replaceAll("=([^,]+)", "=\"$1\""), value, time));
     }
 }
