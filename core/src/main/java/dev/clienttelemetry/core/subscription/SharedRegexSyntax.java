@@ -34,6 +34,9 @@ final class SharedRegexSyntax {
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\.", Pattern.DOTALL);
 
+    private static final Pattern IGNORE_CASE = Pattern.compile("\\(\\?[a-zA-Z]*i[a-zA-Z-]*[:)]");
+    private static final Pattern BEYOND_LATIN_1 = Pattern.compile("[^\\x00-\\xFF]|\\\\x\\{0*+\\p{XDigit}{3}");
+
     private SharedRegexSyntax() {}
 
     /**
@@ -42,6 +45,10 @@ final class SharedRegexSyntax {
      * @param regex an expression that is valid in Java, and has no comma
      */
     static @Nullable String problemOf(String regex) {
+        if (IGNORE_CASE.matcher(regex).find() && BEYOND_LATIN_1.matcher(regex).find()) {
+            // RE2/J 1.8 loops forever when it folds the case of U+1C80, also as part of a range.
+            return EXPECTED + "; it can hang on '(?i)' together with characters above \\xFF";
+        }
         String problem = problemOfTokens(regex);
         if (problem != null) {
             return problem;

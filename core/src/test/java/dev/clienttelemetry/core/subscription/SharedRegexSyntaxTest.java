@@ -35,6 +35,8 @@ class SharedRegexSyntaxTest {
                 "a{1001} '{1001}'",
                 "[a-z&&[^b]] '[a-z&&[^b]'",
                 "[[:alpha:]] '[[:alpha:]'",
+                "(?i)[\\x{0}-\\x{ffff}] '(?i)'",
+                "a(?si:\u1c80) '(?i)'",
                 "(a{200}){200} '{200}'",
                 "((a{1000}){1000}){1000} '{1000}'",
                 "(((a{30})*(?i){30}\\Q\\E{30})x){999} '{30}'",
@@ -54,6 +56,8 @@ class SharedRegexSyntaxTest {
     @ValueSource(
             strings = {
                 "(?i)billing-.*",
+                "(?i)b\u00fcro\\x{2C}\\p{Ll}\\P{Lu}[^a]\\W",
+                "\u1c80[\\x{0}-\\x{ffff}]",
                 "(?:a|b)+?(?<name>\\d*)",
                 "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}",
                 "(\\d{3}\\.){3}\\d{3}",
