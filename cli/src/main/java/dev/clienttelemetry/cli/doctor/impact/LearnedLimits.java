@@ -11,6 +11,7 @@ import dev.clienttelemetry.cli.doctor.state.SavedConsumer.Interval;
 import dev.clienttelemetry.cli.finding.AlertLimit;
 import dev.clienttelemetry.cli.finding.Limits;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Learns the limits for the time without progress and for the time lag of a consumer in one topic. */
 final class LearnedLimits {
@@ -27,12 +28,16 @@ final class LearnedLimits {
     /** The highest time without progress since the last stall ended. */
     private long stallMs;
 
+    /** The length of the last unusual stall, and as its end the time when the oldest record that it held up was written. */
+    private @Nullable Interval heldUp;
+
     LearnedLimits() {}
 
     LearnedLimits(SavedConsumer.Alert saved) {
         inherit(saved);
         sampledMs = saved.sampledMs();
         stallMs = saved.stallMs();
+        heldUp = saved.heldUp();
     }
 
     /** Takes over what was learned about a consumer, but not its current stall. */
@@ -61,7 +66,11 @@ final class LearnedLimits {
         }
         long endedLengthMs = followStall(sample);
         if (endedLengthMs > 0) {
-            shortStalls.add(new Interval(endedLengthMs, nowMs), unusual);
+            long writtenMs = nowMs - Math.max(endedLengthMs, alert.worstMs());
+            if (endedLengthMs <= stallLimit(minStallMs).ms() || !continuesOutage(writtenMs)) {
+                shortStalls.add(new Interval(endedLengthMs, nowMs), unusual);
+                heldUp = unusual ? new Interval(endedLengthMs, writtenMs) : heldUp;
+            }
         }
         stalls.add(nowMs, sample.stallMs(), minStallMs);
         timeLags.add(nowMs, sample.timeLagMs(), minTimeLagMs);
@@ -80,6 +89,16 @@ final class LearnedLimits {
         stalls.presume(presumedMs);
         timeLags.presume(presumedMs);
         sampledMs = nowMs;
+    }
+
+    /**
+     * Returns whether a stall has held up nearly the same records as the last unusual one, as several bad records in a row do. Such
+     * stalls are one outage, so they must not confirm each other as normal.
+     *
+     * @param writtenMs when the oldest record that the stall held up was written
+     */
+    private boolean continuesOutage(long writtenMs) {
+        return heldUp != null && Math.abs(writtenMs - heldUp.endMs()) < heldUp.lengthMs() / LIMIT_FACTOR;
     }
 
     /**
@@ -140,6 +159,11 @@ final class LearnedLimits {
 
     Interval incident() {
         return incident;
+    }
+
+    @Nullable
+    Interval heldUp() {
+        return heldUp;
     }
 
     long firstMs() {

@@ -37,7 +37,8 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
                 state.isCritical(),
                 state.isCritical() ? state.worstMs() : 0,
                 state.isCritical() ? state.worstAtMs() : 0,
-                state.adoptedMs());
+                state.adoptedMs(),
+                limits.heldUp());
     }
 
     /** Raises or resolves the alert, given the limit for the time lag. Call {@link LearnedLimits#learn} first with the same sample. */

@@ -108,7 +108,8 @@ public record SavedConsumer(
             @JsonProperty("critical") boolean critical,
             @JsonProperty("worstMs") long worstMs,
             @JsonProperty("worstAtMs") long worstAtMs,
-            @JsonProperty("adoptedMs") long adoptedMs) {
+            @JsonProperty("adoptedMs") long adoptedMs,
+            @JsonProperty("heldUp") @Nullable Interval heldUp) {
         public Alert {
             Objects.requireNonNull(stalls, "stalls");
             Objects.requireNonNull(timeLags, "timeLags");

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.doctor.Offsets;
 import dev.clienttelemetry.cli.doctor.Story;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -78,5 +79,21 @@ class SecondOutageTest {
                         ofMinutes(startMinute), ofMinutes(outageMinutes), ofMinutes(healthyMinutes), leaves);
             }
         }
+    }
+
+    /** Each of three bad records is skipped after five minutes. */
+    @ParameterizedTest
+    @CsvSource({"1, false", "20, false", "20, true", "60, false"})
+    void stallsThatHoldUpTheSameRecordsAreOneOutage(int secondsApart, boolean restarts) throws IOException {
+        Offsets pills =
+                second -> 10 * (second > 900 && second < 1800 ? 900 + (second - 900) / 300 * secondsApart : second);
+        Story story = new Story();
+        story.group("billing", pills.stoppingAt(ofSeconds(2400)));
+        if (restarts) {
+            story.runUntil(ofSeconds(1290)).restartAt(ofSeconds(1305));
+        }
+
+        assertThat(story.runUntil(ofSeconds(2400)).verdicts()).isEmpty();
+        assertThat(story.runUntil(PROMPTLY.plusSeconds(2400)).verdicts()).isEqualTo("critical partition-stuck");
     }
 }
