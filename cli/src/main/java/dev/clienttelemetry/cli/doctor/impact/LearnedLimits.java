@@ -59,6 +59,8 @@ final class LearnedLimits {
     void learn(SignalSample sample, AlertState alert, long minStallMs, long minTimeLagMs) {
         long nowMs = sample.timeMs();
         firstMs = firstMs == 0 ? nowMs : firstMs;
+        // A group without members is not followed until its first commit, and that commit may end a stall.
+        stallMs = sampledMs == 0 ? sample.endedLengthMs() : stallMs;
         // A stall can exceed its limit without an alert, for example before the consumer is expected to continue.
         boolean unusual = alert.isCritical() || stallMs > stallLimit(minStallMs).ms();
         if (unusual) {
