@@ -92,6 +92,34 @@ public record Finding(
                 remedy);
     }
 
+    /** Returns a copy with the given rule id, and the same title. */
+    public Finding withRule(String newRule) {
+        return new Finding(
+                id,
+                newRule,
+                severity,
+                subject,
+                title,
+                application,
+                principal,
+                groupId,
+                clientIds,
+                applications,
+                groupIds,
+                instanceIds,
+                topic,
+                partition,
+                offset,
+                host,
+                since,
+                start,
+                criticalSince,
+                end,
+                evidence,
+                consequences,
+                remedy);
+    }
+
     /** Returns a copy with the given texts. */
     public Finding describedAs(String newEvidence, List<String> newConsequences, String newRemedy) {
         return new Finding(

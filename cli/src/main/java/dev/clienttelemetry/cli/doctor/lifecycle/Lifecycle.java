@@ -42,6 +42,9 @@ public final class Lifecycle {
     /** The reports of the last snapshot that have a lower severity than their open finding, by the finding's id. */
     private final Map<String, Finding> lessSevereReports = new HashMap<>();
 
+    /** The rules of the critical findings, by the finding's id. They are not saved. */
+    private final Map<String, RuleChanges> ruleChanges = new HashMap<>();
+
     /**
      * An open warning or critical finding.
      *
@@ -129,6 +132,8 @@ public final class Lifecycle {
             open.put(id, started);
             changes.add(new Change(Change.Kind.FIRING, started.finding()));
         });
+        ruleChanges.keySet().removeIf(id -> open(id).filter(each -> each.severity() == Severity.CRITICAL)
+                .isEmpty());
         advice = reports.stream()
                 .map(Report::finding)
                 .filter(each -> each.severity() == Severity.ADVICE && !open.containsKey(each.id()))
@@ -140,7 +145,7 @@ public final class Lifecycle {
         return changes;
     }
 
-    private static Open fire(Report report, @Nullable Open before, long nowMs) {
+    private Open fire(Report report, @Nullable Open before, long nowMs) {
         Finding found = report.finding();
         if (before != null && before.event() && report.event() && !isLater(found, before.finding())) {
             // The evidence of an event leaves the window piece by piece, so its first description is the most complete.
@@ -155,8 +160,9 @@ public final class Lifecycle {
         Severity severity = ageMs(start, nowMs) < report.pendingMs() ? Severity.WARNING : found.severity();
         Instant criticalSince = Objects.requireNonNullElse(
                 before == null ? null : before.finding().criticalSince(), now);
-        Finding finding =
+        Finding current =
                 found.with(severity, since, start, severity == Severity.CRITICAL ? criticalSince : null, null);
+        Finding finding = before == null ? current : withoutAlternation(before.finding(), current, nowMs);
         boolean isWorst = before == null
                 || (report.recovering()
                         ? !before.worst().severity().isAtLeast(severity)
@@ -166,6 +172,15 @@ public final class Lifecycle {
 
     private static boolean isLater(Finding event, Finding other) {
         return Objects.requireNonNull(event.since()).isAfter(other.since());
+    }
+
+    /** Keeps the rule of a critical finding if the change would be an alternation. The texts always describe the current evidence. */
+    private Finding withoutAlternation(Finding was, Finding now, long nowMs) {
+        if (was.severity() != Severity.CRITICAL || now.severity() != Severity.CRITICAL) {
+            return now;
+        }
+        RuleChanges changes = ruleChanges.computeIfAbsent(now.id(), id -> new RuleChanges());
+        return changes.allows(was.rule(), now.rule(), nowMs) ? now : now.withRule(was.rule());
     }
 
     /**

@@ -90,6 +90,48 @@ class LifecycleTest {
     }
 
     @Test
+    void theRuleOfAPageDoesNotKeepAlternating() {
+        at(10, stuck());
+
+        assertThat(at(20, impact(Rule.NO_COMMITS, Severity.CRITICAL))).containsExactly("CHANGED critical no-commits");
+        assertThat(at(30, stuck())).containsExactly("CHANGED critical partition-stuck");
+        assertThat(at(40, impact(Rule.NO_COMMITS, Severity.CRITICAL).evidence("Current.")))
+                .isEmpty();
+        assertThat(lifecycle.findings())
+                .extracting(Finding::rule, Finding::evidence)
+                .containsExactly(tuple("partition-stuck", "Current."));
+        assertThat(at(50, impact(Rule.CONSUMER_HUNG, Severity.CRITICAL)))
+                .containsExactly("CHANGED critical consumer-hung");
+    }
+
+    @Test
+    void aPageRepeatsAChangeOfItsRuleIfTheNewRuleLasts() {
+        FindingBuilder slow = impact(Rule.LAG_GROWS, Severity.CRITICAL);
+        at(10, slow);
+        at(20, stuck());
+        at(30, slow);
+        at(40, stuck());
+        at(50, slow);
+
+        assertThat(at(60, stuck())).isEmpty();
+        assertThat(at(659, stuck())).isEmpty();
+        assertThat(at(660, stuck())).containsExactly("CHANGED critical partition-stuck");
+    }
+
+    @Test
+    void theNextPageMayChangeItsRuleAgain() {
+        for (long start : new long[] {0, 1000}) {
+            at(start + 10, stuck());
+
+            assertThat(at(start + 20, impact(Rule.LAG_GROWS, Severity.CRITICAL)))
+                    .containsExactly("CHANGED critical lag-grows");
+
+            at(start + 30, impact(Rule.LAG_GROWS, Severity.WARNING));
+            at(start + 200, impact(Rule.LAG_GROWS, Severity.WARNING));
+        }
+    }
+
+    @Test
     void aFindingEscalatesAtOnceIsDowngradedSlowlyAndIsRememberedAtItsWorst() {
         FindingBuilder warning = impact(Rule.LAG_GROWS, Severity.WARNING);
         at(10, warning);
