@@ -36,7 +36,7 @@ final class ConsumerIncidents {
                 critical("retry-to-the-end", "partition-stuck", ConsumerIncidents::retryOnePartition),
                 critical("hung-before-commit", "consumer-hung", c -> c.input(10)
                         .consume(work(3_600_000), MANUAL_COMMIT, "max.poll.interval.ms=200000")),
-                warning("stops-committing", "no-commits", ConsumerIncidents::stopCommitting),
+                critical("stops-committing", "no-commits", ConsumerIncidents::stopCommitting),
                 critical("dead-streams", "group-empty", ConsumerIncidents::endStreams),
                 warning("crashing-static", "crash-loop", c -> c.input(10)
                         .every(25_000, () -> c.crashAt(c.seconds() + 20, "group.instance.id=pod-0"))),

@@ -39,9 +39,8 @@ class PushComparisonTest {
                 .add(Verdicts.replay(
                         Verdicts.open(name), RuleSettings.defaults(), each -> !(each instanceof TopicRecord)));
 
-        // Only pushes can show that a consumer is working although it does not commit.
         List<Scenario> incidents = scenarios.stream()
-                .filter(each -> each.rule() != null && !each.rule().equals("no-commits"))
+                .filter(each -> each.rule() != null)
                 .toList();
         List<String> worse = new ArrayList<>();
         for (Scenario incident : incidents) {

@@ -22,7 +22,6 @@ class RetriesReplayTest {
         ScoreHistory score = new ScoreHistory(RetryCases.all(), FAULT_SECOND).add(Verdicts.of("retries"));
 
         assertVerdicts(score);
-        assertThat(RetryCases.advancingWithBacklog()).matches(score::passes);
         assertThat(RetryCases.all().stream().flatMap(scenario -> score.findings(scenario, Severity.WARNING).stream()))
                 .extracting(Finding::rule)
                 .doesNotContain("offsets-reset");
@@ -45,12 +44,6 @@ class RetriesReplayTest {
                         FAULT_SECOND + promptAlert(score, scenario).end())
                 .isBetween((long) RECOVERY_SECOND, score.seconds()));
         assertThat(RetryCases.advancing()).as(score::toString).allMatch(score::passes);
-        Scenario behind = RetryCases.advancingWithBacklog();
-        assertThat(score.alerts(behind)).isEmpty();
-        assertThat(score.findings(behind, Severity.WARNING))
-                .extracting(Finding::rule)
-                .contains("no-commits")
-                .isSubsetOf("no-commits", "lag-grows");
     }
 
     private static Alert promptAlert(ScoreHistory score, Scenario scenario) {

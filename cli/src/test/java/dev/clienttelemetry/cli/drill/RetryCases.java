@@ -9,6 +9,7 @@ import static dev.clienttelemetry.cli.drill.Clients.IGNORE;
 import static dev.clienttelemetry.cli.drill.Clients.MANUAL_COMMIT;
 import static dev.clienttelemetry.cli.drill.Clients.NEW_PROTOCOL;
 import static dev.clienttelemetry.cli.drill.Clients.SMALL_BATCHES;
+import static dev.clienttelemetry.cli.drill.Scenario.critical;
 import static dev.clienttelemetry.cli.drill.Scenario.healthy;
 import static dev.clienttelemetry.cli.drill.Scenario.warning;
 import static dev.clienttelemetry.testing.fleet.Framework.BAD;
@@ -31,12 +32,7 @@ final class RetryCases {
     private RetryCases() {}
 
     static List<Scenario> all() {
-        return Stream.of(
-                        stuck(),
-                        stuckWithMisleadingCommits(),
-                        recovering(),
-                        advancing(),
-                        List.of(advancingWithBacklog()))
+        return Stream.of(stuck(), stuckWithMisleadingCommits(), recovering(), advancing())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -84,26 +80,19 @@ final class RetryCases {
     static List<Scenario> advancing() {
         return List.of(
                 warning("never-commits", "no-commits", c -> c.input(5, 5, 5, 5).consume(IGNORE, MANUAL_COMMIT)),
-                warning("stops-committing", "no-commits", c -> c.input(5, 5, 5, 5)
+                critical("stops-committing", "no-commits", c -> c.input(5, 5, 5, 5)
                         .consume(commitUntil(c, FAULT_SECOND, IGNORE), MANUAL_COMMIT)),
-                warning("stops-committing-quiet", "no-commits", c -> c.input(1)
+                critical("stops-committing-quiet", "no-commits", c -> c.input(1)
                         .consume(commitUntil(c, FAULT_SECOND, IGNORE), MANUAL_COMMIT)),
+                critical("stops-committing-behind", "no-commits", c -> c.topic(1)
+                        .backlog(2000)
+                        .feed(9)
+                        .consume(commitUntil(c, FAULT_SECOND, Clients.work(100)), MANUAL_COMMIT, SMALL_BATCHES)),
                 healthy("retries-briefly", c -> poison(c).input(5, 5).consume(retry(c, 1000, FAULT_SECOND + 30))));
     }
 
-    /**
-     * Returns a consumer that stops committing while it is minutes behind. It is only slightly faster than its input, so in a live run
-     * {@code lag-grows} can replace its warning.
-     */
-    static Scenario advancingWithBacklog() {
-        return warning("stops-committing-behind", "no-commits", c -> c.topic(1)
-                .backlog(2000)
-                .feed(9)
-                .consume(commitUntil(c, FAULT_SECOND, Clients.work(100)), MANUAL_COMMIT, SMALL_BATCHES));
-    }
-
     private static Scenario pill(String name, Scenario.Script script) {
-        return Scenario.critical(name, "partition-stuck", c -> script.run(poison(c)));
+        return critical(name, "partition-stuck", c -> script.run(poison(c)));
     }
 
     private static Clients poison(Clients c) {

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.doctor.impact.ObservedConsumer;
 import dev.clienttelemetry.cli.doctor.impact.Position;
 import dev.clienttelemetry.cli.finding.HumanFormat;
@@ -20,16 +21,50 @@ import java.util.Optional;
 
 /** Recognizes members that are consuming, or may be consuming, but do not commit. */
 final class NoCommits implements Cause {
-    private static final String REMEDY = "Commit after processing, or set enable.auto.commit=true. If the "
-            + "application does commit, look for failed commits in its log. If it stores its offsets elsewhere,"
-            + " disable this rule for it in the rules file.";
+    private static final String OFFSETS_ELSEWHERE =
+            " If the application stores its offsets elsewhere, disable this rule for it in the rules file.";
+
+    private static final String NO_OFFSETS = "Commit after processing, or set enable.auto.commit=true. If the "
+            + "application does commit, look for failed commits in its log." + OFFSETS_ELSEWHERE;
+
+    /** Never advises auto-commit, which would skip a record that the application is holding back because it has failed. */
+    private static final String MISSING_COMMITS = "Look in the application's log for failed commits, and for a record at or after"
+            + " this offset that keeps failing.";
+
+    private static final String NO_MEMBER = "The consumer is no longer a member of its group. Check its log to see whether its"
+            + " principal has lost READ on the group, or whether it cannot reach the group coordinator.";
 
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
+        if (symptoms.is(Impact.STALLED)) {
+            return symptoms.impacted().stream()
+                    .filter(ConsumedPartition::isConsuming)
+                    .findFirst()
+                    .map(partition -> stall(symptoms, partition).at(partition));
+        }
         if (!symptoms.impacted().isEmpty() || symptoms.consumer().group().isEmpty()) {
             return Optional.empty();
         }
         return symptoms.consumer().hasOffsets() ? lateCommits(symptoms) : noOffsets(symptoms);
+    }
+
+    /** Explains the stall of a consumer whose position is advancing. A member that commits its other partitions is able to commit. */
+    private static Explanation stall(Symptoms symptoms, ConsumedPartition partition) {
+        long recentMs = partition.timeWithoutProgressMs() / Limits.LIMIT_FACTOR;
+        if (symptoms.ofSameConsumer(partition).stream().anyMatch(each -> each.movedWithin(recentMs))) {
+            return new Explanation(
+                    Rule.PARTITION_STUCK,
+                    Severity.WARNING,
+                    "The consumer is fetching later records and is committing its other partitions, but it does not commit"
+                            + " past this offset.",
+                    "Look in the application's log for a record at or after this offset that keeps failing or is never"
+                            + " completed. Fix the cause, or send that record to a dead-letter topic.");
+        }
+        return new Explanation(
+                Rule.NO_COMMITS,
+                Severity.WARNING,
+                "The consumer is still consuming, but it is not committing.",
+                symptoms.consumer().hasMembers() ? MISSING_COMMITS : NO_MEMBER);
     }
 
     private static Optional<Explanation> lateCommits(Symptoms symptoms) {
@@ -43,11 +78,7 @@ final class NoCommits implements Cause {
                                 partition.verdict().overdue() ? Severity.WARNING : Severity.ADVICE,
                                 "The consumer is still consuming, but its committed offsets are behind by about "
                                         + HumanFormat.duration(partition.recordAgeMs(partition.offset())) + ".",
-                                symptoms.consumer().hasMembers()
-                                        ? REMEDY
-                                        : "The consumer is no longer a member of its group. Check its log to see"
-                                                + " whether its principal has lost READ on the group, or whether it"
-                                                + " cannot reach the group coordinator.")
+                                symptoms.consumer().hasMembers() ? MISSING_COMMITS + OFFSETS_ELSEWHERE : NO_MEMBER)
                         .at(partition));
     }
 
@@ -97,7 +128,7 @@ final class NoCommits implements Cause {
                             Rule.NO_COMMITS,
                             minSeverity,
                             "Records are arriving in the assigned partitions, but the group has no committed offsets.",
-                            REMEDY)
+                            NO_OFFSETS)
                     .at(partition));
         }
         return Optional.empty();

@@ -18,6 +18,7 @@ final class Activity {
     private long lastMoveMs;
     private long steadyMs;
     private boolean established;
+    private boolean commitsSteadily;
 
     /** The last time that the consumer committed, or was a member without lag. */
     private long keptUpMs;
@@ -45,6 +46,7 @@ final class Activity {
         firstKeptUpMs = saved.firstKeptUpMs();
         scaledToZero = saved.scaledToZero();
         restarts = saved.restarts();
+        commitsSteadily = saved.commitsSteadily();
     }
 
     SavedConsumer.Activity save() {
@@ -58,7 +60,8 @@ final class Activity {
                 keptUpMs,
                 firstKeptUpMs,
                 scaledToZero,
-                restarts);
+                restarts,
+                commitsSteadily);
     }
 
     /**
@@ -78,6 +81,7 @@ final class Activity {
         scaledToZero = false;
         established |= restarts >= Limits.MIN_RESTARTS;
         keptUp(nowMs);
+        commitsSteadily |= isKnown() && (lastCycle.lengthMs() == 0 || steadyMs >= Limits.STEADY_MS);
     }
 
     /** Notes that the consumer has committed, or is a member without lag. Both count towards its steady time. */
@@ -97,6 +101,7 @@ final class Activity {
     void inherit(Activity predecessor) {
         moves = Math.max(moves, predecessor.moves);
         established |= predecessor.established;
+        commitsSteadily |= predecessor.commitsSteadily;
     }
 
     /** Notes a gap that has ended. Two long gaps of similar length indicate a schedule. */
@@ -117,6 +122,14 @@ final class Activity {
     /** Returns whether the consumer has made progress often enough for its baseline to be meaningful. */
     boolean isKnown() {
         return moves >= Limits.MIN_ADVANCES;
+    }
+
+    /**
+     * Returns whether the consumer has ever committed steadily: for its first commits, or for {@link Limits#STEADY_MS} after a long gap.
+     * Its commits are then the only measure of its progress.
+     */
+    boolean commitsSteadily() {
+        return commitsSteadily;
     }
 
     /** Returns whether the consumer is expected to continue. */

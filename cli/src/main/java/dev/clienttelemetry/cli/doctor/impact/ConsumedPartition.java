@@ -148,9 +148,18 @@ public final class ConsumedPartition {
         return progress.hasLag(offsets);
     }
 
-    /** Returns whether verified pushes show progress that the commits do not. */
+    /** Returns whether the last two verified pushes show that the position is advancing, even if that does not count as progress. */
+    public boolean isConsuming() {
+        return progress.msSincePushedProgress(offsets) < Limits.STANDSTILL_MS;
+    }
+
+    /**
+     * Returns whether verified pushes show progress that the commits do not. That is never so for a consumer that has committed
+     * steadily, because its position also advances while it retries a record or processes the later ones.
+     */
     public boolean isAdvancingWithoutCommits() {
         return offsets.verified().isPresent()
+                && !memory.activity().commitsSteadily()
                 && progress.standstillMs() < Math.min(progress.lengthMs(), Limits.STANDSTILL_MS)
                 && progress.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }

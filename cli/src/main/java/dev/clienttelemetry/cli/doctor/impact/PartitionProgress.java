@@ -122,9 +122,15 @@ final class PartitionProgress {
             startMs = nowMs;
         } else {
             waitedMs += hasLag(partition) ? stepMs : 0;
-            readMs = Math.max(readMs, waitedMs - msSincePushedProgress(partition));
+            if (!activity.commitsSteadily()) {
+                readMs = Math.max(readMs, waitedMs - msSincePushedProgress(partition));
+            }
         }
         if (startMs != 0 && isIdleAtEnd(partition)) {
+            if (idleEndOffset == 0) {
+                // The time that the pushes needed to show this must not count when records arrive again.
+                restartLimit();
+            }
             idleEndOffset = partition.log().end().latest();
         } else if (partition.isRetrying()) {
             // What earlier pushes showed was only the first attempt.
@@ -233,7 +239,7 @@ final class PartitionProgress {
         return lagOfOne;
     }
 
-    /** Gives a consumer that has just joined time to start, unless the partition is already stalled. */
+    /** Gives a consumer that has just joined or has been idle time to start, unless the partition is already stalled. */
     void restartLimit() {
         readMs = stalled ? readMs : waitedMs;
     }

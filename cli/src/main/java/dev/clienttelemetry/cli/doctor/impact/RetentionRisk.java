@@ -56,7 +56,7 @@ public record RetentionRisk(boolean lost, String evidence) {
     static boolean appliesTo(Snapshot snapshot, ConsumedPartition partition) {
         // Kafka Streams itself deletes the records of its repartition topics up to the committed offset.
         return !partition.committed().isEmpty()
-                && !partition.isAdvancingWithoutCommits()
+                && !partition.isConsuming()
                 && !partition.id().topic().endsWith("-repartition")
                 && !config(snapshot, partition, "cleanup.policy").equals("compact");
     }

@@ -86,7 +86,8 @@ public record SavedConsumer(
             @JsonProperty("keptUpMs") long keptUpMs,
             @JsonProperty("firstKeptUpMs") long firstKeptUpMs,
             @JsonProperty("scaledToZero") boolean scaledToZero,
-            @JsonProperty("restarts") int restarts) {
+            @JsonProperty("restarts") int restarts,
+            @JsonProperty("commitsSteadily") boolean commitsSteadily) {
         public Activity {
             Objects.requireNonNull(lastCycle, "lastCycle");
         }

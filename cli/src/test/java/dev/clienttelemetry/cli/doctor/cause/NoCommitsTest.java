@@ -22,13 +22,13 @@ class NoCommitsTest {
     private final Story story = new Story();
 
     @ParameterizedTest
-    @CsvSource({"9000, enable.auto.commit", "900, no longer a member"})
-    void aVerifiedConsumerThatAdvancesWithoutCommitsGetsAWarning(int leaves, String remedy) {
-        story.group("billing", steady().stoppingAt(ofSeconds(900))).leavesAt(ofSeconds(leaves));
+    @CsvSource({"9000, failed commits", "900, no longer a member"})
+    void aSinkThatAdvancesWithoutCommitsGetsAWarning(int leaves, String remedy) {
+        story.group("billing", catchingUpEvery(ofSeconds(135)).stoppingAt(ofSeconds(810))).leavesAt(ofSeconds(leaves));
         story.pushingMember("billing").position(second -> 10 * second - 5);
 
-        assertThat(story.runUntil(ofSeconds(3000)).changes()).containsExactly(warningAt(ofSeconds(1095), NO_COMMITS));
-        assertThat(story.finding().remedy()).contains(remedy);
+        assertThat(story.runUntil(ofSeconds(3000)).changes()).containsExactly(warningAt(ofSeconds(1050), NO_COMMITS));
+        assertThat(story.finding().remedy()).contains(remedy).doesNotContain("auto.commit");
     }
 
     @Test

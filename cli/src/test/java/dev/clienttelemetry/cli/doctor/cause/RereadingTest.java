@@ -23,7 +23,7 @@ class RereadingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, critical partition-stuck", "30, critical partition-stuck", "3600, warning no-commits"})
+    @CsvSource({"1, critical partition-stuck", "30, critical partition-stuck", "3600, critical no-commits"})
     void aConsumerThatRepeatedlyReadsToTheEndIsStuck(int interval, String expected) {
         story.group("billing", steady().stoppingAt(ofSeconds(900)));
         story.pushingMember("billing")

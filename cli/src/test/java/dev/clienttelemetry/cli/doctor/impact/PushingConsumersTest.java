@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.doctor.impact;
 import static dev.clienttelemetry.cli.doctor.FindingChange.criticalAt;
 import static dev.clienttelemetry.cli.doctor.FindingChange.resolvedAt;
 import static dev.clienttelemetry.cli.doctor.FindingChange.warningAt;
+import static dev.clienttelemetry.cli.doctor.Offsets.catchingUpEvery;
 import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static dev.clienttelemetry.cli.finding.Rule.GROUP_EMPTY;
 import static dev.clienttelemetry.cli.finding.Rule.PARTITION_STUCK;
@@ -130,8 +131,8 @@ class PushingConsumersTest {
 
     @ParameterizedTest
     @CsvSource({"60, 1425", "300, 1665"})
-    void aVerifiedConsumerThatAdvancesWithoutCommitsAlertsOnlyWhenItsPositionStops(int interval, int alert) {
-        story.group("billing", steady().stoppingAt(ofSeconds(900)));
+    void aSinkThatAdvancesWithoutCommitsAlertsOnlyWhenItsPositionStops(int interval, int alert) {
+        story.group("billing", catchingUpEvery(ofSeconds(135)).stoppingAt(ofSeconds(810)));
         story.pushingMember("billing")
                 .position(second -> 10 * Math.min(second, 1230) - 5)
                 .pushesEvery(ofSeconds(interval));

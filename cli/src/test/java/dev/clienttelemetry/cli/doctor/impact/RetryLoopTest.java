@@ -93,21 +93,24 @@ class RetryLoopTest {
     }
 
     @Test
-    void anAlertEndsIfTheConsumerMovesOnWithoutCommitting() {
+    void anAlertNamesTheMissingCommitsIfTheConsumerMovesOnWithoutCommitting() {
         LongUnaryOperator position = steady().stalledBetween(ofSeconds(FAULT), ofSeconds(1500));
         story.group("billing", steady().stoppingAt(ofSeconds(FAULT)));
         story.pushingMember("billing").position(position).with(Signal.RECORDS_CONSUMED, position::applyAsLong);
 
         assertThat(story.runUntil(ofSeconds(1500)).verdicts()).isEqualTo("critical partition-stuck");
-        assertThat(story.runUntil(ofSeconds(1700)).verdicts()).isEqualTo("warning no-commits");
+        assertThat(story.runUntil(ofSeconds(1700)).verdicts()).isEqualTo("critical no-commits");
     }
 
-    /** A Java consumer counts the records of a fetch only when it has consumed all of them. */
+    /**
+     * A Java consumer counts the records of a fetch only when it has consumed all of them. Here and in the next test, the console
+     * starts after the last commit, so the position counts as progress.
+     */
     @ParameterizedTest
     @ValueSource(ints = {400, 700, 1000, 2500, 5000})
     void largeFetchesDoNotLookLikeRetries(int fetch) {
         Offsets position = second -> Math.max(0, 10 * second - fetch);
-        story.startAt(ofSeconds(600)).group("billing", position.stoppingAt(ofSeconds(FAULT)));
+        story.startAt(ofSeconds(FAULT)).group("billing", position.stoppingAt(ofSeconds(FAULT)));
         story.pushingMember("billing")
                 .position(0, position, second -> fetch)
                 .with(Signal.RECORDS_CONSUMED, second -> position.applyAsLong(second) / fetch * fetch);
@@ -119,7 +122,7 @@ class RetryLoopTest {
     @ValueSource(ints = {1020, 1080, 1500})
     void retentionDoesNotLookLikeARetry(int deletion) {
         LongUnaryOperator start = second -> second < deletion ? 0 : 5000;
-        story.orders().start(start);
+        story.startAt(ofSeconds(FAULT)).orders().start(start);
         story.group("billing", steady().stoppingAt(ofSeconds(FAULT)));
         story.pushingMember("billing")
                 .position(second -> 10 * second - 5 - start.applyAsLong(second))

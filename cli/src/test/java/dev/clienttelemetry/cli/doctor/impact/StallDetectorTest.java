@@ -318,20 +318,20 @@ class StallDetectorTest {
     }
 
     @Test
-    void aVerifiedConsumerThatAdvancesWithoutCommitsMeetsMaxLag() {
-        story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", steady().stoppingAt(ofSeconds(60)));
+    void aConsumerThatWasNeverSeenToCommitMeetsMaxLagWhileItAdvances() {
+        story.rules("overrides: [{group: billing, max-lag: 2m}]").group("billing", steady().stoppingAt(ofSeconds(0)));
         story.pushingMember("billing").position(second -> 10 * second - 5);
 
         assertThat(story.runUntil(ofSeconds(400)).changes()).isEmpty();
     }
 
     @Test
-    void aStallEndsIfVerifiedPushesShowProgress() {
-        story.group("billing", steady().stoppingAt(ofSeconds(60)));
-        story.pushingMember("billing").position(steady().stalledBetween(ofSeconds(60), ofSeconds(300)));
+    void theStallOfASinkEndsIfVerifiedPushesShowProgress() {
+        story.group("billing", catchingUpEvery(ofSeconds(135)).stoppingAt(ofSeconds(810)));
+        story.pushingMember("billing").position(steady().stalledBetween(ofSeconds(810), ofSeconds(1200)));
 
-        assertThat(story.runUntil(ofSeconds(240)).verdicts()).isEqualTo("critical partition-stuck");
-        assertThat(story.runUntil(ofSeconds(480)).verdicts()).isEqualTo("warning no-commits");
+        assertThat(story.runUntil(ofSeconds(1140)).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1380)).verdicts()).isEqualTo("warning no-commits");
     }
 
     @Test
