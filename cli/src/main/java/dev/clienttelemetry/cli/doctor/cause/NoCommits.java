@@ -42,8 +42,11 @@ final class NoCommits implements Cause {
                     .findFirst()
                     .map(partition -> stall(symptoms, partition).at(partition));
         }
-        if (!symptoms.impacted().isEmpty() || symptoms.consumer().group().isEmpty()) {
+        if (symptoms.consumer().group().isEmpty()) {
             return Optional.empty();
+        }
+        if (!symptoms.impacted().isEmpty()) {
+            return behind(symptoms);
         }
         return symptoms.consumer().hasOffsets() ? lateCommits(symptoms) : noOffsets(symptoms);
     }
@@ -65,6 +68,23 @@ final class NoCommits implements Cause {
                 Severity.WARNING,
                 "The consumer is still consuming, but it is not committing.",
                 symptoms.consumer().hasMembers() ? MISSING_COMMITS : NO_MEMBER);
+    }
+
+    /** Names the missing commits of a consumer that also has a backlog. The verdict on the backlog stays part of the evidence. */
+    private static Optional<Explanation> behind(Symptoms symptoms) {
+        long commitMs = symptoms.limitMs(Threshold.COMMIT_SECONDS);
+        return symptoms.impacted().stream()
+                .filter(partition -> partition.verdict().rule() == Rule.LAG_GROWS
+                        && partition.isConsuming()
+                        && partition.areCommitsOverdue(commitMs))
+                .findFirst()
+                .map(partition -> new Explanation(
+                                Rule.NO_COMMITS,
+                                Severity.WARNING,
+                                "The consumer is also not committing. " + partition.describeGap(),
+                                (symptoms.consumer().hasOffsets() ? MISSING_COMMITS + OFFSETS_ELSEWHERE : NO_OFFSETS)
+                                        + " Unless the consumer is catching up, it also needs to process records faster.")
+                        .at(partition));
     }
 
     private static Optional<Explanation> lateCommits(Symptoms symptoms) {

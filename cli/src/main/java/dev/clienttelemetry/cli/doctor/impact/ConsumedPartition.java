@@ -164,6 +164,11 @@ public final class ConsumedPartition {
                 && progress.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }
 
+    /** Returns whether the consumer has had lag without a commit for at least the given time, and for longer than its limit. */
+    public boolean areCommitsOverdue(long minimumMs) {
+        return verdict.overdue() && progress.lengthMs() >= minimumMs;
+    }
+
     /** Returns a sentence for a finding that says how long the offset has not changed. */
     public String describeGap() {
         return describeGap(progress.lengthMs());

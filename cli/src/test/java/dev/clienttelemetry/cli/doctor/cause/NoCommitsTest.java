@@ -31,6 +31,22 @@ class NoCommitsTest {
         assertThat(story.finding().remedy()).contains(remedy).doesNotContain("auto.commit");
     }
 
+    /** The consumer processes half of its input. It stopped committing before the first sample, or has no offsets. */
+    @ParameterizedTest
+    @CsvSource({"3000, 1500, warning", "3000, 2700, critical", "-1, 1500, warning", "-1, 2700, critical"})
+    void aBacklogDoesNotHideTheMissingCommits(int committed, int second, String severity) {
+        story.startAt(ofSeconds(600)).group("billing", each -> committed);
+        story.pushingMember("billing")
+                .position(0, each -> Math.min(10 * each, 3000 + 5 * each), each -> Math.max(0, 5 * each - 3000));
+
+        assertThat(story.runUntil(ofSeconds(second)).findings())
+                .filteredOn(finding -> finding.subject().equals("group billing"))
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.severity() + " " + finding.rule())
+                        .isEqualTo(severity + " no-commits"))
+                .satisfies(finding -> assertThat(finding.evidence()).contains("time lag"));
+    }
+
     @Test
     void infrequentCommitsAreAdviceUntilThereIsABaseline() {
         story.group("sink", catchingUpEvery(ofSeconds(300)));
