@@ -313,6 +313,7 @@ public final class Story {
         private long createdAt;
         private long deletedAt = Long.MAX_VALUE;
         private boolean lookedUp;
+        private boolean answersLookups = true;
 
         public Log start(LongUnaryOperator offsets) {
             start = offsets;
@@ -335,6 +336,12 @@ public final class Story {
             return this;
         }
 
+        /** Makes all later lookups of offsets by time fail. */
+        public Log withoutLookups() {
+            answersLookups = false;
+            return this;
+        }
+
         public Log createdAt(Duration time) {
             createdAt = time.toSeconds();
             return end(second -> 10 * Math.max(0, second - createdAt));
@@ -350,7 +357,7 @@ public final class Story {
                 return PartitionSample.unread(partition, -1, List.of(1));
             }
             Map<Long, Long> earlier = new HashMap<>();
-            for (long age = 15; !lookedUp && age < 2 * second; age *= 2) {
+            for (long age = 15; answersLookups && !lookedUp && age < 2 * second; age *= 2) {
                 earlier.put(ms(Math.max(0, second - age) + ahead), end.applyAsLong(Math.max(0, second - age)));
             }
             lookedUp = true;

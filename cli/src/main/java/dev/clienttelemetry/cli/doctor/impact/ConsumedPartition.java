@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.doctor.impact;
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Scope;
+import dev.clienttelemetry.cli.fleet.GroupPartition;
 import dev.clienttelemetry.cli.fleet.Member;
 import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
@@ -111,6 +112,15 @@ public final class ConsumedPartition {
     /** Returns whether the oldest unconsumed record is older than the known history, so that its age is only a lower bound. */
     boolean isUndated() {
         return Double.isNaN(log().ageSeconds(offset()));
+    }
+
+    /** Returns whether the time lag is only a lower bound, and the lag in records has grown within the window. */
+    boolean isUndatedAndGrowing() {
+        GroupPartition ofGroup = offsets.ofGroup();
+        return ofGroup != null
+                && !isJudgedByPushes()
+                && isUndated()
+                && ofGroup.lag().increase() > 0;
     }
 
     /**

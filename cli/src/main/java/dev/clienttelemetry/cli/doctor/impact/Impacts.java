@@ -144,9 +144,9 @@ public final class Impacts {
         return consumer.partitions().stream()
                 .filter(each -> isAbout(finding, each.id()))
                 .allMatch(each -> !each.hasLag()
-                        || each.isAdvancingWithoutCommits()
                         || each.memory().isHandedOver()
-                        || hasProgressed(each, finding));
+                        || (!each.isUndatedAndGrowing()
+                                && (each.isAdvancingWithoutCommits() || hasProgressed(each, finding))));
     }
 
     private static boolean isAbout(Finding finding, TopicPartition id) {
