@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies the doctor to recordings of the drill. */
@@ -47,14 +48,16 @@ class DrillReplayTest {
     @Test
     void theVerdictsAreRightAtTheRecommendedPushInterval() throws IOException {
         assertEveryIncidentIsNamedWithoutAFalseAlarm(60);
-        assertOnlyStoppedProcessingAndLostDataAlert(60);
+        // The recording ends before the stream thread, which has committed only twice, reaches the ten-minute limit.
+        assertThat(incidentsWithAnotherSeverity(60)).containsExactly("hung-streams");
     }
 
     @Test
     @Tag("extended")
     void theVerdictsAreRightAtAShortPushInterval() throws IOException {
         assertEveryIncidentIsNamedWithoutAFalseAlarm(10);
-        assertOnlyStoppedProcessingAndLostDataAlert(10);
+        // In this recording, dead members with long sessions also hold one partition for minutes, which is a real stall.
+        assertThat(incidentsWithAnotherSeverity(10)).containsExactlyInAnyOrder("hung-streams", "crashing-long-session");
     }
 
     private static void assertEveryIncidentIsNamedWithoutAFalseAlarm(int interval) throws IOException {
@@ -66,28 +69,26 @@ class DrillReplayTest {
         assertThat(new Score(Scenario.all(), verdicts.last()).mistakes()).isEmpty();
     }
 
-    private static void assertOnlyStoppedProcessingAndLostDataAlert(int interval) throws IOException {
+    private static List<String> incidentsWithAnotherSeverity(int interval) throws IOException {
         Score score = new Score(Scenario.all(), console(interval).last());
 
-        // The recording ends before the stream thread, which has committed only twice, reaches the ten-minute limit.
-        // With long sessions, dead members can hold one partition for minutes, which is a real stall.
-        assertThat(Scenario.all())
-                .filteredOn(scenario -> score.worst(scenario) != scenario.severity())
-                .extracting(Scenario::name)
-                .isSubsetOf("hung-streams", "crashing-long-session");
+        return Scenario.all().stream()
+                .filter(scenario -> score.worst(scenario) != scenario.severity())
+                .map(Scenario::name)
+                .toList();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {60, 10})
+    @CsvSource({"60, crashing-python", "10, crashing-python slow-streams"})
     @Tag("extended")
-    void aSingleRunNamesNearlyEveryIncidentAtLeastAsAdvice(int interval) throws IOException {
+    void aSingleRunNamesNearlyEveryIncidentAtLeastAsAdvice(int interval, String unnamed) throws IOException {
         Score score = score(last(singleRun(interval)));
 
         assertThat(Scenario.all())
                 .filteredOn(scenario -> scenario.rule() != null
                         && score.of(scenario).noneMatch(each -> each.rule().equals(scenario.rule())))
                 .extracting(Scenario::name)
-                .hasSizeLessThanOrEqualTo(2);
+                .containsExactlyInAnyOrder(unnamed.split(" "));
     }
 
     @ParameterizedTest

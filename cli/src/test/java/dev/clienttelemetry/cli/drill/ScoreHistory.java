@@ -70,14 +70,18 @@ final class ScoreHistory {
                 ? Severity.CRITICAL
                 : scenario.severity();
         boolean isNamed = scenario.rule() == null || (last.passes(scenario) && last.worst(scenario) == expected);
-        long firstAlertMs = scoresByTimeMs.keySet().stream()
-                .filter(timeMs -> scoresByTimeMs.get(timeMs).worst(scenario) == Severity.CRITICAL)
-                .findFirst()
-                .orElse(Long.MAX_VALUE);
+        long firstAlertMs = firstAlertMs(scenario);
         return isNamed
                 && firstAlertMs >= faultMs()
                 && scoresByTimeMs.tailMap(firstAlertMs).values().stream()
                         .allMatch(score -> score.worst(scenario) == Severity.CRITICAL && expected == Severity.CRITICAL);
+    }
+
+    private long firstAlertMs(Scenario scenario) {
+        return scoresByTimeMs.keySet().stream()
+                .filter(timeMs -> scoresByTimeMs.get(timeMs).worst(scenario) == Severity.CRITICAL)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
     private Optional<KnownMiss> knownMiss(Scenario scenario) {
@@ -88,6 +92,7 @@ final class ScoreHistory {
                 .toList();
         return knownMisses.stream()
                 .filter(miss -> miss.scenario().equals(scenario.name())
+                        && firstAlertMs(scenario) >= faultMs()
                         && alerts(scenario).size() <= miss.maxAlerts())
                 .filter(miss -> worst.stream().anyMatch(finding -> finding.matches(miss.finding())))
                 .findFirst();

@@ -47,11 +47,12 @@ class ScoreHistoryTest {
         "billing, advice critical warning, true",
         "other, advice critical warning, false",
         "billing, advice critical advice, false",
-        "billing, critical warning critical warning, false"
+        "billing, critical warning warning, false",
+        "billing, advice critical warning critical warning, false"
     })
     void aKnownMissExcusesOnlyTheOutcomeThatItDescribes(String scenario, String severities, boolean excused)
             throws IOException {
-        ScoreHistory score = new ScoreHistory(List.of(Scenario.warning("billing", "lag-grows", c -> {})), 0)
+        ScoreHistory score = new ScoreHistory(List.of(Scenario.warning("billing", "lag-grows", c -> {})), 1)
                 .tolerating(List.of(new KnownMiss(scenario, "warning lag-grows", 1, "It may stall once.")));
 
         String[] examinations = severities.split(" ");
