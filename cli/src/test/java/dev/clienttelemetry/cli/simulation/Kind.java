@@ -174,6 +174,11 @@ enum Kind {
         Application create(Cluster cluster) {
             return retries(cluster, cluster.chance.between(10, 30) * MINUTE, cluster.chance.magnitude(1, 10) / 3600);
         }
+
+        @Override
+        String helpfulRules() {
+            return "overrides: [{group: billing, max-lag: 1h}]";
+        }
     },
 
     /** Drains its topic and exits. Its pod needs a varying time to start. */
@@ -355,6 +360,11 @@ enum Kind {
         long headStartMs() {
             return 5 * HOUR;
         }
+
+        @Override
+        String helpfulRules() {
+            return "overrides: [{group: billing, max-lag: 5h}]";
+        }
     },
 
     /** Keeps up for six hours, until a release adds a delay of 2 to 30 minutes. */
@@ -461,6 +471,21 @@ enum Kind {
                 cluster.time.after(2 * DAY, application::start);
             });
             return application;
+        }
+    },
+
+    /** A sink that pushes, and commits a partition after a number of records: every 20 to 60 s by day, and 20 times more rarely at night. */
+    SINK_WITH_QUIET_NIGHTS(DAY) {
+        @Override
+        Application create(Cluster cluster) {
+            double rate = cluster.chance.magnitude(20, 500);
+            Application application = billing(cluster, () -> cluster.time.nowMs() % DAY < 8 * HOUR ? rate / 20 : rate);
+            long records = (long) (rate * cluster.chance.between(20, 60)) / application.cursors.size();
+            application.commits = Commits.ON_REQUEST;
+            cluster.time.every(() -> Cluster.STEP_MS, () -> application.cursors.stream()
+                    .filter(cursor -> cursor.position - cursor.committed >= records)
+                    .forEach(Cursor::commit));
+            return application.runsAsService();
         }
     };
 

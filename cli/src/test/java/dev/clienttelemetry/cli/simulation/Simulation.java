@@ -14,7 +14,9 @@ import dev.clienttelemetry.cli.doctor.Diagnosis;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.RuleSettings;
+import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
+import dev.clienttelemetry.cli.finding.Threshold;
 import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.source.Observation;
@@ -33,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the real model and doctor on one simulated application, as the console does. */
 final class Simulation {
-    private static final long STEADY_GAP_MS = 90 * SECOND;
-    private static final long STEADY_LIMIT_MS = 4 * MINUTE;
+    /** How much later than {@code stall-seconds} or {@code max-lag} a stop may page. */
+    private static final long TOLERANCE_MS = 2 * MINUTE;
+
     private static final long FIRING_MS = 6 * HOUR;
     private static final Set<Kind> DELAYED_KINDS =
             Set.of(Kind.FIXED_DELAY, Kind.RETRY_TOPIC, Kind.SPARSE_RETRY_TOPIC, Kind.HOURLY_JOB, Kind.NIGHTLY_JOB);
@@ -139,7 +142,11 @@ final class Simulation {
             run(HOUR);
         }
         long baselineMs = gaps.longestMs();
-        long limitMs = baselineMs <= STEADY_GAP_MS ? STEADY_LIMIT_MS : 2 * baselineMs + MINUTE;
+        Scope scope = new Scope(null, cluster.application.groupId, null, null);
+        long configuredMs = rules.maxLag(scope)
+                .map(Duration::toMillis)
+                .orElse((long) (SECOND * rules.of(Threshold.STALL_SECONDS, scope)));
+        long limitMs = Math.max(configuredMs + TOLERANCE_MS, 2 * baselineMs + MINUTE);
         if (stop == Stop.ONE_PARTITION && DELAYED_KINDS.contains(kind)) {
             // A documented limit: for as long as the delay or the cycle, a stuck partition seems to be waiting for its
             // turn.

@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -37,7 +36,6 @@ class SimulationIT {
             .map(Long::valueOf)
             .toList();
     private static final String KINDS = System.getProperty("simulation.kinds", ".*");
-    private static final int DAYS_PER_FALSE_ALERT = 100;
 
     /** The kinds that run continuously, with enough input for their rates to be meaningful. */
     private static final Set<Kind> SLOWING_KINDS = Set.of(
@@ -132,29 +130,29 @@ class SimulationIT {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    /**
+     * Fails if a kind pages after its learning time. Only a kind with a documented limit may do so with the default rules, and it must
+     * then pass with the setting that the documentation recommends. Both results are printed.
+     */
     private static void simulate(Stream<Kind> kinds, long healthyMs) {
         System.out.println(
                 "| kind | false pages | pages while learning | warnings (time) | stop pages after (baseline), s |");
-        List<Result> results = kinds.map(kind -> simulate(kind, healthyMs)).toList();
 
-        long days = results.size() * SEEDS.size() * healthyMs / DAY;
-        SoftAssertions.assertSoftly(softly -> {
-            softly.assertThat(results.stream().flatMap(each -> each.falseAlerts().stream()))
-                    .as("false pages in %d application-days", days)
-                    .hasSizeLessThanOrEqualTo((int) (days / DAYS_PER_FALSE_ALERT));
-            softly.assertThat(results).flatMap(Result::faults).as("stops").isEmpty();
-        });
+        assertThat(kinds.flatMap(kind -> mistakes(kind, healthyMs).stream()).toList())
+                .isEmpty();
     }
 
-    /** Prints the result with the default rules. A kind that needs a setting runs again with it, and that result counts. */
-    private static Result simulate(Kind kind, long healthyMs) {
+    private static List<String> mistakes(Kind kind, long healthyMs) {
         Result result = simulate(kind, healthyMs, RuleSettings.defaults());
         result.print(name(kind));
+        List<String> mistakes = new ArrayList<>(result.faults());
         if (!kind.helpfulRules().isEmpty()) {
             result = simulate(kind, healthyMs, RuleSettings.parse(kind.helpfulRules()));
             result.print(name(kind) + ", with `" + kind.helpfulRules() + "`");
+            mistakes.addAll(result.faults());
         }
-        return result;
+        result.falseAlerts().forEach(alert -> mistakes.add("false page: " + alert));
+        return mistakes;
     }
 
     /** Runs one application for each seed. The seed also selects the way in which it stops after its healthy time. */
