@@ -56,7 +56,8 @@ class DrillReplayTest {
     @Tag("extended")
     void theVerdictsAreRightAtAShortPushInterval() throws IOException {
         assertEveryIncidentIsNamedWithoutAFalseAlarm(10);
-        // In this recording, dead members with long sessions also hold one partition for minutes, which is a real stall.
+        // In this recording, dead members with long sessions also hold one partition for minutes, which is a real
+        // stall.
         assertThat(incidentsWithAnotherSeverity(10)).containsExactlyInAnyOrder("hung-streams", "crashing-long-session");
     }
 

@@ -39,9 +39,8 @@ class PushComparisonTest {
                 .add(Verdicts.replay(
                         Verdicts.open(name), RuleSettings.defaults(), each -> !(each instanceof TopicRecord)));
 
-        List<Scenario> incidents = scenarios.stream()
-                .filter(each -> each.rule() != null)
-                .toList();
+        List<Scenario> incidents =
+                scenarios.stream().filter(each -> each.rule() != null).toList();
         List<String> worse = new ArrayList<>();
         for (Scenario incident : incidents) {
             List<Alert> alerts = with.alerts(incident);

@@ -73,7 +73,18 @@ class TwinsReplayTest {
 
     /** The names give the records in each transaction, and the longest back-off in seconds. These consumers all push. */
     @ParameterizedTest
-    @ValueSource(strings = {"plain-b30", "plain-b60", "plain-b120", "tx1-b1", "tx1-b10", "tx1-b30", "tx1-b60", "tx5-b30", "tx5-b60"})
+    @ValueSource(
+            strings = {
+                "plain-b30",
+                "plain-b60",
+                "plain-b120",
+                "tx1-b1",
+                "tx1-b10",
+                "tx1-b30",
+                "tx1-b60",
+                "tx5-b30",
+                "tx5-b60"
+            })
     void aRetriedRecordPagesWhateverTheTransactionsAndTheBackOff(String name) throws IOException {
         assertPagesAfter("x-" + name, PROMPTLY, 1251);
     }

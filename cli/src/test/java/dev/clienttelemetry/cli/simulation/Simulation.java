@@ -143,9 +143,8 @@ final class Simulation {
         }
         long baselineMs = gaps.longestMs();
         Scope scope = new Scope(null, cluster.application.groupId, null, null);
-        long configuredMs = rules.maxLag(scope)
-                .map(Duration::toMillis)
-                .orElse((long) (SECOND * rules.of(Threshold.STALL_SECONDS, scope)));
+        long configuredMs = rules.maxLag(scope).map(Duration::toMillis).orElse((long)
+                (SECOND * rules.of(Threshold.STALL_SECONDS, scope)));
         long limitMs = Math.max(configuredMs + TOLERANCE_MS, 2 * baselineMs + MINUTE);
         if (stop == Stop.ONE_PARTITION && DELAYED_KINDS.contains(kind)) {
             // A documented limit: for as long as the delay or the cycle, a stuck partition seems to be waiting for its

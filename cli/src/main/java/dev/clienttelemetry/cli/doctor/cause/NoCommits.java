@@ -28,11 +28,13 @@ final class NoCommits implements Cause {
             + "application does commit, look for failed commits in its log." + OFFSETS_ELSEWHERE;
 
     /** Never advises auto-commit, which would skip a record that the application is holding back because it has failed. */
-    private static final String MISSING_COMMITS = "Look in the application's log for failed commits, and for a record at or after"
-            + " this offset that keeps failing.";
+    private static final String MISSING_COMMITS =
+            "Look in the application's log for failed commits, and for a record at or after"
+                    + " this offset that keeps failing.";
 
-    private static final String NO_MEMBER = "The consumer is no longer a member of its group. Check its log to see whether its"
-            + " principal has lost READ on the group, or whether it cannot reach the group coordinator.";
+    private static final String NO_MEMBER =
+            "The consumer is no longer a member of its group. Check its log to see whether its"
+                    + " principal has lost READ on the group, or whether it cannot reach the group coordinator.";
 
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {

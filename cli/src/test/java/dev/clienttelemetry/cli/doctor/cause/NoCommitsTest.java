@@ -24,7 +24,8 @@ class NoCommitsTest {
     @ParameterizedTest
     @CsvSource({"9000, failed commits", "900, no longer a member"})
     void aSinkThatAdvancesWithoutCommitsGetsAWarning(int leaves, String remedy) {
-        story.group("billing", catchingUpEvery(ofSeconds(135)).stoppingAt(ofSeconds(810))).leavesAt(ofSeconds(leaves));
+        story.group("billing", catchingUpEvery(ofSeconds(135)).stoppingAt(ofSeconds(810)))
+                .leavesAt(ofSeconds(leaves));
         story.pushingMember("billing").position(second -> 10 * second - 5);
 
         assertThat(story.runUntil(ofSeconds(3000)).changes()).containsExactly(warningAt(ofSeconds(1050), NO_COMMITS));
@@ -42,8 +43,8 @@ class NoCommitsTest {
         assertThat(story.runUntil(ofSeconds(second)).findings())
                 .filteredOn(finding -> finding.subject().equals("group billing"))
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.severity() + " " + finding.rule())
-                        .isEqualTo(severity + " no-commits"))
+                .satisfies(finding ->
+                        assertThat(finding.severity() + " " + finding.rule()).isEqualTo(severity + " no-commits"))
                 .satisfies(finding -> assertThat(finding.evidence()).contains("time lag"));
     }
 

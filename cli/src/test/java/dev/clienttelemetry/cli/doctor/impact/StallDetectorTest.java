@@ -310,7 +310,10 @@ class StallDetectorTest {
         story.rules("overrides: [{group: billing, max-lag: 5m}]")
                 .group("billing", second -> Math.min(second, 780) / 60 * 60);
 
-        assertThat(story.startAt(ofSeconds(600)).runUntil(ofSeconds(855)).finding().evidence())
+        assertThat(story.startAt(ofSeconds(600))
+                        .runUntil(ofSeconds(855))
+                        .finding()
+                        .evidence())
                 .contains("oldest unconsumed record");
         assertThat(story.runUntil(ofSeconds(870)).finding().evidence()).contains("has stayed at offset");
         // The first two gaps also looked like stalls, so the finding waits before it changes to this rule again.

@@ -49,7 +49,8 @@ class SteadyCommitsTest {
     void theRuleAlsoAppliesWithMaxLag() {
         stopsCommittingAt900();
 
-        assertThat(story.rules(MAX_LAG).runUntil(ofSeconds(1500)).timeline()).isEqualTo("critical no-commits at 1215 s");
+        assertThat(story.rules(MAX_LAG).runUntil(ofSeconds(1500)).timeline())
+                .isEqualTo("critical no-commits at 1215 s");
     }
 
     @Test
@@ -91,8 +92,7 @@ class SteadyCommitsTest {
             story.rules(MAX_LAG);
         }
 
-        assertThat(story.runUntil(ofSeconds(3000)).changes())
-                .noneMatch(FindingChange::isCritical);
+        assertThat(story.runUntil(ofSeconds(3000)).changes()).noneMatch(FindingChange::isCritical);
     }
 
     /** The first push that shows the consumer idle comes up to two push intervals after the aborted records. */
