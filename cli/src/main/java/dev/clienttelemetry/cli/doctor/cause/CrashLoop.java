@@ -25,6 +25,20 @@ import java.util.stream.Stream;
  * periodic job is different because it makes progress in each run and leaves its group empty between runs.
  */
 final class CrashLoop implements Cause {
+    /**
+     * A member that leaves within this time is short-lived. The time includes the session timeout of a crashed member.
+     */
+    private static final long SHORT_LIFE_MS = 100 * Limits.SECOND_MS;
+
+    /** This many short-lived members in a row are a crash loop, even if the group is making progress. */
+    private static final int MIN_SHORT_LIVED_MEMBERS = 4;
+
+    /** With a cooperative assignor, a member that joins or leaves causes up to this many rebalances. */
+    private static final int REBALANCES_PER_CHANGE = 3;
+
+    /** A group that has members for at most this share of the time is a periodic job. */
+    private static final double JOB_SHARE = 2.0 / 3;
+
     private static final String REMEDY = "If the process is restarting, check its last log lines for an exception on"
             + " one record, a lack of memory or a failing liveness probe. Otherwise, check its log for signs that it"
             + " recreates its consumer, or exceeds max.poll.interval.ms or session.timeout.ms.";
@@ -58,7 +72,7 @@ final class CrashLoop implements Cause {
     private static Stream<Member> shortLived(Group group) {
         return group.formerMembers().stream()
                 .filter(member -> member.firstSeenMs() > group.firstSampleMs()
-                        && member.lastSeenMs() - member.firstSeenMs() < Limits.SHORT_LIFE_MS);
+                        && member.lastSeenMs() - member.firstSeenMs() < SHORT_LIFE_MS);
     }
 
     /** Counts the consumers that have started and stopped since the last progress. */
@@ -100,18 +114,18 @@ final class CrashLoop implements Cause {
 
     private static Optional<Explanation> despiteProgress(Symptoms symptoms, Group group) {
         List<Member> crashed = shortLived(group).toList();
-        if (crashed.stream().noneMatch(member -> group.lastSampleMs() - member.lastSeenMs() < Limits.SHORT_LIFE_MS)) {
+        if (crashed.stream().noneMatch(member -> group.lastSampleMs() - member.lastSeenMs() < SHORT_LIFE_MS)) {
             return symptoms.changedWithin(Limits.MINUTE_MS)
                             && !group.formerMembers().isEmpty()
                     ? seenByPeers(symptoms)
                     : Optional.empty();
         }
         long sinceMs = crashed.stream().mapToLong(Member::firstSeenMs).min().orElseThrow();
-        if (occupiedMs(symptoms, sinceMs) <= Limits.JOB_SHARE * (group.lastSampleMs() - sinceMs)) {
+        if (occupiedMs(symptoms, sinceMs) <= JOB_SHARE * (group.lastSampleMs() - sinceMs)) {
             return Optional.empty();
         }
         boolean certain =
-                crashed.stream().mapToLong(Member::firstSeenMs).distinct().count() >= Limits.MIN_SHORT_LIVED_MEMBERS;
+                crashed.stream().mapToLong(Member::firstSeenMs).distinct().count() >= MIN_SHORT_LIVED_MEMBERS;
         Explanation seen = new Explanation(
                 Rule.CRASH_LOOP,
                 certain && !pausesBetweenRuns(symptoms) ? Severity.WARNING : Severity.ADVICE,
@@ -123,7 +137,7 @@ final class CrashLoop implements Cause {
         return certain
                 ? Optional.of(seen)
                 : seenByPeers(symptoms).or(() -> Optional.of(seen)
-                        .filter(each -> symptoms.impacted().isEmpty() && symptoms.changedWithin(Limits.STANDSTILL_MS)));
+                        .filter(each -> symptoms.impacted().isEmpty() && symptoms.changedWithin(Limits.REBALANCE_MS)));
     }
 
     /**
@@ -141,9 +155,8 @@ final class CrashLoop implements Cause {
                                     ? !rebalances.isEmpty() && Trends.startMs(each) > rebalances.timeMs(0)
                                     : each.lastMs() - Trends.startMs(each) >= Limits.RECENT_MS)
                             .count();
-                    return Trends.rises(rebalances).spanMs() >= Limits.SHORT_LIFE_MS
-                            && rebalances.increase()
-                                    >= Limits.REBALANCES_PER_CHANGE * changes + Limits.MIN_SHORT_LIVED_MEMBERS;
+                    return Trends.rises(rebalances).spanMs() >= SHORT_LIFE_MS
+                            && rebalances.increase() >= REBALANCES_PER_CHANGE * changes + MIN_SHORT_LIVED_MEMBERS;
                 })
                 .findFirst()
                 .map(rebalances -> new Explanation(

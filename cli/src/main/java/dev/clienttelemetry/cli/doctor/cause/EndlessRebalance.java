@@ -19,7 +19,7 @@ final class EndlessRebalance implements Cause {
         rebalancing.ifPresent(group -> symptoms.suspect());
         return rebalancing
                 .filter(group -> symptoms.hasStopped()
-                        && group.lastSampleMs() - group.lastEmptyMs() > Limits.STANDSTILL_MS
+                        && group.lastSampleMs() - group.lastEmptyMs() > Limits.REBALANCE_MS
                         && symptoms.stopped().get(0).timeWithoutProgressMs() >= Limits.STANDSTILL_MS
                         && symptoms.stopped().get(0).owner().isEmpty())
                 .map(group -> new Explanation(

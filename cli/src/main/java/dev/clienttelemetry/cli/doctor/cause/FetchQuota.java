@@ -32,6 +32,15 @@ import org.jspecify.annotations.Nullable;
  * stuck for another reason, so a stall needs stronger evidence than growing lag.
  */
 final class FetchQuota implements Cause {
+    /** A request quota, or a quota that all clients share, explains lag only if its delay stays above this. */
+    private static final long SLOWING_THROTTLE_MS = 500;
+
+    /**
+     * A quota explains a stall only if its average delay is at least this. By default, Kafka caps the delay of a request quota at one
+     * second, and a lower average means that the client is within its quota at times.
+     */
+    private static final long STALLING_THROTTLE_MS = 950;
+
     /** Precedes the remedy of a finding that has a {@link #hint}. */
     static final String CHECK_QUOTA =
             "Unless the application logs an error, check the quota first, because it can block large fetches. ";
@@ -95,7 +104,7 @@ final class FetchQuota implements Cause {
     /** Returns a sentence about a long delay that may or may not have stopped a partition. */
     static Optional<String> hint(Symptoms symptoms, ConsumedPartition partition) {
         return throttles(symptoms, partition)
-                .filter(throttle -> throttle.delayMs() >= Limits.SLOWING_THROTTLE_MS)
+                .filter(throttle -> throttle.delayMs() >= SLOWING_THROTTLE_MS)
                 .findFirst()
                 .map(throttle -> "Brokers are also throttling the clients that share this consumer's quota, by "
                         + HumanFormat.number(throttle.delayMs()) + " ms on average.");
@@ -153,7 +162,7 @@ final class FetchQuota implements Cause {
     private static boolean isEvidence(Snapshot snapshot, Quota quota, Series delays) {
         Series recent = Trends.tail(delays, Limits.RECENT_MS);
         boolean current = snapshot.timeMs() - Trends.lastMs(delays) <= Limits.BROKER_REPORT_MS;
-        boolean sustained = recent.spanMs() >= Limits.RECENT_MS && recent.min() >= Limits.SLOWING_THROTTLE_MS;
+        boolean sustained = recent.spanMs() >= Limits.RECENT_MS && recent.min() >= SLOWING_THROTTLE_MS;
         // The other quotas also report the delays of unrelated requests or clients.
         boolean ownFetches = quota.request().equals(BYTE_RATE) && !quota.isSharedByAll();
         return current && (ownFetches || sustained);
@@ -166,7 +175,7 @@ final class FetchQuota implements Cause {
     }
 
     private static boolean explainsStall(Snapshot snapshot, ConsumedPartition stalled, Throttle throttle) {
-        if (throttle.delayMs() < Limits.STALLING_THROTTLE_MS || throttle.isSharedByAll()) {
+        if (throttle.delayMs() < STALLING_THROTTLE_MS || throttle.isSharedByAll()) {
             return false;
         }
         return snapshot.groups().values().stream()

@@ -7,7 +7,6 @@ package dev.clienttelemetry.cli.doctor.cause;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
 import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.HumanFormat;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import java.util.DoubleSummaryStatistics;
@@ -15,6 +14,9 @@ import java.util.Optional;
 
 /** Recognizes a partition that receives far more records than the others, and more than its consumer can process. */
 final class HotPartition implements Cause {
+    /** A hot partition receives this many times the average of the topic's other partitions. */
+    private static final int HOT_FACTOR = 3;
+
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         if (!symptoms.is(Impact.BEHIND) || symptoms.impacted().get(0).verdict().rule() != Rule.LAG_GROWS) {
@@ -26,7 +28,7 @@ final class HotPartition implements Cause {
                 .mapToDouble(each -> each.log().end().currentRate())
                 .summaryStatistics();
         double own = worst.log().end().currentRate();
-        if (!(own >= Limits.HOT_FACTOR * (topic.getSum() - own) / (topic.getCount() - 1)
+        if (!(own >= HOT_FACTOR * (topic.getSum() - own) / (topic.getCount() - 1)
                 && own > symptoms.consumer().pace(worst).read())) {
             return Optional.empty();
         }

@@ -20,6 +20,12 @@ import org.apache.kafka.common.GroupType;
 
 /** Recognizes a consumer that polls too slowly, and is therefore repeatedly evicted from its group. */
 final class LatePolls implements Cause {
+    /** An interval between polls that is shorter than this cannot explain an eviction from the group. */
+    private static final long LONG_POLL_GAP_MS = 5 * Limits.SECOND_MS;
+
+    /** A consumer that joins its group this many times without a restart is being evicted repeatedly. */
+    private static final int REJOINS = 3;
+
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         return symptoms.ownInstances()
@@ -36,13 +42,13 @@ final class LatePolls implements Cause {
                 Limits.SECOND_MS * instance.latest(Signal.LAST_POLL));
         if (Double.isNaN(pollIntervalMs)) {
             // librdkafka does not push poll intervals, and has no member id while it is outside its group.
-            return instance.memberIds().size() >= Limits.REJOINS
+            return instance.memberIds().size() >= REJOINS
                     && memberIds(instance, Limits.REJOIN_MS).count() > 1;
         }
-        if (pollIntervalMs < Limits.LONG_POLL_GAP_MS) {
+        if (pollIntervalMs < LONG_POLL_GAP_MS) {
             return false;
         }
-        long periodMs = (long) Math.max(Limits.REJOIN_MS, Limits.REJOINS * pollIntervalMs);
+        long periodMs = (long) Math.max(Limits.REJOIN_MS, REJOINS * pollIntervalMs);
         Series rebalances = instance.series(Signal.REBALANCES).since(instance.lastMs() - periodMs);
         // With the consumer protocol, the member id survives an eviction. The rebalances are attributed to this
         // consumer only if no other member has joined or left.
@@ -54,9 +60,9 @@ final class LatePolls implements Cause {
                 && symptoms.consumer().instances().stream()
                         .allMatch(each -> each.isPushing() && Trends.startMs(each) <= instance.firstMs());
         boolean keepsChangingId =
-                memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= Limits.REJOINS;
-        boolean keepsRebalancing = rebalances.increase() >= Limits.REJOINS
-                && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS;
+                memberIds(instance, periodMs).filter(id -> !id.isEmpty()).count() >= REJOINS;
+        boolean keepsRebalancing =
+                rebalances.increase() >= REJOINS && Trends.rises(rebalances).spanMs() >= Limits.RECENT_MS;
         boolean rejoinsWithSameId = keepsMemberId && sameMembers && keepsRebalancing;
         return keepsChangingId || rejoinsWithSameId;
     }

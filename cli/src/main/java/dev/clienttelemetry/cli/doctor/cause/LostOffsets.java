@@ -34,6 +34,9 @@ import org.apache.kafka.common.TopicPartition;
  * thread-safe.
  */
 public final class LostOffsets {
+    /** The maximum number of committed offsets that are remembered after they have been deleted or have expired. */
+    private static final int MAX_LOST_OFFSETS = 50_000;
+
     private final Map<Key, Lost> lost = new HashMap<>();
     private final Map<Key, Jump> jumps = new HashMap<>();
     private Map<String, Group> groups = Map.of();
@@ -74,7 +77,7 @@ public final class LostOffsets {
         committed(before).filter(each -> !kept.contains(each.id())).forEach(each -> {
             Topic topic = topics.get(each.id().topic());
             jumps.remove(new Key(before.id(), each.id()));
-            if (topic != null && lost.size() + jumps.size() < Limits.MAX_LOST_OFFSETS) {
+            if (topic != null && lost.size() + jumps.size() < MAX_LOST_OFFSETS) {
                 lost.put(
                         new Key(before.id(), each.id()),
                         new Lost(

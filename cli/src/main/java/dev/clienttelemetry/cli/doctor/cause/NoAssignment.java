@@ -54,7 +54,7 @@ final class NoAssignment implements Cause {
                                 Rule.NO_ASSIGNMENT,
                                 severity(
                                         symptoms,
-                                        partition.timeLagMs() >= Limits.LONG_GAP_MS
+                                        partition.timeLagMs() >= Limits.NEW_PARTITION_MS
                                                 ? partition.timeLagMs()
                                                 : partition.timeWithoutProgressMs()),
                                 "The group consumes " + partition.id().topic() + ", but no member is assigned"
@@ -136,8 +136,8 @@ final class NoAssignment implements Cause {
 
     /** A stable group can be without an assignment for a moment, while members come and go. */
     private static Severity severity(Symptoms symptoms, long lastedMs) {
-        if (lastedMs >= Limits.STANDSTILL_MS
-                && !symptoms.changedWithin(Limits.STANDSTILL_MS)
+        if (lastedMs >= Limits.REBALANCE_MS
+                && !symptoms.changedWithin(Limits.REBALANCE_MS)
                 && symptoms.consumer().partitions().stream()
                         .noneMatch(each -> each.owner().isEmpty() && each.movedWithin(Limits.STANDSTILL_MS))) {
             return Severity.WARNING;

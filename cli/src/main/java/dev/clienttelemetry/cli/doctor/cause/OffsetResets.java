@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * from the one that reports the impact on the consumer.
  */
 final class OffsetResets {
+    /** A commit has skipped records if it advances by this many times the number of records that were consumed. */
+    private static final int SKIP_FACTOR = 3;
+
     private static final String REMEDY =
             "If nobody has reset the offsets on purpose, check whether the application calls seek() or has restored a"
                     + " checkpoint, and look in its log for an automatic reset (auto.offset.reset).";
@@ -55,7 +58,7 @@ final class OffsetResets {
         }
 
         boolean exceeds(double records) {
-            return Limits.SKIP_FACTOR * records < size();
+            return SKIP_FACTOR * records < size();
         }
     }
 

@@ -21,9 +21,12 @@ import java.util.Optional;
  * {@code pause()} without a {@code resume()}.
  */
 final class StuckPartition implements Cause {
+    /** A consumer is draining a backlog if the records that it fetches are at least this old. */
+    private static final long BACKLOG_AGE_MS = 45 * Limits.SECOND_MS;
+
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
-        if (symptoms.changedWithin(Limits.STANDSTILL_MS)) {
+        if (symptoms.changedWithin(Limits.REBALANCE_MS)) {
             return Optional.empty();
         }
         if (hasUncommittedPartition(symptoms)) {
@@ -90,7 +93,7 @@ final class StuckPartition implements Cause {
         boolean offsetsShowRecords =
                 partition.lag() >= Limits.FEW_RECORDS || partition.log().end().increase() > 0;
         boolean hasRecords = position.lag().latest() > 0 || (partition.owner().isPresent() && offsetsShowRecords);
-        boolean positionStandsStill = frozenMs(partition, position) >= Limits.STANDSTILL_MS;
+        boolean positionStandsStill = frozenMs(partition, position) >= Limits.FROZEN_POSITION_MS;
         boolean commitsAgree =
                 partition.position() == partition.offset() || partition.timeWithoutProgressMs() >= Limits.STANDSTILL_MS;
         return hasRecords && positionStandsStill && commitsAgree && !drainsBacklog(symptoms, partition);
@@ -151,7 +154,7 @@ final class StuckPartition implements Cause {
         long ageByPositionMs = partition.recordAgeMs(partition.position() - 1) - sincePushMs;
         long ageByLagMs = partition.recordAgeMs(
                 partition.log().end().latest() - pushed.lag().latest());
-        return mayBeAdvancing && Math.max(ageByPositionMs, ageByLagMs) >= Limits.STANDSTILL_MS;
+        return mayBeAdvancing && Math.max(ageByPositionMs, ageByLagMs) >= BACKLOG_AGE_MS;
     }
 
     private static boolean movesElsewhere(Symptoms symptoms, ConsumedPartition partition) {

@@ -20,6 +20,12 @@ import java.util.Optional;
  * shutdown but not after a failure, and it exits too quickly to push the count of failed threads.
  */
 final class UncleanClose implements Cause {
+    /**
+     * A clean shutdown leaves the records of one poll uncommitted. For a consumer that keeps up, that is at most this
+     * many seconds' worth of records.
+     */
+    private static final int LAST_POLL_SECONDS = 2;
+
     @Override
     public Optional<Explanation> explain(Symptoms symptoms) {
         if (symptoms.consumer().hasMembers()
@@ -43,7 +49,7 @@ final class UncleanClose implements Cause {
     }
 
     private static boolean hasUncommittedRecords(Instance last, ConsumedPartition partition) {
-        double onePoll = Limits.LAST_POLL_SECONDS
+        double onePoll = LAST_POLL_SECONDS
                 * Load.max(
                         partition.log().end().rate(),
                         last.series(Signal.RECORDS_CONSUMED).rate());

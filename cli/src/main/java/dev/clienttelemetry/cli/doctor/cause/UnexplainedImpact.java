@@ -20,6 +20,15 @@ import java.util.Optional;
 
 /** Describes an impact whose cause is unknown, and gives advice about lag that has no proven impact. */
 final class UnexplainedImpact {
+    /** A group without members is worth further samples if it pushes, and its time lag is shorter than this. */
+    private static final long MAY_STILL_RUN_MS = 10 * Limits.MINUTE_MS;
+
+    /**
+     * Below this {@code poll.idle.ratio.avg}, processing is the bottleneck of a consumer. Idle consumers report 0.3 to
+     * 0.5, not 1.
+     */
+    private static final double BUSY_IDLE_RATIO = 0.2;
+
     private UnexplainedImpact() {}
 
     static Optional<Explanation> explain(Symptoms symptoms) {
@@ -46,7 +55,7 @@ final class UnexplainedImpact {
             boolean stopped = symptoms.stopped().contains(partition) && !partition.isAdvancingWithoutCommits();
             if (stopped && !partition.hasActiveConsumer()) {
                 if (old
-                        && partition.timeLagMs() < Limits.LONG_GAP_MS
+                        && partition.timeLagMs() < MAY_STILL_RUN_MS
                         && symptoms.consumer().instances().stream().anyMatch(Instance::isPushing)) {
                     symptoms.suspect();
                 }
@@ -184,7 +193,7 @@ final class UnexplainedImpact {
                 + (symptoms.ofSameConsumer(partition).size() > 1
                         ? consumers + ", up to one per partition."
                         : "both partitions and " + consumers + ".");
-        if (symptoms.isStreams() || symptoms.recent(partition, Signal.POLL_IDLE).latest() < Limits.BUSY_IDLE_RATIO) {
+        if (symptoms.isStreams() || symptoms.recent(partition, Signal.POLL_IDLE).latest() < BUSY_IDLE_RATIO) {
             return scale;
         }
         return "Take thread dumps to see whether processing or fetching is too slow. " + scale

@@ -7,7 +7,6 @@ package dev.clienttelemetry.cli.doctor.client;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.finding.FindingBuilder;
 import dev.clienttelemetry.cli.finding.HumanFormat;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -23,6 +22,15 @@ import java.util.regex.Pattern;
 
 /** Gives advice about the version and the settings of each running client. */
 final class ConfigurationAdvice implements Check {
+    /** A producer should batch above this rate. */
+    private static final int BUSY_RECORDS_PER_SECOND = 100;
+
+    /** A producer batches if its requests have this many records on average. */
+    private static final int BATCH_RECORDS = 2;
+
+    /** A producer should compress above this rate. */
+    private static final int BUSY_BYTES_PER_SECOND = 1_000_000;
+
     private static final Pattern DEFAULT_ID = Pattern.compile("|rdkafka|kgo|sarama|(producer|consumer-null)-\\d{1,9}");
 
     @Override
@@ -62,7 +70,7 @@ final class ConfigurationAdvice implements Check {
         }
         double records = instance.series(Signal.RECORDS_SENT).rate();
         double requests = instance.series(Signal.PRODUCER_REQUESTS).rate();
-        if (records > Limits.BUSY_RECORDS_PER_SECOND && records < Limits.BATCH_RECORDS * requests) {
+        if (records > BUSY_RECORDS_PER_SECOND && records < BATCH_RECORDS * requests) {
             examination
                     .report(Rule.RECORDS_NOT_BATCHED, Severity.ADVICE, instance)
                     .evidence("The producer sends " + HumanFormat.number(records) + " records/s, with fewer than"
@@ -71,7 +79,7 @@ final class ConfigurationAdvice implements Check {
                             + " waits, flushes or commits after each record, do so once per batch of records instead.");
         }
         double bytes = instance.series(Signal.PRODUCER_BYTES).rate();
-        if (bytes > Limits.BUSY_BYTES_PER_SECOND && instance.latest(Signal.COMPRESSION_RATE) == 1) {
+        if (bytes > BUSY_BYTES_PER_SECOND && instance.latest(Signal.COMPRESSION_RATE) == 1) {
             examination
                     .report(Rule.NO_COMPRESSION, Severity.ADVICE, instance)
                     .evidence("The producer sends " + HumanFormat.number(bytes / 1e6) + " MB/s uncompressed.")

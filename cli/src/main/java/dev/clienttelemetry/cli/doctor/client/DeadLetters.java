@@ -7,7 +7,6 @@ package dev.clienttelemetry.cli.doctor.client;
 import dev.clienttelemetry.cli.doctor.evidence.Examination;
 import dev.clienttelemetry.cli.finding.FindingBuilder;
 import dev.clienttelemetry.cli.finding.HumanFormat;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Scope;
 import dev.clienttelemetry.cli.finding.Severity;
@@ -26,10 +25,16 @@ import java.util.stream.Stream;
  * not push.
  */
 final class DeadLetters implements Check {
+    /** Dead letters are a problem if they reach this share of the source topic's records. */
+    private static final double DEAD_LETTER_SHARE = 0.1;
+
+    /** The minimum number of dead letters within the window for their share to be meaningful. */
+    private static final int MIN_DEAD_LETTERS = 10;
+
     @Override
     public void examine(Examination examination) {
         for (Topic topic : examination.snapshot().topics().values()) {
-            if (written(topic) >= Limits.MIN_DEAD_LETTERS) {
+            if (written(topic) >= MIN_DEAD_LETTERS) {
                 examination.guard("topic " + topic.name(), () -> judge(examination, topic.name(), written(topic)));
             }
         }
@@ -43,8 +48,7 @@ final class DeadLetters implements Check {
         Optional<Group> producingGroup = groups.size() == 1 ? Optional.of(groups.get(0)) : Optional.empty();
         Scope scope = producingGroup.map(Scope::of).orElse(Scope.CLUSTER).withTopic(topic);
         double input = source.map(each -> input(each, groups)).orElse(Double.NaN);
-        if (deadLetters < Limits.DEAD_LETTER_SHARE * input
-                || !examination.settings().isDeadLetterTopic(topic, scope)) {
+        if (deadLetters < DEAD_LETTER_SHARE * input || !examination.settings().isDeadLetterTopic(topic, scope)) {
             return;
         }
         FindingBuilder finding = examination

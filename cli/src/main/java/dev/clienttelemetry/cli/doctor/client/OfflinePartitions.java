@@ -24,6 +24,9 @@ import org.apache.kafka.common.TopicPartition;
  * any client can push any topic name. A producer whose records fail gets its own finding.
  */
 final class OfflinePartitions implements Check {
+    /** A partition without a leader is critical after this time, which a restart of its broker may take. */
+    private static final long OFFLINE_MS = 3 * Limits.MINUTE_MS;
+
     @Override
     public void examine(Examination examination) {
         if (!examination.snapshot().coverage().admin().current()) {
@@ -47,7 +50,7 @@ final class OfflinePartitions implements Check {
         List<String> topics = ids.stream().map(TopicPartition::topic).distinct().toList();
         FindingBuilder finding = examination
                 .report(Rule.PARTITION_OFFLINE, Severity.WARNING, subject)
-                .pendingFor(Limits.OFFLINE_MS)
+                .pendingFor(OFFLINE_MS)
                 .at(ids.get(0), Double.NaN)
                 .evidence("Clients cannot produce to or consume from " + HumanFormat.list(ids) + ".")
                 .remedy("Start a broker that has an in-sync replica; 'kafka-topics.sh --describe"

@@ -34,6 +34,17 @@ import java.util.stream.Stream;
  * producer ids.
  */
 final class ProducerChurn implements Check {
+    /** A producer that closes within this time is short-lived. */
+    private static final long BRIEF_PRODUCER_MS = 10 * Limits.SECOND_MS;
+
+    /**
+     * A topic is reported as the target of short-lived producers if this many producer ids each wrote one record to it.
+     */
+    private static final int MIN_SINGLE_USE_IDS = 30;
+
+    /** A producer that started within this time explains one of the producer ids that brokers issue. */
+    private static final long DEPLOYMENT_MS = 3 * Limits.MINUTE_MS;
+
     @Override
     public void examine(Examination examination) {
         Snapshot snapshot = examination.snapshot();
@@ -48,7 +59,7 @@ final class ProducerChurn implements Check {
                 shortLived
                         .computeIfAbsent(each.application(), id -> new ArrayList<>())
                         .add(each);
-            } else if (snapshot.timeMs() - Trends.startMs(each) < Limits.DEPLOYMENT_MS) {
+            } else if (snapshot.timeMs() - Trends.startMs(each) < DEPLOYMENT_MS) {
                 deployed++;
             }
         }
@@ -60,7 +71,7 @@ final class ProducerChurn implements Check {
             explain(finding, producers.size() + " producers of this application pushed only once before they ended.");
         }));
         Optional<Topic> topic = snapshot.topics().values().stream()
-                .filter(each -> singleUseIds(each) >= Limits.MIN_SINGLE_USE_IDS)
+                .filter(each -> singleUseIds(each) >= MIN_SINGLE_USE_IDS)
                 .max(Comparator.comparingLong(ProducerChurn::singleUseIds));
         Scope scope = topic.map(Topic::name).map(Scope.CLUSTER::withTopic).orElse(Scope.CLUSTER);
         double limit = examination.limit(Threshold.PRODUCERS_PER_MINUTE, scope);
@@ -102,7 +113,7 @@ final class ProducerChurn implements Check {
         return producer.pushes().size() == 1
                 && !producer.isPushing()
                 && !ProducerImpact.hasAborted(producer)
-                && producer.lastMs() - Trends.startMs(producer) < Limits.BRIEF_PRODUCER_MS;
+                && producer.lastMs() - Trends.startMs(producer) < BRIEF_PRODUCER_MS;
     }
 
     /**

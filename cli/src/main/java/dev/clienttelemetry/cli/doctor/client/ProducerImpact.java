@@ -25,6 +25,15 @@ import java.util.stream.IntStream;
  * @param rivals the producers that have the same principal and transactional id, including this one
  */
 record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
+    /** This share of a producer's records counts as all, because its counters are not read at the same moment. */
+    private static final double NEARLY_ALL = 0.9;
+
+    /** A producer whose metadata never gets older than this is waiting for a topic or a leader. */
+    private static final int FRESH_METADATA_SECONDS = 3;
+
+    /** This many failed producers with the same transactional id cannot be explained by restarts. */
+    private static final int FAILED_RIVALS = 4;
+
     /**
      * Summarizes the producers that share a transactional id.
      *
@@ -108,7 +117,7 @@ record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
     /** Returns whether the producer is the latest of many that have failed with the same transactional id. */
     boolean failsInTurn() {
         List<Instance> failed = rivals.failed();
-        return failed.size() >= Limits.FAILED_RIVALS
+        return failed.size() >= FAILED_RIVALS
                 && failed.get(failed.size() - 1).equals(producer)
                 && snapshot.timeMs() - producer.lastMs() < Limits.FAILURE_MS;
     }
@@ -142,7 +151,7 @@ record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
         Series sent = producer.series(Signal.RECORDS_SENT);
         Series overruns = Trends.rises(exhausted);
         return fails()
-                && exhausted.increase() >= Limits.NEARLY_ALL * errors().increase()
+                && exhausted.increase() >= NEARLY_ALL * errors().increase()
                 && topic().isEmpty()
                 && !isNearlyAll(Signal.RECORD_RETRIES, sent)
                 && IntStream.range(0, overruns.size())
@@ -151,13 +160,13 @@ record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
     }
 
     boolean missesMetadata() {
-        return lasting(Signal.METADATA_AGE).max() <= Limits.FRESH_METADATA_SECONDS;
+        return lasting(Signal.METADATA_AGE).max() <= FRESH_METADATA_SECONDS;
     }
 
     /** Returns whether a counter has recently risen nearly as much as a count of sent records. */
     boolean isNearlyAll(Signal counter, Series sent) {
         double records = Trends.tail(sent, Limits.RECENT_MS).increase();
-        return records > 0 && Trends.recent(producer, counter).increase() >= Limits.NEARLY_ALL * records;
+        return records > 0 && Trends.recent(producer, counter).increase() >= NEARLY_ALL * records;
     }
 
     Series errors() {

@@ -6,7 +6,6 @@ package dev.clienttelemetry.cli.doctor.client;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.HumanFormat;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Instance;
@@ -18,6 +17,9 @@ import java.util.function.Function;
 
 /** Explains why the records of a producer fail or are delayed. A cause never changes the severity. */
 final class SendCauses {
+    /** A producer's buffer is too small if {@code send()} blocks for more than this share of the time. */
+    private static final double BLOCKED_SHARE = 0.1;
+
     /** The causes in order of precedence. Some causes also apply when there is no impact, and then result in advice. */
     static final List<Function<ProducerImpact, Optional<Explanation>>> ALL = List.of(
             SendCauses::fenced,
@@ -102,7 +104,7 @@ final class SendCauses {
     private static Optional<Explanation> bufferFull(ProducerImpact impact) {
         double share = Trends.recent(impact.producer(), Signal.BUFFER_WAIT_NS).rate() / 1e9;
         return explainIf(
-                impact.fails() ? impact.overrunsBuffer() : share > Limits.BLOCKED_SHARE,
+                impact.fails() ? impact.overrunsBuffer() : share > BLOCKED_SHARE,
                 Rule.PRODUCER_BUFFER_SHORT,
                 impact.fails()
                         ? "send() found no free buffer memory within max.block.ms."

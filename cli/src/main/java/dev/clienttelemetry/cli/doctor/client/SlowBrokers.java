@@ -32,13 +32,16 @@ import java.util.stream.IntStream;
  * records.
  */
 final class SlowBrokers implements Check {
+    /** A slow broker takes at least this many times as long as the others. */
+    private static final double SLOW_BROKER_FACTOR = 2;
+
     /** The latency of one broker, and the median latency of all brokers in each of the same pushes. */
     private record Comparison(Instance producer, int node, Series latency, Series medians) {
         boolean isSlow(Examination examination) {
             double extraMs = examination.limit(Threshold.EXTRA_LATENCY_MS, Scope.of(producer));
             return IntStream.range(0, latency.size())
                     .allMatch(i -> latency.value(i)
-                            >= Math.max(Limits.SLOW_BROKER_FACTOR * medians.value(i), medians.value(i) + extraMs));
+                            >= Math.max(SLOW_BROKER_FACTOR * medians.value(i), medians.value(i) + extraMs));
         }
     }
 

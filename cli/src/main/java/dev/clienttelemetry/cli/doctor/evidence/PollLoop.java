@@ -11,6 +11,9 @@ import dev.clienttelemetry.cli.fleet.Signal;
 
 /** Determines from a consumer's pushed metrics when it last called {@code poll()}. */
 public final class PollLoop {
+    /** A poll is overdue after this many times the longest earlier interval between polls. */
+    private static final double OVERDUE_FACTOR = 1.5;
+
     /** The remedy for a consumer that has stopped polling. */
     public static final String HUNG_REMEDY = "Take a thread dump to see where the polling thread is blocked, then "
             + "restart the process and add a timeout to the blocking call. If the thread is busy rather than "
@@ -41,6 +44,6 @@ public final class PollLoop {
         double normalMs = instance.series(
                         instance.is(ClientKind.SHARE) ? Signal.SHARE_POLL_INTERVAL_MAX : Signal.POLL_INTERVAL_MAX)
                 .max();
-        return seconds >= Limits.OVERDUE_SECONDS && !(Limits.SECOND_MS * seconds < Limits.OVERDUE_FACTOR * normalMs);
+        return seconds >= Limits.OVERDUE_SECONDS && !(Limits.SECOND_MS * seconds < OVERDUE_FACTOR * normalMs);
     }
 }

@@ -13,6 +13,12 @@ import dev.clienttelemetry.cli.finding.Limits;
  * left. It is expected to if it has run steadily, runs on a schedule, or is restarted on demand.
  */
 final class Activity {
+    /** A group that has been restarted from zero members this often is expected to start again, as under an autoscaler. */
+    private static final int MIN_RESTARTS = 2;
+
+    /** Such a start counts only if the group commits within this time. A slower start can be part of a cycle instead. */
+    private static final long PROMPT_START_MS = Limits.LIMIT_FACTOR * Limits.STEADY_GAP_MS;
+
     private int moves;
     private long firstMoveMs;
     private long lastMoveMs;
@@ -74,12 +80,12 @@ final class Activity {
         if (moves == 0) {
             firstMoveMs = nowMs;
         } else if (scaledToZero && nowMs - lastMoveMs > Limits.STEADY_GAP_MS) {
-            restarts = Math.min(restarts + 1, Limits.MIN_RESTARTS);
+            restarts = Math.min(restarts + 1, MIN_RESTARTS);
         }
         moves = Math.min(moves + (moves == 0 || again || established ? 1 : 0), Limits.MIN_ADVANCES);
         lastMoveMs = nowMs;
         scaledToZero = false;
-        established |= restarts >= Limits.MIN_RESTARTS;
+        established |= restarts >= MIN_RESTARTS;
         keptUp(nowMs);
         commitsSteadily |= isKnown() && (lastCycle.lengthMs() == 0 || steadyMs >= Limits.STEADY_MS);
     }
@@ -106,7 +112,7 @@ final class Activity {
 
     /** Notes a gap that has ended. Two long gaps of similar length indicate a schedule. */
     void ended(long lengthMs, long startMs, long nowMs) {
-        scaledToZero &= lengthMs <= Limits.PROMPT_START_MS;
+        scaledToZero &= lengthMs <= PROMPT_START_MS;
         if (lengthMs > Limits.STEADY_GAP_MS) {
             long earlierMs = lastCycle.lengthMs();
             boolean overlaps = startMs < lastCycle.endMs();

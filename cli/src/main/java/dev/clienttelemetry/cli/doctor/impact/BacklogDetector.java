@@ -28,6 +28,12 @@ import java.util.function.ToLongFunction;
  * falling behind, recovering or losing data.
  */
 final class BacklogDetector {
+    /** A group without members that has committed within this time is judged as a consumer that may be too slow. */
+    private static final long STILL_CONSUMING_MS = 10 * Limits.MINUTE_MS;
+
+    /** A time lag above this many times the normal one can be a warning. */
+    private static final double WARNING_FACTOR = 1.5;
+
     private final Examination examination;
     private final ObservedConsumer consumer;
     private final List<ConsumedPartition> partitions;
@@ -92,7 +98,7 @@ final class BacklogDetector {
         if (alert.state().isCritical()
                 || worst.hasActiveConsumer()
                 || worst.isEstablished()
-                || partitions.stream().anyMatch(each -> each.movedWithin(Limits.LONG_GAP_MS))) {
+                || partitions.stream().anyMatch(each -> each.movedWithin(STILL_CONSUMING_MS))) {
             Map<ConsumedPartition, Verdict> verdicts = new HashMap<>();
             partitions.stream()
                     .filter(each -> each.isCurrent()
@@ -181,7 +187,7 @@ final class BacklogDetector {
         long lagMs = limitMs(Threshold.LAG_SECONDS);
         Optional<Finding> warning = open.filter(finding -> finding.severity() == Severity.WARNING);
         // An open warning lasts until the time lag is normal again.
-        double factor = warning.isPresent() ? 1 : Limits.WARNING_FACTOR;
+        double factor = warning.isPresent() ? 1 : WARNING_FACTOR;
         long delayMs = warning.isPresent() ? partition.timeLagMs() : partition.delayMs();
         boolean shortDelay = delayMs < Math.max(lagMs, partition.baselineGapMs());
         boolean normalTimeLag =

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
  * usual over the last 24 hours, at this time of day, and at this time of the week.
  */
 final class Baseline {
+    /** A time lag that has changed by less than this counts as constant. */
+    private static final long GROWTH_MS = 4 * Limits.MINUTE_MS;
+
     private static final int DAYS_PER_WEEK = 7;
     private static final int HOURS_PER_WEEK = DAYS_PER_WEEK * HOURS_PER_DAY;
 
@@ -106,7 +109,7 @@ final class Baseline {
     /** Returns by how much a time lag can change and still count as constant. The ages of old records are less precise. */
     static long toleranceMs(long timeLagMs) {
         return Math.max(
-                Limits.GROWTH_MS, Math.min(Limits.LONG_GAP_MS, (long) (Limits.TIME_LAG_ERROR_SHARE * timeLagMs)));
+                GROWTH_MS, Math.min(Limits.MAX_TIME_LAG_ERROR_MS, (long) (Limits.TIME_LAG_ERROR_SHARE * timeLagMs)));
     }
 
     /** Recalculates, at most once an hour, what is usual at this time of day and at this time of the week. */

@@ -160,7 +160,7 @@ public final class ConsumedPartition {
 
     /** Returns whether the last two verified pushes show that the position is advancing, even if that does not count as progress. */
     public boolean isConsuming() {
-        return progress.msSincePushedProgress(offsets) < Limits.STANDSTILL_MS;
+        return progress.msSincePushedProgress(offsets) < Limits.FROZEN_POSITION_MS;
     }
 
     /**
@@ -170,7 +170,7 @@ public final class ConsumedPartition {
     public boolean isAdvancingWithoutCommits() {
         return offsets.verified().isPresent()
                 && !memory.activity().commitsSteadily()
-                && progress.standstillMs() < Math.min(progress.lengthMs(), Limits.STANDSTILL_MS)
+                && progress.standstillMs() < Math.min(progress.lengthMs(), Limits.FROZEN_POSITION_MS)
                 && progress.msSincePushedProgress(offsets) != Long.MAX_VALUE;
     }
 

@@ -21,6 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param current whether the offsets come from the latest sample
  */
 record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional<Position> pushed, boolean current) {
+    /**
+     * A history of offsets that is shorter than this, as in a single run of the doctor, is too short for the time lag
+     * to confirm a trend.
+     */
+    private static final long BRIEF_WATCH_MS = 2 * Limits.MINUTE_MS;
+
+    /** The minimum growth of a time lag that confirms an early warning: two sampling intervals of the console. */
+    private static final long MIN_GROWTH_MS = 30 * Limits.SECOND_MS;
+
     /** The value of {@link #mark()} for a group that has no committed offset in the partition. */
     static final double NO_COMMIT = -1;
 
@@ -98,9 +107,9 @@ record ConsumerOffsets(Partition log, @Nullable GroupPartition ofGroup, Optional
     boolean mayHaveLostTime() {
         Series byCommits = Trends.rises(committed());
         Series progress = byCommits.size() < Limits.PACE_COMMITS ? Trends.rises(positions()) : byCommits;
-        return log.end().spanMs() < Limits.BRIEF_WATCH_MS
+        return log.end().spanMs() < BRIEF_WATCH_MS
                 || progress.spanMs() - (recordAgeMs(progress.first() - 1) - recordAgeMs(progress.latest() - 1))
-                        >= Limits.MIN_GROWTH_MS;
+                        >= MIN_GROWTH_MS;
     }
 
     /** Returns whether a verified push shows the consumer at the end of the partition, and not only between two retries. */

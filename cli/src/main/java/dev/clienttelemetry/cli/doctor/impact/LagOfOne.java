@@ -14,6 +14,9 @@ import dev.clienttelemetry.cli.finding.Limits;
  * and has never stayed idle at a lag of 1.
  */
 final class LagOfOne {
+    /** A group that stays at a lag of 1 for this time, and then commits further records, has treated that offset as a marker. */
+    private static final long MARKER_IDLE_MS = 45 * Limits.SECOND_MS;
+
     private int timesAtEnd;
     private boolean wasIdleAtOne;
 
@@ -50,7 +53,7 @@ final class LagOfOne {
             // Once the group has a history, a very long time for one record is an outage, and must not become normal.
             normalMs = isKnown() && durationMs > Limits.LONG_GAP_MS ? normalMs : Math.max(normalMs, durationMs);
         } else {
-            wasIdleAtOne |= durationMs >= Limits.STANDSTILL_MS;
+            wasIdleAtOne |= durationMs >= MARKER_IDLE_MS;
         }
         // A lag of 0 does not count while a transaction is open, because its marker has not been written yet.
         double end = partition.log().end().latest();

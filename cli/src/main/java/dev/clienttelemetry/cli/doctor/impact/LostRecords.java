@@ -20,8 +20,14 @@ import java.util.TreeMap;
  * group was consuming.
  */
 final class LostRecords {
+    /** Kafka's default {@code auto.commit.interval.ms}. An application may delete a record this long before it commits it. */
+    private static final long AUTO_COMMIT_MS = 5 * Limits.SECOND_MS;
+
+    /** A loss of records is reported for this time, and further losses within it are added up. */
+    private static final long LOSS_MS = 10 * Limits.MINUTE_MS;
+
     /** Two auto-commit intervals, so that the later sample has a commit that was made after the earlier one. */
-    private static final long CONFIRMATION_MS = 2 * Limits.AUTO_COMMIT_MS;
+    private static final long CONFIRMATION_MS = 2 * AUTO_COMMIT_MS;
 
     private final Map<Integer, Loss> losses;
 
@@ -42,7 +48,7 @@ final class LostRecords {
     }
 
     private static boolean isOver(long timeMs, ConsumerOffsets partition) {
-        return partition.sampleMs() - timeMs > Limits.LOSS_MS;
+        return partition.sampleMs() - timeMs > LOSS_MS;
     }
 
     /** Processes the latest samples of a partition in which the group has a committed offset. */
@@ -111,7 +117,7 @@ final class LostRecords {
         for (int i = 0; i < sample; i++) {
             perMs = Math.max(perMs, (committed.value(sample) - committed.value(i)) / (timeMs - committed.timeMs(i)));
         }
-        return Math.max(0, Math.round(perMs * Limits.AUTO_COMMIT_MS));
+        return Math.max(0, Math.round(perMs * AUTO_COMMIT_MS));
     }
 
     /**

@@ -36,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class ObservedConsumers {
+    /**
+     * The maximum number of partitions per principal that are tracked by pushed positions, because pushes can be
+     * forged.
+     */
+    private static final int MAX_PUSHED_PARTITIONS = 20_000;
+
     private static final List<String> CONSOLE_CONSUMERS = List.of("console-consumer", "console-share-consumer");
 
     /**
@@ -235,8 +241,7 @@ final class ObservedConsumers {
             if (log == null || log.end().isEmpty()) {
                 consumer.unknownPartitions().add(partition);
             } else if (memory.has(partition)
-                    || trackedPartitions.merge(application.principal(), 1, Integer::sum)
-                            <= Limits.MAX_PUSHED_PARTITIONS) {
+                    || trackedPartitions.merge(application.principal(), 1, Integer::sum) <= MAX_PUSHED_PARTITIONS) {
                 add(examination, consumer, memory, log, null, positions.get(partition), log.current() && judged);
             }
         }

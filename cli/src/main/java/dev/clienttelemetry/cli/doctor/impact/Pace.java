@@ -21,6 +21,17 @@ import java.util.function.Function;
  * @param fallingBehind whether the lag has grown and is still growing
  */
 public record Pace(double written, double read, double lag, boolean fallingBehind) {
+    /** A rate is known only after at least this period and {@link Limits#PACE_COMMITS} commits. */
+    private static final long MIN_PACE_MS = 20 * Limits.SECOND_MS;
+
+    /** A consumer is keeping up if it consumes at least this share of the produced records. */
+    private static final double PACE_TOLERANCE = 0.95;
+
+    /**
+     * Random variation in the produce rate changes a lag by up to this many times the square root of the record count.
+     */
+    private static final int LAG_NOISE = 3;
+
     private static final Pace UNKNOWN = new Pace(Double.NaN, Double.NaN, Double.NaN, false);
 
     /**
@@ -45,7 +56,7 @@ public record Pace(double written, double read, double lag, boolean fallingBehin
         Series commits = rises.last(
                 Math.max(Limits.PACE_COMMITS, Trends.tail(rises, Limits.PACE_MS).size()));
         if (commits.size() < Limits.PACE_COMMITS
-                || commits.spanMs() < Limits.MIN_PACE_MS
+                || commits.spanMs() < MIN_PACE_MS
                 || progress.latest() < progress.max()) {
             return UNKNOWN;
         }
@@ -57,11 +68,11 @@ public record Pace(double written, double read, double lag, boolean fallingBehin
         double written = read + lag.rate();
         // A burst or an outage raises the lag in one step, so it must have grown in both halves of the period.
         double middle = lag.value(lag.size() / 2);
-        boolean fallingBehind = read < Limits.PACE_TOLERANCE * written
+        boolean fallingBehind = read < PACE_TOLERANCE * written
                 && lag.first() < middle
                 && middle < lag.latest()
-                && lag.increase() > Limits.LAG_NOISE * Math.sqrt(lag.increase() + 2 * commits.increase())
-                && Trends.tail(lag, Limits.MIN_PACE_MS).increase() > 0;
+                && lag.increase() > LAG_NOISE * Math.sqrt(lag.increase() + 2 * commits.increase())
+                && Trends.tail(lag, MIN_PACE_MS).increase() > 0;
         return new Pace(written, read, lag.latest(), fallingBehind);
     }
 
@@ -86,7 +97,7 @@ public record Pace(double written, double read, double lag, boolean fallingBehin
 
     /** Returns whether the consume rate is clearly higher than the produce rate, or false if the rates are unknown. */
     public boolean isFasterThanInput() {
-        return Limits.PACE_TOLERANCE * read > written;
+        return PACE_TOLERANCE * read > written;
     }
 
     /** Returns whether the lag has grown at all, which may be a fluctuation. */

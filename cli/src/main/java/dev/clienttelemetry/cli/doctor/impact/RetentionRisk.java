@@ -5,7 +5,6 @@
 package dev.clienttelemetry.cli.doctor.impact;
 
 import dev.clienttelemetry.cli.finding.HumanFormat;
-import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.fleet.Topic;
@@ -18,6 +17,9 @@ import java.util.Optional;
  * @param evidence a sentence for the finding
  */
 public record RetentionRisk(boolean lost, String evidence) {
+    /** A consumer is at risk of losing records if it is behind by this share of the retained time or records. */
+    private static final double RETENTION_SHARE = 0.8;
+
     /** Returns the risk for a partition that has lag or has recently lost records, or empty if there is no risk. */
     public static Optional<RetentionRisk> of(Snapshot snapshot, ConsumedPartition partition) {
         if (!appliesTo(snapshot, partition)) {
@@ -33,7 +35,7 @@ public record RetentionRisk(boolean lost, String evidence) {
         Series committed = partition.committed();
         String retention = config(snapshot, partition, "retention.ms");
         long ageMs = partition.recordAgeMs(partition.offset());
-        if (isPeriod(retention) && ageMs >= Limits.RETENTION_SHARE * Double.parseDouble(retention)) {
+        if (isPeriod(retention) && ageMs >= RETENTION_SHARE * Double.parseDouble(retention)) {
             return Optional.of(new RetentionRisk(
                     false,
                     "The oldest unconsumed record of " + partition.id() + " is about "
@@ -41,9 +43,7 @@ public record RetentionRisk(boolean lost, String evidence) {
                             + "."));
         }
         double headroom = committed.latest() - start.latest();
-        if (start.increase() > 0
-                && headroom > 0
-                && partition.lag() >= Limits.RETENTION_SHARE * (partition.lag() + headroom)) {
+        if (start.increase() > 0 && headroom > 0 && partition.lag() >= RETENTION_SHARE * (partition.lag() + headroom)) {
             return Optional.of(new RetentionRisk(
                     false,
                     "The group is only " + HumanFormat.count(headroom, "offset") + " ahead of the log start offset of "

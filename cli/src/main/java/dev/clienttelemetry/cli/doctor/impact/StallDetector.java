@@ -17,6 +17,15 @@ import java.util.Optional;
 
 /** Decides whether a consumer is stalled, which means that its time without progress exceeds the limit. */
 final class StallDetector {
+    /** The longest gap that is allowed until a consumer has made progress {@link Limits#MIN_ADVANCES} times. */
+    private static final long FIRST_STALL_LIMIT_MS = 10 * Limits.MINUTE_MS;
+
+    /** A delay of up to this length, as in a retry topic, explains a gap even if it has not been learned as normal. */
+    private static final long RETRY_DELAY_MS = 10 * Limits.MINUTE_MS;
+
+    /** If records arrive at random, the time between two of them stays below this many times the average. */
+    private static final int SPARSE_GAP_FACTOR = 10;
+
     private final Examination examination;
 
     StallDetector(Examination examination) {
@@ -86,12 +95,12 @@ final class StallDetector {
         long expectedMs = Math.min(
                 partition.progress().expectedMs(),
                 Math.max(
-                        Limits.LONG_GAP_MS,
+                        RETRY_DELAY_MS,
                         partition.memory().alert().limits().timeLags().normalMs()));
         // The ages of old records are imprecise, so the gaps of a sparse topic are known only on average.
-        double errorShare = Math.min(Limits.TIME_LAG_ERROR_SHARE, Limits.SPARSE_GAP_FACTOR / partition.lag());
-        long errorMs = Math.min(Limits.LONG_GAP_MS, (long) (errorShare * partition.delayMs()));
-        long explainedMs = Math.max(errorMs, expectedMs + Math.min(expectedMs, Limits.LONG_GAP_MS));
+        double errorShare = Math.min(Limits.TIME_LAG_ERROR_SHARE, SPARSE_GAP_FACTOR / partition.lag());
+        long errorMs = Math.min(Limits.MAX_TIME_LAG_ERROR_MS, (long) (errorShare * partition.delayMs()));
+        long explainedMs = Math.max(errorMs, expectedMs + Math.min(expectedMs, RETRY_DELAY_MS));
         return lengthMs > explainedMs ? lengthMs : 0;
     }
 
@@ -111,12 +120,12 @@ final class StallDetector {
                     AlertLimit learned = partition.memory().alert().limits().stallLimit(minStallMs(partition));
                     if (!partition.memory().activity().isKnown()) {
                         return learned.atLeast(
-                                Limits.LONG_GAP_MS, "which applies until the consumer has made progress three times");
+                                FIRST_STALL_LIMIT_MS, "which applies until the consumer has made progress three times");
                     }
                     // Consumers notice an added partition only after metadata.max.age.ms.
                     return partition.offsets().mark() == ConsumerOffsets.NO_COMMIT && partition.hasLag()
                             ? learned.atLeast(
-                                    Limits.LONG_GAP_MS, "which applies to a partition without a committed offset")
+                                    Limits.NEW_PARTITION_MS, "which applies to a partition without a committed offset")
                             : learned;
                 });
     }

@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
 
 /** Recognizes deployments that move a topic to another group, or that remove a topic from a group's subscription. */
 final class Takeovers {
+    /** A successor that starts at most this long before its predecessor stops belongs to the same deployment. */
+    private static final long HANDOVER_MS = 5 * Limits.MINUTE_MS;
+
     /** Captures a group id without its last segment, such as {@code pricing-} of {@code pricing-blue}. */
     private static final Pattern STEM = Pattern.compile("(.+[-_.:])[^-_.:]+");
 
@@ -35,7 +38,7 @@ final class Takeovers {
      * it pages if it stops, however briefly it has run.
      */
     void examine(ObservedConsumer consumer, ConsumedPartition partition) {
-        long deployedMs = stoppedMs(partition) - Limits.HANDOVER_MS;
+        long deployedMs = stoppedMs(partition) - HANDOVER_MS;
         Optional<TopicMemory> successor = successor(consumer, partition, deployedMs);
         successor.ifPresent(memory -> memory.inherit(partition.memory()));
         if (successor.isPresent() || isDropped(consumer, partition, deployedMs)) {
@@ -78,8 +81,8 @@ final class Takeovers {
      */
     private static boolean tookOver(ObservedConsumer next, long oldCommitMs) {
         return lastMoveMs(next) > oldCommitMs
-                && times(next, Activity::firstKeptUpMs).getMin() >= oldCommitMs - Limits.HANDOVER_MS
-                && times(next, Activity::firstMoveMs).getMin() <= oldCommitMs + Limits.HANDOVER_MS;
+                && times(next, Activity::firstKeptUpMs).getMin() >= oldCommitMs - HANDOVER_MS
+                && times(next, Activity::firstMoveMs).getMin() <= oldCommitMs + HANDOVER_MS;
     }
 
     private static long lastMoveMs(ObservedConsumer consumer) {

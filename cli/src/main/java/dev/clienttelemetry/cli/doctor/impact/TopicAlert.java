@@ -14,6 +14,9 @@ import dev.clienttelemetry.cli.finding.Limits;
  * further behind. It lasts until the time lag has recovered. The three components are mutable.
  */
 record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
+    /** A time lag has peaked if it has not reached a new maximum for this time. */
+    private static final long PEAK_MS = 10 * Limits.MINUTE_MS;
+
     TopicAlert() {
         this(new LearnedLimits(), new LagGrowth(), new AlertState());
     }
@@ -64,7 +67,7 @@ record TopicAlert(LearnedLimits limits, LagGrowth growth, AlertState state) {
     /** Returns whether the time lag has stayed below the highest value of this alert for longer than the usual time between commits. */
     private boolean hasPeaked() {
         return growth.sampledMs() - state.worstAtMs()
-                >= Limits.LONG_GAP_MS + limits.stalls().normalMs();
+                >= PEAK_MS + limits.stalls().normalMs();
     }
 
     /** Returns whether a stall has ended so recently that the consume rate may not be known yet. */

@@ -28,10 +28,24 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps findings open until their subject is seen to recover. A warning or critical finding opens and escalates
- * immediately, but it is downgraded or resolved only after {@link Limits#RECOVERY_MS} of observed recovery. Advice has
+ * immediately, but it is downgraded or resolved only after {@link #RECOVERY_MS} of observed recovery. Advice has
  * no lifecycle, and is shown for as long as it is reported. Not thread-safe.
  */
 public final class Lifecycle {
+    /** A finding resolves or is downgraded after this period of observed recovery, which spans more than one push. */
+    private static final long RECOVERY_MS = 90 * Limits.SECOND_MS;
+
+    /** A resolved finding is listed for this time. */
+    private static final long HISTORY_MS = Limits.DAY_MS;
+
+    /** The maximum number of resolved findings that are listed. */
+    private static final int MAX_HISTORY = 1000;
+
+    /**
+     * The maximum number of findings per principal that stay open without new evidence, because pushes can be forged.
+     */
+    private static final int MAX_UNCONFIRMED = 1000;
+
     private static final String OFFSETS_LOST =
             "The group has not recovered: its committed offsets have expired or were deleted.";
 
@@ -118,7 +132,7 @@ public final class Lifecycle {
             }
             if (report == null
                     && finding.principal() != null
-                    && unconfirmed.merge(finding.principal(), 1, Integer::sum) > Limits.MAX_UNCONFIRMED) {
+                    && unconfirmed.merge(finding.principal(), 1, Integer::sum) > MAX_UNCONFIRMED) {
                 after = null;
             }
             if (after == null) {
@@ -138,8 +152,8 @@ public final class Lifecycle {
                 .map(Report::finding)
                 .filter(each -> each.severity() == Severity.ADVICE && !open.containsKey(each.id()))
                 .toList();
-        while (resolved.size() > Limits.MAX_HISTORY
-                || (!resolved.isEmpty() && ageMs(resolved.getLast().end(), nowMs) > Limits.HISTORY_MS)) {
+        while (resolved.size() > MAX_HISTORY
+                || (!resolved.isEmpty() && ageMs(resolved.getLast().end(), nowMs) > HISTORY_MS)) {
             resolved.removeLast();
         }
         return changes;
@@ -197,7 +211,7 @@ public final class Lifecycle {
             return lessSevere;
         }
         long observedMs = visibility == Visibility.UNKNOWN ? 0 : before.observedMs() == 0 ? nowMs : before.observedMs();
-        return observedMs != 0 && nowMs - observedMs >= Limits.RECOVERY_MS
+        return observedMs != 0 && nowMs - observedMs >= RECOVERY_MS
                 ? lessSevere
                 : new Open(before.finding(), before.worst(), false, before.reportedMs(), observedMs);
     }
@@ -268,10 +282,10 @@ public final class Lifecycle {
                         "The problem is no longer observed, so " + finding.subject() + " is recovering.",
                         List.of(),
                         "No action is needed. The finding resolves if the problem does not return within "
-                                + HumanFormat.duration(Limits.RECOVERY_MS) + ".");
+                                + HumanFormat.duration(RECOVERY_MS) + ".");
     }
 
-    /** Returns the findings that resolved within {@link Limits#HISTORY_MS}, the latest first. */
+    /** Returns the findings that resolved within {@link #HISTORY_MS}, the latest first. */
     public List<Finding> resolved() {
         return List.copyOf(resolved);
     }
