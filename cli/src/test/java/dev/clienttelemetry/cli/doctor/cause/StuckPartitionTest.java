@@ -18,7 +18,6 @@ import dev.clienttelemetry.cli.doctor.GroupMember;
 import dev.clienttelemetry.cli.doctor.Story;
 import dev.clienttelemetry.cli.drill.Verdicts;
 import dev.clienttelemetry.cli.finding.Finding;
-import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Signal;
 import java.io.IOException;
 import java.util.List;
@@ -263,7 +262,7 @@ class StuckPartitionTest {
         stuckInOneOfTwoPartitions(false);
         story.pushingMember("billing").position(steady()).position(1, steady(), second -> 0);
 
-        assertThat(sampleFor(300)).isBetween(45, 130);
-        assertThat(story.finding().severity()).isNotEqualTo(Severity.ADVICE);
+        assertThat(sampleFor(300)).isBetween(120, 180);
+        assertThat(story.verdicts()).isEqualTo("critical partition-stuck");
     }
 }
