@@ -54,6 +54,21 @@ class OverviewTest {
     }
 
     @Test
+    void aRetiredGroupIsNotChartedAgainstLimitsThatNoLongerApply() throws Exception {
+        story.group("blue", steady().stoppingAt(ofSeconds(150)))
+                .clientId("billing")
+                .leavesAt(ofSeconds(150));
+        story.group("green", second -> 10 * second - 50).clientId("billing").exists(second -> second > 120);
+
+        assertThat(viewAt(600)
+                        .page("application?name=billing")
+                        .select("#limits h3")
+                        .text())
+                .contains("green")
+                .doesNotContain("blue");
+    }
+
+    @Test
     void aGroupThatHasCrashedAddsItsLagBeforeAndAfterItsAlert() throws Exception {
         story.group("refunds", steady().stoppingAt(ofSeconds(660)))
                 .clientId("billing")

@@ -47,6 +47,7 @@ final class LimitCharts {
 
     static @Nullable Element of(Evaluation evaluation, Application application) {
         List<Row> rows = application.groups().stream()
+                .filter(group -> !application.uncountedGroupIds().contains(group.id()))
                 .flatMap(group -> evaluation.diagnosis().signals().getOrDefault(group.id(), List.of()).stream()
                         .map(signals -> new Row(group.id(), signals)))
                 .filter(row -> !row.signals().stall().peaks().equals(HourlyPeaks.NONE))
