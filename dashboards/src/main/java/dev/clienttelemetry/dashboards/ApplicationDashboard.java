@@ -73,7 +73,7 @@ final class ApplicationDashboard {
                 "Kafka clients: application",
                 "Shows whether an application is healthy, and why it is slow. Click a line to see the instances.",
                 Filter.ONE_APPLICATION,
-                List.of(summary(), row(Console.FINDINGS_HEIGHT, findings), row(8, throughput(), delays(), latency())),
+                List.of(summary(), row(6, findings), row(10, throughput(), delays(), latency())),
                 List.of(consumers(), producers(), allClients(), streams()));
     }
 

@@ -36,9 +36,6 @@ final class Console {
     static final String NO_LAG = "Needs an active group and the console";
     static final String ENDS_WHEN_RETIRED = "A line ends when its group is retired.";
 
-    /** The height at which the table of findings shows five rows. It scrolls if there are more. */
-    static final int FINDINGS_HEIGHT = 8;
-
     private static final String FINDING = "cluster_id, client_application, rule, subject";
 
     private Console() {}

@@ -70,7 +70,7 @@ final class OverviewDashboard {
                 "Kafka clients: overview",
                 "Shows which application needs attention. Click an application to see why.",
                 List.of(Filter.CLUSTER, Filter.PRINCIPAL, Filter.APPLICATION),
-                List.of(summary(), row(Console.FINDINGS_HEIGHT, findings()), row(10, applications())),
+                List.of(summary(), row(8, findings()), row(10, applications())),
                 List.of(lag(), brokers(), inventory(), errors(), throughput(), consumers(), producers(), streams()));
     }
 

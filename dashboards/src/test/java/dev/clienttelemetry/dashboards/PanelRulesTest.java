@@ -89,15 +89,15 @@ class PanelRulesTest {
     }
 
     @Test
-    void everyTableOfFindingsShowsFiveRowsWithoutScrolling() {
+    void theTablesOfFindingsShowFiveRowsForTheFleetAndThreeForAnApplication() {
+        int gridPixels = 38;
         int frameAndHeaderPixels = 100;
         int rowPixels = 36;
 
         assertThat(panels("table"))
                 .filteredOn(panel -> panel.toString().contains("client_metrics_findings"))
-                .hasSize(2)
-                .allSatisfy(panel -> assertThat(38 * panel.at("/gridPos/h").asInt())
-                        .isGreaterThanOrEqualTo(frameAndHeaderPixels + 5 * rowPixels));
+                .extracting(panel -> (gridPixels * panel.at("/gridPos/h").asInt() - frameAndHeaderPixels) / rowPixels)
+                .containsExactly(5, 3);
     }
 
     @Test
