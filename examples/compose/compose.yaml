@@ -93,6 +93,8 @@ services:
       - /opt/client-metrics/client-metrics.jar
       - console
       - --bootstrap-server=kafka:19092
+      # The file survives a restart of the container. Put it on a volume to keep it when the container is replaced.
+      - --state=/tmp/console.state
       - --interval=5s
       - --partition-lag
       - --bind=0.0.0.0

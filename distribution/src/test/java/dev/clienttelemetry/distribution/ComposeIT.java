@@ -156,6 +156,7 @@ class ComposeIT {
                   - {group: invoicing, max-lag: 30s}
                 """);
         List<String> command = new ArrayList<>(console);
+        command.replaceAll(word -> word.replace("--state=/tmp", "--state=" + directory));
         command.add("--rules=" + rules);
         return command;
     }

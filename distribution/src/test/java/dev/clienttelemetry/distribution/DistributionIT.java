@@ -83,6 +83,7 @@ class DistributionIT {
             awaitThreeReplicasInSync(admin, "client-telemetry");
             String top = recipe(README, "console")
                     .replace(" console ", " top --once --format json ")
+                    .replaceFirst(" --state \\S+", "")
                     .replace("localhost:9092", cluster.bootstrapServers());
             try (KafkaProducer<String, String> live = producer("live-producer", cluster.bootstrapServers())) {
                 live.send(RECORD).get();

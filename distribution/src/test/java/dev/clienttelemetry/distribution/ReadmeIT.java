@@ -6,26 +6,43 @@ package dev.clienttelemetry.distribution;
 
 import static dev.clienttelemetry.distribution.Operator.README;
 import static dev.clienttelemetry.distribution.Operator.recipe;
+import static dev.clienttelemetry.distribution.Operator.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.clienttelemetry.testing.backend.PromqlAnswer;
 import dev.clienttelemetry.testing.backend.VictoriaMetrics;
+import dev.clienttelemetry.testing.broker.FreePorts;
+import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
+import dev.clienttelemetry.testing.receiver.Certificates;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.ScramCredentialInfo;
-import org.apache.kafka.clients.admin.ScramMechanism;
-import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,13 +52,12 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the README's installation from the archive, without the command line, until the query of the backends page
- * returns data from VictoriaMetrics.
+ * Follows the README's installation and the recipe for a secured cluster from the archives, until the query of the backends
+ * page returns data from VictoriaMetrics.
  */
 @Tag("extended")
 @EnabledIf(value = "hasVictoriaMetrics", disabledReason = "VictoriaMetrics is not installed: see CONTRIBUTING.md")
 class ReadmeIT {
-    private static final Path SECURED = Path.of("../src/site/markdown/subscriptions.md");
     private static final Path INSTALLATION = Path.of("../src/site/markdown/installation.md");
     private static final Path BACKENDS = Path.of("../src/site/markdown/backends.md");
     private static final String SASL = "SASL";
@@ -66,7 +82,8 @@ class ReadmeIT {
     void theReadmeStepsMakeClientAndPluginMetricsQueryable() throws Exception {
         try (KafkaCluster cluster =
                 KafkaCluster.builder(KafkaDistribution.ofDefaultVersion()).build()) {
-            install(cluster.node(1));
+            Operator.install(cluster.node(1), "1s");
+            useVictoriaMetrics(cluster.node(1));
             cluster.start();
             DistributionIT.awaitSubscription(cluster.node(1));
 
@@ -80,45 +97,104 @@ class ReadmeIT {
     }
 
     /**
-     * The brokers and the application authenticate with SASL. The test uses the plaintext listener for administration.
+     * Runs the installation page's blocks in a shell, with Kafka's own tools. The users {@code telemetry} and {@code console} get only
+     * the page's ACLs. The test uses the plaintext listener only to prepare the application, and to wait for the subscription.
      */
     @Test
-    void onASecuredClusterTheLogNamesEachMissingStepOfTheLinkedDocs() throws Exception {
-        try (KafkaCluster cluster = securedCluster()) {
+    void theRecipeForASecuredClusterLeadsToTheFirstPushAndTheConsole(@TempDir Path directory) throws Exception {
+        Certificates certificates = new Certificates(directory);
+        try (KafkaCluster cluster = securedCluster(certificates)) {
             KafkaNode broker = cluster.node(1);
-            String open = cluster.bootstrapServers(KafkaCluster.DEFAULT_LISTENER);
-            install(broker);
-            Operator.configure(broker, recipe(README, "topic-exporter"));
+            Path home = broker.directory();
+            prepareKafkaDirectory(broker, certificates);
+            run(home, step(broker, "copy-files"));
+            Operator.setInterval(home, "1s");
+            // A user who follows only the README learns from the log what a secured cluster needs.
+            Operator.configure(broker, recipe(README, "broker-settings") + recipe(README, "topic-exporter"));
+            useVictoriaMetrics(broker);
             cluster.start();
-            prepare(open);
+            prepareApplication(cluster.bootstrapServers(KafkaCluster.DEFAULT_LISTENER));
             for (String key : List.of("admin.sasl.jaas.config", "producer.sasl.jaas.config")) {
                 await().untilAsserted(() -> assertThat(broker.log()).containsOnlyOnce("client.telemetry." + key));
             }
 
-            broker.properties().remove("client.telemetry.exporters");
-            Operator.configure(broker, recipe(SECURED, "sasl-scram"));
+            run(home, step(broker, "users") + step(broker, "plugin-acls"));
+            broker.properties().keySet().removeIf(key -> key.matches("metric.reporters|otel.*|client.telemetry.*"));
+            Operator.configure(broker, step(broker, "secured-broker"));
+            useVictoriaMetrics(broker);
             broker.restart();
-            await().untilAsserted(() -> assertThat(broker.log()).contains("The principal needs DESCRIBE_CONFIGS"));
-
-            addAcls(open, recipe(SECURED, "acls").replaceFirst("kafka-acls.sh --bootstrap-server \\S+ ", ""));
             DistributionIT.awaitSubscription(broker);
 
-            awaitQueryShowsProducer(Map.of(
-                    "bootstrap.servers",
-                    cluster.bootstrapServers(SASL),
-                    "security.protocol",
-                    "SASL_PLAINTEXT",
-                    "sasl.mechanism",
-                    "PLAIN",
-                    "sasl.jaas.config",
-                    plainLogin("shop") + ";"));
-            awaitPositive("{\"org.apache.kafka.producer.record.send.total\", principal=\"User:shop\"}");
+            Files.writeString(home.resolve("console.properties"), step(broker, "console-properties"));
+            int port = FreePorts.next();
+            String command =
+                    "cd '" + home + "'\n" + step(broker, "console").strip().replaceFirst("\n", "\nexec ");
+            JavaProcess console = JavaProcess.start(
+                    directory, "console", List.of("bash", "-ec", command + " --interval 1s --port " + port), Map.of());
+            try {
+                // The console starts before it has its ACLs, so that the test sees its hint.
+                await().untilAsserted(() -> assertThat(console.err())
+                        .contains(
+                                "READ on the topic",
+                                "DESCRIBE on topics, groups and transactional ids",
+                                "DescribeConfigs")
+                        .doesNotContain("succeed again", "Without --state"));
+                run(home, step(broker, "console-acls"));
+
+                awaitApplicationEverywhere(broker, certificates, port);
+                assertThat(console.err()).contains("succeed again").doesNotContain("-secret");
+                assertThat(home.resolve("console.state")).exists();
+            } finally {
+                console.kill();
+            }
         }
     }
 
-    /** Also follows the installation page's advice for VictoriaMetrics, and shortens the intervals. */
-    private void install(KafkaNode broker) throws Exception {
-        Operator.install(broker, "1s");
+    /** Runs a producer and a consumer until the backend, the console and the page's checks show them. */
+    private void awaitApplicationEverywhere(KafkaNode broker, Certificates certificates, int consolePort)
+            throws Exception {
+        Map<String, String> shop = plainClient("shop", broker, certificates);
+        Map<String, Object> consumerSettings = new HashMap<>(shop);
+        consumerSettings.putAll(
+                Map.of("group.id", "billing", "client.id", "billing-1", "auto.offset.reset", "earliest"));
+        awaitQueryShowsProducer(shop);
+        awaitPositive("{\"org.apache.kafka.producer.record.send.total\", principal=\"User:shop\"}");
+        try (KafkaConsumer<String, String> consumer =
+                new KafkaConsumer<>(consumerSettings, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of("orders"));
+            URI api = URI.create("http://localhost:" + consolePort + "/api/v1/applications");
+            await().pollInSameThread().untilAsserted(() -> {
+                consumer.poll(Duration.ofMillis(100));
+                consumer.commitSync();
+                JsonNode answer;
+                try (InputStream in = api.toURL().openStream()) {
+                    answer = new ObjectMapper().readTree(in);
+                }
+                assertThat(answer.path("not_checked")).isEmpty();
+                assertThat(answer.path("applications"))
+                        .extracting(row -> row.path("application").asText() + " of "
+                                + row.path("principal").asText())
+                        .containsExactlyInAnyOrder("storefront of User:shop", "billing of User:shop");
+                assertThat(answer.findValuesAsText("lag")).contains("0");
+            });
+
+            Path logs = Files.createDirectories(broker.directory().resolve("logs"));
+            Files.writeString(logs.resolve("server.log"), broker.log());
+            assertThat(run(broker.directory(), step(broker, "check-log"))).isNotEmpty();
+            assertThat(run(broker.directory(), step(broker, "check-top")))
+                    .contains("storefront", "billing")
+                    .doesNotContain("Cannot");
+        }
+        assertThat(broker.log()).contains("Created the topic client-telemetry").doesNotContain("-secret");
+    }
+
+    /** Returns a block of the recipe for a secured cluster, with the broker's address. */
+    private static String step(KafkaNode broker, String name) throws IOException {
+        return recipe(INSTALLATION, name).replace("broker1:9093", broker.bootstrapServer(SASL));
+    }
+
+    /** Follows the installation page's advice for VictoriaMetrics, and shortens the intervals. */
+    private void useVictoriaMetrics(KafkaNode broker) throws Exception {
         String endpoint = recipe(INSTALLATION, "victoria-endpoint");
         Operator.configure(
                 broker,
@@ -131,20 +207,26 @@ class ReadmeIT {
                         "client.telemetry.subscriptions.refresh.ms=1000"));
     }
 
-    private static KafkaCluster securedCluster() throws Exception {
+    private static KafkaCluster securedCluster(Certificates certificates) throws Exception {
         return KafkaCluster.builder(KafkaDistribution.ofDefaultVersion())
-                .listener(SASL, "SASL_PLAINTEXT")
+                .listener(SASL, "SASL_SSL")
                 .listener(KafkaCluster.DEFAULT_LISTENER, "PLAINTEXT")
+                .property(
+                        "ssl.keystore.location",
+                        certificates.issue("broker").keyStore().toString())
+                .property("ssl.keystore.password", new String(certificates.password()))
+                .property("ssl.truststore.location", certificates.trustStore().toString())
+                .property("ssl.truststore.password", new String(certificates.password()))
                 .property("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-512")
                 .property("sasl.mechanism.inter.broker.protocol", "PLAIN")
                 .property(
                         "listener.name.sasl.plain.sasl.jaas.config",
-                        plainLogin("broker") + " user_broker=\"secret\" user_shop=\"secret\";")
+                        plainLogin("admin") + " user_admin=\"secret\" user_shop=\"secret\";")
                 .property(
                         "listener.name.sasl.scram-sha-512.sasl.jaas.config",
                         "org.apache.kafka.common.security.scram.ScramLoginModule required;")
                 .property("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
-                .property("super.users", "User:broker;User:ANONYMOUS")
+                .property("super.users", "User:admin;User:ANONYMOUS")
                 .build();
     }
 
@@ -152,26 +234,61 @@ class ReadmeIT {
         return PlainLoginModule.class.getName() + " required username=\"" + user + "\" password=\"secret\"";
     }
 
-    /** Creates the page's user, and the application's topic and ACL. */
-    private static void prepare(String servers) throws Exception {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers))) {
-            ScramCredentialInfo scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
-            admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("telemetry", scram, "secret")))
-                    .all()
-                    .get();
+    private static Map<String, String> plainClient(String user, KafkaNode broker, Certificates certificates)
+            throws IOException {
+        return Map.of(
+                "bootstrap.servers",
+                broker.bootstrapServer(SASL),
+                "security.protocol",
+                "SASL_SSL",
+                "sasl.mechanism",
+                "PLAIN",
+                "sasl.jaas.config",
+                plainLogin(user) + ";",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                certificates.authorityPem().toString());
+    }
+
+    /** Adds what the page expects an operator to have: Kafka's scripts, an administrator's settings and the CA certificate. */
+    private static void prepareKafkaDirectory(KafkaNode broker, Certificates certificates) throws Exception {
+        Path home = broker.directory();
+        Files.createDirectories(home.resolve("config"));
+        Files.copy(certificates.authorityPem(), home.resolve("ca.pem"));
+        Files.write(
+                home.resolve("admin.properties"),
+                plainClient("admin", broker, certificates).entrySet().stream()
+                        .map(Object::toString)
+                        .toList());
+        addScript(home, "kafka-acls.sh", "org.apache.kafka.tools.AclCommand");
+        addScript(home, "kafka-configs.sh", "kafka.admin.ConfigCommand");
+    }
+
+    private static void addScript(Path home, String name, String mainClass) throws IOException {
+        List<String> java = JavaProcess.shortLived(
+                "-cp", KafkaDistribution.ofDefaultVersion().libs() + "/*", mainClass);
+        Path script = Files.createDirectories(home.resolve("bin")).resolve(name);
+        Files.writeString(script, "#!/bin/sh\nexec '" + String.join("' '", java) + "' \"$@\"\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
+    }
+
+    /** Creates the application's topic and ACLs. */
+    private static void prepareApplication(String servers) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers, "enable.metrics.push", "false"))) {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1)))
                     .all()
                     .get();
+            AccessControlEntry shop =
+                    new AccessControlEntry("User:shop", "*", AclOperation.ALL, AclPermissionType.ALLOW);
+            admin.createAcls(List.of(
+                            new AclBinding(
+                                    new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL), shop),
+                            new AclBinding(
+                                    new ResourcePattern(ResourceType.GROUP, "billing", PatternType.LITERAL), shop)))
+                    .all()
+                    .get();
         }
-        addAcls(servers, "--add --allow-principal User:shop --operation Write --topic orders");
-    }
-
-    private static void addAcls(String servers, String arguments) throws Exception {
-        KafkaDistribution.ToolRun run = KafkaDistribution.ofDefaultVersion()
-                .run(
-                        "org.apache.kafka.tools.AclCommand",
-                        ("--bootstrap-server " + servers + " " + arguments).split("[\\s\\\\]+"));
-        assertThat(run.exitCode()).as(run.output()).isZero();
     }
 
     private void awaitQueryShowsProducer(Map<String, String> connection) throws Exception {

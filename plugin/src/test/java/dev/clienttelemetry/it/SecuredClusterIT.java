@@ -69,9 +69,9 @@ class SecuredClusterIT {
                         Map.of("bootstrap.servers", broker.cluster().bootstrapServers(OPEN)))) {
             prepare(admin);
             await().atMost(BrokerWithPlugin.ARRIVAL)
-                    .until(() -> broker.node().log().contains("Access is denied"));
-            for (String page : List.of("subscriptions.md", "topic.md")) {
-                addDocumentedAcls(page, broker.cluster().bootstrapServers(OPEN));
+                    .until(() -> broker.node().log().contains("The principal needs DESCRIBE_CONFIGS"));
+            for (String recipe : List.of("plugin-acls", "console-acls")) {
+                addDocumentedAcls(recipe, broker.cluster().bootstrapServers(OPEN));
             }
             broker.awaitRequestedMetrics(OPEN, List.of("org.apache.kafka."));
 
@@ -79,13 +79,13 @@ class SecuredClusterIT {
             ids.add(push(broker, "User:orders", login("orders", certificates)));
             ids.add(push(broker, "User:CN=billing", certificate("billing", certificates, broker)));
 
-            Map<String, Object> reading = new HashMap<>(login("ops", certificates));
+            Map<String, Object> reading = new HashMap<>(login("console", certificates));
             reading.put("enable.metrics.push", "false");
             // The documented ACLs allow no group.
             reading.put("group.id", null);
             // The plugin may not have created the topic yet, and this user must not.
             reading.put("allow.auto.create.topics", "false");
-            try (KafkaConsumer<String, String> operator = broker.consumer("ops", reading)) {
+            try (KafkaConsumer<String, String> operator = broker.consumer("console", reading)) {
                 TopicPartition partition = new TopicPartition(TELEMETRY, 0);
                 operator.assign(List.of(partition));
                 operator.seekToBeginning(List.of(partition));
@@ -131,7 +131,7 @@ class SecuredClusterIT {
                 .property("client.telemetry.topic.partitions", "1")
                 .property("client.telemetry.topic.replication.factor", "1")
                 .property("client.telemetry.producer.sasl.mechanism", "SCRAM-SHA-512")
-                .property("client.telemetry.producer.sasl.jaas.config", jaas("broker"))
+                .property("client.telemetry.producer.sasl.jaas.config", jaas("telemetry"))
                 .property("client.telemetry.subscriptions.path", subscriptions.toString())
                 .property("client.telemetry.subscriptions.refresh.ms", "500")
                 .property("client.telemetry.admin.sasl.mechanism", "SCRAM-SHA-512")
@@ -141,7 +141,7 @@ class SecuredClusterIT {
     /** Creates the users, and a topic to which every client may write. */
     private static void prepare(Admin admin) throws Exception {
         List<UserScramCredentialAlteration> users = new ArrayList<>();
-        for (String user : List.of("broker", "telemetry", "ops", "orders")) {
+        for (String user : List.of("broker", "telemetry", "console", "orders")) {
             users.add(new UserScramCredentialUpsertion(
                     user, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096), user + "-secret"));
         }
@@ -154,17 +154,18 @@ class SecuredClusterIT {
                 .get();
     }
 
-    /** Runs each {@code kafka-acls.sh} command of a page, with the address replaced by that of this broker. */
-    private static void addDocumentedAcls(String page, String bootstrapServers) throws IOException {
-        String text = Recipe.read(page, "acls").replaceAll("\\\\\\R\\s*", "");
+    /** Runs each {@code kafka-acls.sh} command of a recipe against the plaintext listener. */
+    private static void addDocumentedAcls(String recipe, String bootstrapServers) throws IOException {
+        String text = Recipe.read("installation.md", recipe).replace("'", "").replaceAll("\\\\\\R\\s*", "");
         List<String> commands = Pattern.compile("kafka-acls\\.sh (.*)")
                 .matcher(text)
                 .results()
                 .map((MatchResult command) -> command.group(1))
                 .toList();
-        assertThat(commands).as("commands in " + page).isNotEmpty();
+        assertThat(commands).as("commands in " + recipe).isNotEmpty();
         for (String command : commands) {
-            String[] arguments = command.replaceAll("--bootstrap-server \\S+", "--bootstrap-server " + bootstrapServers)
+            String[] arguments = command.replaceAll(
+                            "--bootstrap-server \\S+ --command-config \\S+", "--bootstrap-server " + bootstrapServers)
                     .split("\\s+");
             KafkaDistribution.ToolRun run =
                     KafkaDistribution.ofDefaultVersion().run("org.apache.kafka.tools.AclCommand", arguments);

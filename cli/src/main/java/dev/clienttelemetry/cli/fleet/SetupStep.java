@@ -10,8 +10,11 @@ public enum SetupStep {
             "Cannot connect or authenticate to the cluster. Check --bootstrap-server and --command-config.",
             "kafka-broker-api-versions.sh --bootstrap-server BROKER --command-config FILE"),
     PERMISSION(
-            "The principal may not read the telemetry topic. Grant the permission:",
-            "kafka-acls.sh --bootstrap-server BROKER --add --allow-principal User:NAME --operation Read --topic client-telemetry"),
+            "The principal may not read the telemetry topic. These commands grant all the permissions that it needs:",
+            """
+            kafka-acls.sh --bootstrap-server BROKER --add --allow-principal User:NAME --operation Read --topic client-telemetry
+            kafka-acls.sh --bootstrap-server BROKER --add --allow-principal User:NAME --operation Describe --operation DescribeConfigs --topic '*'
+            kafka-acls.sh --bootstrap-server BROKER --add --allow-principal User:NAME --operation Describe --group '*' --transactional-id '*'"""),
     UPGRADE(
             "The brokers do not support client telemetry. It needs Kafka 3.7 or later without ZooKeeper; do not install the"
                     + " plugin before that. Lag and offset-based findings work without the plugin:",
@@ -46,7 +49,7 @@ public enum SetupStep {
         return message;
     }
 
-    /** Returns the command to run, or the line to configure. */
+    /** Returns the commands to run, one per line, or the line to configure. */
     public String command() {
         return command;
     }

@@ -426,8 +426,8 @@ public final class FleetHistory {
             case UNSUPPORTED -> SetupStep.UPGRADE;
             case NO_PLUGIN -> SetupStep.PLUGIN;
             case NO_TOPIC -> SetupStep.EXPORTER;
-            // If the Admin API works, the address and the credentials are correct, and the gap has the cause.
-            default -> admin.failure() == null && admin.lastSuccessMs() > 0 ? null : SetupStep.CONNECTION;
+            // If the Admin API has worked, the setup of the connection is complete, and the gap has the cause.
+            default -> admin.lastSuccessMs() > 0 ? null : SetupStep.CONNECTION;
         };
     }
 }

@@ -38,7 +38,9 @@ public record CoverageGap(Kind kind, String message) {
         /** The clock of this machine differs from the cluster's. */
         CLOCK,
         /** Pushes or the ages of records are still being read. */
-        LOADING
+        LOADING,
+        /** The principal lacks a permission that only some checks need. */
+        RESTRICTED
     }
 
     /**

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -119,29 +120,36 @@ public final class Console implements AutoCloseable {
      * minute.
      */
     private void logFailures(Coverage coverage) {
-        String failures = coverage.gaps().stream()
-                .filter(CoverageGap::isFailure)
-                .map(CoverageGap::message)
-                .distinct()
-                .collect(Collectors.joining(" "));
+        String failures = messages(coverage, CoverageGap::isFailure);
         boolean tooEarly = !failures.isEmpty() && !loggedFailures.isEmpty() && isRecent(lastFailureLog);
         if (failures.equals(loggedFailures) || tooEarly) {
             return;
         }
         loggedFailures = failures;
         lastFailureLog = clock.instant();
-        log.accept(
-                failures.isEmpty()
-                        ? "All reads succeed again."
-                        : "A read has failed. Open findings stay open, and the console keeps trying. " + failures);
+        String restrictions = messages(coverage, gap -> gap.kind() == CoverageGap.Kind.RESTRICTED);
+        if (!failures.isEmpty()) {
+            log.accept(("A read has failed. Open findings stay open, and the console keeps trying. " + failures + " "
+                            + restrictions)
+                    .strip());
+        } else if (restrictions.isEmpty()) {
+            log.accept("All reads succeed again.");
+        } else {
+            log.accept("The failed reads succeed again, but a permission is still missing. " + restrictions);
+        }
+    }
+
+    private static String messages(Coverage coverage, Predicate<CoverageGap> selected) {
+        return coverage.gaps().stream()
+                .filter(selected)
+                .map(CoverageGap::message)
+                .distinct()
+                .collect(Collectors.joining(" "));
     }
 
     /** Logs what is still loading at most once a minute, and logs when that has ended. */
     private void logLoading(Coverage coverage) {
-        String loading = coverage.gaps().stream()
-                .filter(gap -> gap.kind() == CoverageGap.Kind.LOADING)
-                .map(CoverageGap::message)
-                .collect(Collectors.joining(" "));
+        String loading = messages(coverage, gap -> gap.kind() == CoverageGap.Kind.LOADING);
         Instant now = clock.instant();
         if (loading.isEmpty()) {
             if (loadingSince != null && lastLoadingLog.isAfter(loadingSince) && !coverage.readFailed()) {

@@ -12,6 +12,7 @@ import dev.clienttelemetry.cli.fleet.MetricValue;
 import dev.clienttelemetry.cli.fleet.SetupStep;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
+import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicRecord;
 import dev.clienttelemetry.cli.source.TopicStatus;
@@ -227,6 +228,17 @@ class InstancesTest {
 
         fleet.add(Records.ofBroker(1).at(T, sent(1, 1)));
         assertThat(at(T).coverage().missingStep()).isEqualTo(SetupStep.SUBSCRIPTION);
+    }
+
+    @Test
+    void anOutageOfAClusterThatHasBeenReadIsNoMissingSetupStep() {
+        CoverageGap outage = new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "");
+        fleet.add(new Samples().at(T));
+
+        fleet.add(new TopicStatus(T + 1, 0, 0, outage));
+        fleet.add(ClusterSample.failed(T + 1, outage));
+
+        assertThat(fleet.snapshot(T + 1).coverage().missingStep()).isNull();
     }
 
     @Test

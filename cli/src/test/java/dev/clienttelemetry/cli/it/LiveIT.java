@@ -25,6 +25,10 @@ import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.source.CoverageGap;
+import dev.clienttelemetry.cli.source.Selection;
+import dev.clienttelemetry.cli.source.admin.ClusterSampler;
+import dev.clienttelemetry.cli.source.connection.ClusterClock;
+import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.live.ClusterSource;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.web.Viewer;
@@ -49,10 +53,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -84,6 +91,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the commands against real clients, as principals with all, some or none of the documented ACLs. */
 class LiveIT {
@@ -97,6 +106,9 @@ class LiveIT {
             "notopics",
                     acl -> acl.entry().operation() == AclOperation.READ
                             || acl.pattern().resourceType() != ResourceType.TOPIC,
+            "nogroups", acl -> acl.pattern().resourceType() != ResourceType.GROUP,
+            "notransactions", acl -> acl.pattern().resourceType() != ResourceType.TRANSACTIONAL_ID,
+            "noconfigs", acl -> acl.entry().operation() != AclOperation.DESCRIBE_CONFIGS,
             "guest", acl -> false);
     private static final String HOSTILE_ID = "\u001b[2J\u001b]0;gone\u0007\u009b31m\r\n\u202e" + "x".repeat(32_000);
     private static final Deque<AutoCloseable> RESOURCES = new ArrayDeque<>();
@@ -183,17 +195,21 @@ class LiveIT {
 
     private static List<AclBinding> documentedAcls(String user) throws IOException {
         List<AclBinding> acls = new ArrayList<>();
-        for (String line : Recipe.read("live.md", "acls").lines().toList()) {
-            String[] words = line.replace("'", "").split(" ");
-            for (int i = 3; line.startsWith("$acl --operation ") && i < words.length; i += 2) {
-                acls.add(new AclBinding(
-                        new ResourcePattern(
-                                ResourceType.fromString(words[i].substring(2).replace('-', '_')),
-                                words[i + 1],
-                                PatternType.LITERAL),
-                        new AccessControlEntry(
-                                "User:" + user, "*", AclOperation.fromString(words[2]), AclPermissionType.ALLOW)));
-            }
+        for (String command : Recipe.read("installation.md", "console-acls").split("kafka-acls.sh")) {
+            List<MatchResult> resources = Pattern.compile("--(topic|group|transactional-id) '?([^'\\s]+)")
+                    .matcher(command)
+                    .results()
+                    .toList();
+            Pattern.compile("--operation (\\w+)")
+                    .matcher(command)
+                    .results()
+                    .map(operation -> AclOperation.fromString(operation.group(1).replace("Configs", "_Configs")))
+                    .forEach(operation -> resources.forEach(resource -> acls.add(new AclBinding(
+                            new ResourcePattern(
+                                    ResourceType.fromString(resource.group(1).replace('-', '_')),
+                                    resource.group(2),
+                                    PatternType.LITERAL),
+                            new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW)))));
         }
         return acls;
     }
@@ -446,6 +462,26 @@ class LiveIT {
     }
 
     @Test
+    void showCallsAnAbandonedGroupRetiredUnlessItHasAnAlert() throws Exception {
+        Path rules = Files.writeString(dir.resolve("abandoned.yaml"), "overrides: [{group: abandoned, max-lag: 10s}]");
+        try (Admin admin = broker.admin()) {
+            admin.alterConsumerGroupOffsets(
+                            "abandoned", Map.of(new TopicPartition(ORDERS, 0), new OffsetAndMetadata(900)))
+                    .all()
+                    .get();
+            try {
+                assertThat(run("operator", "show", "abandoned").out()).contains("0 members, retired");
+                assertThat(run("operator", "show", "abandoned", "--rules=" + rules)
+                                .out())
+                        .contains("CRITICAL", "0 members")
+                        .doesNotContain("0 members, retired");
+            } finally {
+                admin.deleteConsumerGroups(List.of("abandoned")).all().get();
+            }
+        }
+    }
+
+    @Test
     void topShowsApplicationsOrInstances() throws Exception {
         assertThat(run("operator", "top", "--once").out())
                 .containsPattern("\nbilling .* 900 ")
@@ -545,7 +581,7 @@ class LiveIT {
     @Test
     void commandsWorkWithTheRestIfAPermissionIsMissing() {
         assertThat(run("reader", "top", "--once").out())
-                .contains("\nbilling ", "DESCRIBE on groups", "DESCRIBE on transactional ids")
+                .contains("\nbilling ", "needs DESCRIBE")
                 .doesNotContain("LAG", "no-commits");
         assertThat(run("notopics", "top", "--once").out())
                 .contains("\nbilling ", "needs DESCRIBE")
@@ -556,6 +592,33 @@ class LiveIT {
         CommandRun guest = run("guest", "top", "--once");
         assertThat(guest.exitCode()).isEqualTo(3);
         assertThat(guest.err()).contains("READ on the topic client-telemetry", "kafka-acls.sh");
+    }
+
+    /** Kafka omits what the principal may not describe without an error, and there may be no push that names it. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "guest | DENIED | DESCRIBE on topics, groups and transactional ids.",
+                "reader | DENIED | DESCRIBE on topics, groups and transactional ids.",
+                "nogroups | DENIED | DESCRIBE on groups.",
+                "notransactions | RESTRICTED | DESCRIBE on transactional ids.",
+                "noconfigs | RESTRICTED | DESCRIBE_CONFIGS on topics"
+            })
+    void aSampleNamesEachMissingPermissionWithoutPushes(String user, CoverageGap.Kind kind, String permission) {
+        Connection connection = new Connection(settings(user), Throwable::toString);
+        try (ClusterSampler sampler =
+                new ClusterSampler(connection, Selection.ALL, new ClusterClock(Clock.systemUTC()))) {
+            for (int sample = 0; sample < 2; sample++) {
+                assertThat(sampler.sample(new ClusterSampler.Request(null, Set.of(), false, false))
+                                .gaps())
+                        .filteredOn(gap -> gap.kind() == kind)
+                        .singleElement()
+                        .extracting(CoverageGap::message)
+                        .asString()
+                        .contains("needs " + permission);
+            }
+        }
     }
 
     @Test

@@ -19,12 +19,14 @@ import dev.clienttelemetry.cli.history.FleetSettings;
 import dev.clienttelemetry.cli.history.PushBytes;
 import dev.clienttelemetry.cli.history.Records;
 import dev.clienttelemetry.cli.history.Samples;
+import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.TopicStatus;
 import dev.clienttelemetry.cli.view.FleetView;
 import dev.clienttelemetry.cli.view.Json;
 import dev.clienttelemetry.cli.web.server.Location;
 import dev.clienttelemetry.core.label.Label;
+import dev.clienttelemetry.testing.product.Recipe;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
@@ -197,6 +200,37 @@ class ConsoleTest {
         console.update(fleet.fail(new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Cannot reach the cluster.")));
 
         assertThat(log).last().asString().contains("Cannot reach the cluster.");
+    }
+
+    @Test
+    void theRecoveryNamesThePermissionsThatAreStillMissing() {
+        console.update(fleet.fail(CoverageGap.Kind.DENIED));
+        long timeMs = fleet.run(1).timeMs();
+        FleetHistory restricted = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        List<CoverageGap> gaps = List.of(new CoverageGap(CoverageGap.Kind.RESTRICTED, "Needs DESCRIBE_CONFIGS."));
+        restricted.add(new TopicStatus(timeMs, 0, 0, null));
+        restricted.add(new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), gaps, null));
+
+        console.update(restricted.snapshot(timeMs));
+
+        assertThat(log).last().asString().endsWith("Needs DESCRIBE_CONFIGS.").doesNotContain("All reads");
+    }
+
+    @Test
+    void theHintAboutPermissionsHasAllAclsOfTheInstallationPage() throws Exception {
+        console.update(fleet.fail(CoverageGap.Kind.DENIED));
+
+        assertThat(operations(viewer.page("").select("#setup pre").text()))
+                .hasSize(3)
+                .isEqualTo(operations(Recipe.read("installation.md", "console-acls")));
+    }
+
+    private static List<String> operations(String commands) {
+        return Pattern.compile("--operation .*")
+                .matcher(commands)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 
     private String ready(int value) {

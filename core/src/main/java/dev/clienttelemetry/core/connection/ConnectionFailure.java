@@ -57,6 +57,7 @@ public final class ConnectionFailure {
     private final @Nullable Function<String, Optional<Exception>> kerberosProbe;
     private final @Nullable File keytab;
     private final Function<Throwable, Optional<String>> tlsDiagnosis;
+    private volatile boolean settingsHaveWorked;
 
     /**
      * Creates an instance that explains the failures of one client.
@@ -124,6 +125,14 @@ public final class ConnectionFailure {
     public ConnectionFailure withTlsDiagnosis(Function<Throwable, Optional<String>> diagnosis) {
         return new ConnectionFailure(
                 bootstrapServers, securityProtocol, settingName, permission, probe, kerberosProbe, keytab, diagnosis);
+    }
+
+    /**
+     * Notes that the cluster has answered a client with these settings. From then on, a listener that is silent or closes
+     * its connections indicates a restart rather than a wrong security protocol.
+     */
+    public void settingsHaveWorked() {
+        settingsHaveWorked = true;
     }
 
     /** Returns the addresses that the client was given. */
@@ -259,7 +268,7 @@ public final class ConnectionFailure {
             if (!tls && one.listener() == Listener.TLS) {
                 return speaksTls(one.address());
             }
-            if (tls && one.listener() == Listener.NO_TLS) {
+            if (tls && one.listener() == Listener.NO_TLS && !settingsHaveWorked) {
                 return cannotReach() + one.address() + " does not speak TLS, and the security protocol is "
                         + securityProtocol + ". Set " + settingName.apply("security.protocol")
                         + " to PLAINTEXT or SASL_PLAINTEXT.";
@@ -287,8 +296,11 @@ public final class ConnectionFailure {
         }
         if (found.stream().anyMatch(one -> one.problem().isEmpty())) {
             return cannotReach() + "it accepts connections but did not answer in time (" + ExceptionText.text(cause)
-                    + "). The security protocol is " + securityProtocol + ". Check that "
-                    + settingName.apply("security.protocol") + " matches the listener.";
+                    + "). "
+                    + (settingsHaveWorked
+                            ? "The same settings have worked before, so a broker may be restarting or overloaded."
+                            : "The security protocol is " + securityProtocol + ". Check that "
+                                    + settingName.apply("security.protocol") + " matches the listener.");
         }
         return found.isEmpty() ? cannotReach() + ExceptionText.text(cause) : cannotReach() + problems(found);
     }

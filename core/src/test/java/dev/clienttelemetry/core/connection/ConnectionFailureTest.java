@@ -106,7 +106,7 @@ class ConnectionFailureTest {
     @Test
     void aTlsListenerIsReportedOnlyToAPlaintextClient() throws IOException {
         try (ServerSocket server = new ServerSocket(0)) {
-            Thread listener = new Thread(() -> answerInTls(server));
+            Thread listener = new Thread(() -> answer(server, new byte[] {0x16, 3, 3, 0, 1}));
             listener.setDaemon(true);
             listener.start();
             String address = "localhost:" + server.getLocalPort();
@@ -120,11 +120,32 @@ class ConnectionFailureTest {
         }
     }
 
-    private static void answerInTls(ServerSocket server) {
+    /** A broker that is stopping closes connections, which looks like a listener with another protocol. */
+    @ParameterizedTest
+    @CsvSource({"SASL_PLAINTEXT", "SASL_SSL"})
+    void aSecurityProtocolThatHasWorkedIsNotQuestioned(String protocol) throws IOException {
+        try (ServerSocket server = new ServerSocket(0)) {
+            Thread listener = new Thread(() -> answer(server, new byte[0]));
+            listener.setDaemon(true);
+            listener.start();
+            ConnectionFailure failure = failure("localhost:" + server.getLocalPort(), protocol);
+            assertThat(failure.text(new TimeoutException("No node"))).contains("my.security.protocol");
+
+            failure.settingsHaveWorked();
+
+            assertThat(failure.text(new TimeoutException("No node")))
+                    .contains("may be restarting")
+                    .doesNotContain("protocol");
+            assertThat(failure.text(new SaslAuthenticationException("Invalid password")))
+                    .contains("Check my.sasl.jaas.config");
+        }
+    }
+
+    private static void answer(ServerSocket server, byte[] response) {
         while (true) {
             try (Socket socket = server.accept()) {
                 socket.getInputStream().readNBytes(5);
-                socket.getOutputStream().write(new byte[] {0x16, 3, 3, 0, 1});
+                socket.getOutputStream().write(response);
             } catch (IOException e) {
                 if (server.isClosed()) {
                     return;

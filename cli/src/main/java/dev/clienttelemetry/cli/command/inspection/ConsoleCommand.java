@@ -135,6 +135,10 @@ public final class ConsoleCommand implements Callable<Integer> {
                 FleetReader reader = recording.attach(fleet.open(settings, interval), settings, doctor, this::log)) {
             spec.commandLine().getOut().println("Console: " + console.address());
             spec.commandLine().getOut().flush();
+            if (state == null) {
+                log(
+                        "Without --state, a restart loses the open findings and the baselines, and groups that are still down may not page again.");
+            }
             export.observe(console::metricPoints);
             loop.follow(reader.history());
             reader.sampleDuringReplay();

@@ -42,8 +42,20 @@ public final class ExaminationLoop {
         return diagnosis;
     }
 
+    /**
+     * Builds an examined snapshot again with the doctor's feedback. A command that shows only one snapshot needs this, or it
+     * would show a group as retired beside the group's alert.
+     */
+    Snapshot withFeedback(Snapshot examined) {
+        return history().snapshot(examined.timeMs());
+    }
+
+    private FleetHistory history() {
+        return Objects.requireNonNull(history, "the loop follows no history");
+    }
+
     private void feedBack() {
-        FleetHistory followed = Objects.requireNonNull(history, "the loop follows no history");
+        FleetHistory followed = history();
         followed.watch(doctor.watchedGroups());
         followed.retire(doctor.droppedTopics());
     }

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec.Target;
 /** The options and the shared steps of the commands that read the fleet. */
 final class FleetOptions {
     static final String PERMISSIONS =
-            "Needs READ on the telemetry topic, and DESCRIBE on groups, topics and transactional ids.";
+            "Needs READ on the telemetry topic, DESCRIBE on groups, topics and transactional ids, and DESCRIBE_CONFIGS on topics.";
 
     private static final long PROGRESS_PERIOD_NANOS = 250_000_000;
     /**
@@ -163,7 +163,9 @@ final class FleetOptions {
         SetupStep step = snapshot.coverage().missingStep();
         return step == null
                 ? List.of()
-                : Stream.concat(Paragraph.lines("", step.message(), width).stream(), Stream.of("  " + step.command()))
+                : Stream.concat(
+                                Paragraph.lines("", step.message(), width).stream(),
+                                step.command().indent(2).lines())
                         .toList();
     }
 

@@ -93,6 +93,7 @@ public final class ShowCommand implements Callable<Integer> {
             ExaminationLoop loop = new ExaminationLoop(doctor).follow(reader.history());
             snapshot = fleet.load(reader);
             diagnosis = loop.examine(snapshot);
+            snapshot = loop.withFeedback(snapshot);
         }
         FleetView view = new FleetView(snapshot, diagnosis.findings());
         Details details = applicationOrGroup(view).orElseGet(() -> instances(view, isNamed));

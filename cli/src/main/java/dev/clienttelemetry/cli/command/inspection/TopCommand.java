@@ -169,7 +169,7 @@ public final class TopCommand implements Callable<Integer> {
             Screen screen, Snapshot snapshot, ExaminationLoop loop, Rows<T> rows, UnaryOperator<List<T>> selection) {
         Diagnosis diagnosis = loop.examine(snapshot);
         List<Finding> findings = diagnosis.findings();
-        FleetView view = new FleetView(snapshot, findings);
+        FleetView view = new FleetView(once ? loop.withFeedback(snapshot) : snapshot, findings);
         List<T> all = rows.source().apply(view);
         List<T> selected = selection.apply(all);
         if (output.inJson()) {

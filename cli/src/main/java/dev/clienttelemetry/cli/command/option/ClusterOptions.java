@@ -113,7 +113,7 @@ public final class ClusterOptions {
     /** Checks the settings, and returns a connection for a source. The cluster need not be reachable yet. */
     public Connection connection() throws ClusterException {
         Map<String, Object> settings = settings();
-        ConnectionFailure failure = failure(validated(settings), "the permissions that live.md lists");
+        ConnectionFailure failure = failure(validated(settings), "the permissions that installation.md lists");
         try {
             Admin.create(settings).close(Duration.ZERO);
         } catch (KafkaException e) {
@@ -121,7 +121,7 @@ public final class ClusterOptions {
                 throw notCreated(e, failure);
             }
         }
-        return new Connection(settings, failure::text);
+        return new Connection(settings, failure::text, failure::settingsHaveWorked);
     }
 
     private Map<String, Object> settings() {

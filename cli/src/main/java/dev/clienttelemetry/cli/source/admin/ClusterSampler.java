@@ -77,6 +77,7 @@ public final class ClusterSampler implements AutoCloseable {
     private final Selection selection;
     private final ClusterClock clock;
     private final TicketCache ticketCache;
+    private final DescribePermissions permissions;
     private final ClockSteps steps = new ClockSteps();
     // A broker that is silent or loading lists nothing, and Kafka omits what the principal may not describe. A known
     // resource is therefore forgotten only if its description says that it does not exist.
@@ -126,6 +127,10 @@ public final class ClusterSampler implements AutoCloseable {
             }
         }
 
+        boolean isComplete() {
+            return lookupFailure == null && failures.isEmpty();
+        }
+
         boolean missedBrokers() {
             return lookupFailure != null || failures.values().stream().anyMatch(TransactionListings::isNotConnected);
         }
@@ -145,6 +150,7 @@ public final class ClusterSampler implements AutoCloseable {
         this.clock = clock;
         this.topicSampler = new TopicSampler(connection, clock);
         this.ticketCache = new TicketCache(connection);
+        this.permissions = new DescribePermissions(clock, connection.requestTimeoutMs());
     }
 
     public ClusterSample sample(Request request) {
@@ -156,6 +162,7 @@ public final class ClusterSampler implements AutoCloseable {
                 client = connection.admin();
                 // The first connection may take the client's whole API timeout.
                 Connection.get(client.describeCluster().nodes());
+                connection.onAnswer().run();
             }
             return sample(client, request);
         } catch (InterruptException e) {
@@ -209,6 +216,14 @@ public final class ClusterSampler implements AutoCloseable {
             groupListing = admin.listGroups(new ListGroupsOptions().timeoutMs(timeoutMs));
         }
         Listing listing = listGroups(groupListing, !silent.isEmpty(), results);
+        permissions
+                .check(
+                        admin,
+                        listedTopics,
+                        listing.complete()
+                                && Connection.get(groupListing.valid()).isEmpty(),
+                        transactionListing.isComplete() && transactions.isEmpty())
+                .ifPresent(results::add);
 
         Set<String> inactive = inactiveUnlessDue(request);
         Set<String> deferredGroups = new HashSet<>();

@@ -11,6 +11,7 @@ import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.connection.ClusterClock;
 import dev.clienttelemetry.cli.source.connection.Connection;
+import dev.clienttelemetry.core.message.Quoted;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -292,6 +293,19 @@ public final class TopicSampler implements AutoCloseable {
                         mayAllow(topic, AclOperation.DESCRIBE_CONFIGS) && !configsReadMs.containsKey(topic.name()))
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic.name()))
                 .toList();
+        List<String> denied = topics.stream()
+                .filter(topic -> !mayAllow(topic, AclOperation.DESCRIBE_CONFIGS))
+                .map(TopicDescription::name)
+                .sorted()
+                .toList();
+        if (!denied.isEmpty()) {
+            results.add(new CoverageGap(
+                    CoverageGap.Kind.RESTRICTED,
+                    "Cannot read the configuration of the topic " + Quoted.text(denied.get(0))
+                            + (denied.size() > 1 ? " and " + (denied.size() - 1) + " more" : "")
+                            + ": the principal needs DESCRIBE_CONFIGS on topics. Without it, findings cannot take"
+                            + " max.message.bytes, retention and compaction into account."));
+        }
         due.forEach(topic -> configsReadMs.put(topic.name(), nowMs));
         Map<String, Map<String, String>> configs = new HashMap<>();
         optional(

@@ -39,8 +39,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  *
  * @param settings the settings that the Admin client and the consumer share. They contain secrets
  * @param explanation turns a failure into a sentence for the operator
+ * @param onAnswer runs whenever the cluster has answered, so that later explanations can rule out wrong settings
  */
-public record Connection(Map<String, ?> settings, Function<Throwable, String> explanation) {
+public record Connection(Map<String, ?> settings, Function<Throwable, String> explanation, Runnable onAnswer) {
     /** The software that these clients report to the brokers. */
     public static final Software SOFTWARE = new Software(Software.JAVA, kafkaVersion());
 
@@ -61,6 +62,11 @@ public record Connection(Map<String, ?> settings, Function<Throwable, String> ex
 
     /** Short enough that a request to an unresponsive broker can be retried on another broker. */
     private static final int REQUEST_TIMEOUT_MS = 10_000;
+
+    /** Creates a connection whose explanations do not depend on earlier answers. */
+    public Connection(Map<String, ?> settings, Function<Throwable, String> explanation) {
+        this(settings, explanation, () -> {});
+    }
 
     private static String kafkaVersion() {
         try (InputStream in = Admin.class.getResourceAsStream("/kafka/kafka-version.properties")) {

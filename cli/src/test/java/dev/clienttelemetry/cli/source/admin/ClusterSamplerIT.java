@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.source.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.cli.command.inspection.RunningConsole;
 import dev.clienttelemetry.cli.source.ClusterSample;
 import dev.clienttelemetry.cli.source.ClusterSample.GroupSample;
 import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
@@ -20,9 +21,14 @@ import dev.clienttelemetry.cli.source.topic.TopicFollower;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.client.NewPartitions;
+import dev.clienttelemetry.testing.proxy.ApiVersionsProxy;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -55,6 +61,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -240,6 +247,33 @@ class ClusterSamplerIT {
             ahead = Duration.ZERO;
 
             awaitRecord(follower, record -> record.timeMs() < time.millis() + DAY.toMillis() / 2);
+        }
+    }
+
+    /** A broker that is starting accepts connections long before it answers. */
+    @Test
+    void theConsoleDoesNotQuestionSettingsThatHaveWorked(@TempDir Path directory) throws Exception {
+        Path timeouts = Files.writeString(
+                directory.resolve("client.properties"), "default.api.timeout.ms=4000\nrequest.timeout.ms=4000");
+        ApiVersionsProxy proxy = new ApiVersionsProxy(cluster.bootstrapServers(), Map.of());
+        String address = proxy.bootstrapServers();
+        try (RunningConsole console =
+                new RunningConsole("--bootstrap-server=" + address, "--command-config=" + timeouts, "--interval=1s")) {
+            try (proxy) {
+                console.awaitReadiness();
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() -> console.get("metrics").matches("(?s).*console_ready\\{[^}]*} 1.*"));
+            }
+            try (ServerSocket starting =
+                    new ServerSocket(URI.create("//" + address).getPort())) {
+                await().atMost(Duration.ofMinutes(2))
+                        .until(() -> console.get("api/v1/findings").contains("accepts connections"));
+
+                assertThat(console.get("api/v1/findings"))
+                        .contains(":" + starting.getLocalPort(), "may be restarting")
+                        .doesNotContain("security.protocol");
+                assertThat(console.get("")).doesNotContain("Check --bootstrap-server");
+            }
         }
     }
 
