@@ -455,7 +455,7 @@ class LiveIT {
     private static String runGroupsTool(String options) throws IOException {
         String all = options + " --group lost --timeout 60000 --bootstrap-server "
                 + broker.cluster().bootstrapServers();
-        KafkaDistribution.ToolRun run = KafkaDistribution.of("4.4.0")
+        KafkaDistribution.ToolRun run = KafkaDistribution.ofDefaultVersion()
                 .run("org.apache.kafka.tools.consumer.group.ConsumerGroupCommand", all.split(" "));
         assertThat(run.exitCode()).as(run.output()).isZero();
         return run.output();
