@@ -103,7 +103,7 @@ class BusyProducersIT {
         // The command line does not count what a client has sent before its first push.
         eventually(() -> assertThat(instancesOfTheConsole()).hasSize(PRODUCERS));
 
-        sender.scheduleWithFixedDelay(this::sendToAllPartitions, 0, 10, TimeUnit.MILLISECONDS);
+        sender.scheduleWithFixedDelay(this::sendToAllPartitions, 0, 1, TimeUnit.MILLISECONDS);
         eventually(() -> {
             assertThat(instancesOfTheConsole()).hasSize(PRODUCERS);
             assertThat(movesOfInstance.values()).hasSize(PRODUCERS).allMatch(moves -> moves >= MIN_MOVES);
@@ -113,7 +113,6 @@ class BusyProducersIT {
                 .isEqualTo(PRODUCERS));
         sender.shutdown();
         assertThat(sender.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
-        producers.forEach(KafkaProducer::flush);
 
         double sent =
                 producers.stream().mapToDouble(ProducerCounts::recordsSent).sum();
@@ -136,12 +135,14 @@ class BusyProducersIT {
         System.out.printf("%.0f records, moves of each producer: %s%n", sent, movesOfInstance.values());
     }
 
+    /** Waits for the responses, so that the connections are often but not always busy, whatever the machine's speed. */
     private void sendToAllPartitions() {
         for (KafkaProducer<String, String> producer : producers) {
             for (int partition = 0; partition < 3; partition++) {
                 producer.send(new ProducerRecord<>(TOPIC, partition, null, "value"));
             }
         }
+        producers.forEach(KafkaProducer::flush);
     }
 
     /** Reads the new records of the telemetry topic. */
