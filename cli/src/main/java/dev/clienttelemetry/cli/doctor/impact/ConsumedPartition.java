@@ -114,13 +114,16 @@ public final class ConsumedPartition {
         return Double.isNaN(log().ageSeconds(offset()));
     }
 
-    /** Returns whether the time lag is only a lower bound, and the lag in records has grown within the window. */
+    /**
+     * Returns whether the time lag is only a lower bound, and the lag in records has just grown. A longer period would not do, because
+     * each commit of a consumer that commits rarely lowers its lag for minutes, even if it is falling behind.
+     */
     boolean isUndatedAndGrowing() {
         GroupPartition ofGroup = offsets.ofGroup();
         return ofGroup != null
                 && !isJudgedByPushes()
                 && isUndated()
-                && ofGroup.lag().increase() > 0;
+                && ofGroup.lag().last(2).increase() > 0;
     }
 
     /**

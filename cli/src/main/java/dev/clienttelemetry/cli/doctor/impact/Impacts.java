@@ -140,13 +140,14 @@ public final class Impacts {
         if (!groupIsCurrent || missesEvidence) {
             return false;
         }
+        boolean mayBeFallingBehind = consumer.partitions().stream()
+                .anyMatch(each -> each.id().topic().equals(finding.topic()) && each.isUndatedAndGrowing());
         // A partition that is neither unreadable nor present has been deleted, or the consumer has stopped using it.
         return consumer.partitions().stream()
                 .filter(each -> isAbout(finding, each.id()))
                 .allMatch(each -> !each.hasLag()
                         || each.memory().isHandedOver()
-                        || (!each.isUndatedAndGrowing()
-                                && (each.isAdvancingWithoutCommits() || hasProgressed(each, finding))));
+                        || (!mayBeFallingBehind && (each.isAdvancingWithoutCommits() || hasProgressed(each, finding))));
     }
 
     private static boolean isAbout(Finding finding, TopicPartition id) {
