@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.export;
 
+import dev.clienttelemetry.core.connection.ReloadedFiles;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.logs.ConfigurableLogRecordExporterProvider;
 import io.opentelemetry.sdk.autoconfigure.spi.metrics.ConfigurableMetricExporterProvider;
@@ -17,14 +18,13 @@ import io.opentelemetry.sdk.metrics.data.AggregationTemporality;
 import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.ServiceLoader;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,59 +67,43 @@ final class RenewedExporters {
                 .orElseThrow();
     }
 
-    private static List<String> tlsFiles(ConfigProperties config, String signal) {
+    private static List<Path> tlsFiles(ConfigProperties config, String signal) {
         return Stream.of("certificate", "client.certificate", "client.key")
                 .flatMap(key -> Stream.of("otel.exporter.otlp." + key, "otel.exporter.otlp." + signal + "." + key))
                 .map(config::getString)
                 .filter(Objects::nonNull)
+                .map(Path::of)
                 .toList();
     }
 
-    /** Holds an exporter and the content of the files from which it was created. */
+    /** Holds the exporter that was created from the latest valid files. */
     private static final class Renewal<E> {
-        private final Supplier<E> factory;
         private final Consumer<E> shutdown;
-        private final List<String> files;
-        private final SdkLog log;
+        private final ReloadedFiles<E> files;
         private volatile E exporter;
-        private List<ByteBuffer> contents;
 
-        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, List<String> files, SdkLog log) {
+        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, List<Path> paths, SdkLog log) {
+            AtomicBoolean started = new AtomicBoolean();
             this.exporter = first;
-            this.factory = factory;
             this.shutdown = shutdown;
-            this.files = files;
-            this.log = log;
-            this.contents = read(files);
+            this.files = new ReloadedFiles<>(
+                    paths,
+                    contents -> started.getAndSet(true) ? factory.get() : first,
+                    e -> log.warn("A replaced certificate or key is invalid, so the previous files stay in use", e));
+            renewed();
         }
 
-        /** Returns an exporter with the current files, or the previous exporter while they are invalid. */
         synchronized E renewed() {
-            List<ByteBuffer> latest = read(files);
-            if (!latest.equals(contents)) {
-                try {
-                    E previous = exporter;
-                    exporter = factory.get();
-                    contents = latest;
-                    shutdown.accept(previous);
-                } catch (RuntimeException e) {
-                    log.warn("A replaced certificate or key is invalid, so the previous files stay in use", e);
-                }
+            E previous = exporter;
+            try {
+                exporter = files.current();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            if (!exporter.equals(previous)) {
+                shutdown.accept(previous);
             }
             return exporter;
-        }
-
-        private static List<ByteBuffer> read(List<String> files) {
-            return files.stream().map(Renewal::content).toList();
-        }
-
-        private static ByteBuffer content(String file) {
-            try {
-                return ByteBuffer.wrap(Files.readAllBytes(Path.of(file)));
-            } catch (IOException | InvalidPathException e) {
-                // The SDK reports the reason when it reads the file.
-                return ByteBuffer.allocate(0);
-            }
         }
     }
 

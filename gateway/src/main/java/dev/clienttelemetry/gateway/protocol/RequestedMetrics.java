@@ -5,16 +5,16 @@
 package dev.clienttelemetry.gateway.protocol;
 
 import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.core.client.Release;
+import dev.clienttelemetry.core.client.Software;
 import java.util.List;
 import java.util.Objects;
 
 /** Writes the requested metrics in a form that the client understands. */
 final class RequestedMetrics {
     private static final List<String> ALL = List.of("");
-    private static final String LIBRDKAFKA = "librdkafka";
-
-    /** Bindings append the version of librdkafka to their own, as in {@code 2.6.0-rdkafka-2.6.1}. */
-    private static final String EMBEDDED_VERSION = "rdkafka-";
+    private static final Release FIRST_AFFECTED = new Release(2, 5, 0);
+    private static final Release FIRST_FIXED = new Release(2, 10, 1);
 
     private RequestedMetrics() {}
 
@@ -36,24 +36,14 @@ final class RequestedMetrics {
      * Returns whether a client is librdkafka 2.5.0 to 2.10.0, which uses only the last prefix (librdkafka issue 5105).
      */
     private static boolean seesOnlyTheLastPrefix(Client client) {
-        String text = Objects.requireNonNullElse(client.softwareVersion(), "");
-        int embedded = text.indexOf(EMBEDDED_VERSION);
-        if (embedded < 0 && !LIBRDKAFKA.equals(client.softwareName())) {
-            return false;
-        }
-        String[] version = text.substring(embedded < 0 ? 0 : embedded + EMBEDDED_VERSION.length())
-                .split("[.-]", -1);
-        int major = number(version, 0);
-        int minor = number(version, 1);
-        return major == 2 && (minor >= 5 && minor < 10 || minor == 10 && number(version, 2) == 0);
-    }
-
-    private static int number(String[] version, int index) {
-        try {
-            return index < version.length ? Integer.parseInt(version[index]) : 0;
-        } catch (NumberFormatException e) {
-            return -1;
-        }
+        Software library = new Software(
+                        Objects.requireNonNullElse(client.softwareName(), ""),
+                        Objects.requireNonNullElse(client.softwareVersion(), ""))
+                .library();
+        Release release = Release.of(library.version());
+        return library.name().equals(Software.LIBRDKAFKA)
+                && !release.isBefore(FIRST_AFFECTED)
+                && release.isBefore(FIRST_FIXED);
     }
 
     private static String commonPrefix(List<String> prefixes) {

@@ -127,6 +127,8 @@ class TelemetryRequestsTest {
         assertThat(RequestedMetrics.of(
                         prefixes, Client.of("c", "confluent-kafka-javascript", "1.2.0-librdkafka-2.8.0")))
                 .containsExactly("org.apache.kafka.");
+        assertThat(RequestedMetrics.of(prefixes, Client.of("c", "confluent-kafka-go", "2.8.0")))
+                .containsExactly("org.apache.kafka.");
         for (String unaffected : List.of("2.4.0", "2.10.1", "2.11.0", "2.15.0", "3.0.0", "unknown")) {
             assertThat(RequestedMetrics.of(prefixes, Client.of("c", "librdkafka", unaffected)))
                     .as(unaffected)

@@ -4,26 +4,21 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.clienttelemetry.core.connection.ByteOrderMark;
-import dev.clienttelemetry.core.message.StateLog;
+import dev.clienttelemetry.core.connection.FileContent;
+import dev.clienttelemetry.core.connection.ReloadedFiles;
 import dev.clienttelemetry.export.ExportResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.regex.Pattern;
 import okhttp3.Headers;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the headers of {@value #KEY}, so that a token can be rotated without a restart. The file is read for each
- * request, because a new token may leave its size and modification time unchanged. Messages do not quote the content,
- * since even a header's name may be a misplaced token. Thread-safe.
+ * Reads the headers of {@value #KEY} for each request, so that a token can be rotated without a restart. Messages do
+ * not quote the content, since even a header's name may be a misplaced token. Thread-safe.
  */
 final class HeadersFile {
     static final String KEY = "client.telemetry.otlp.headers.path";
@@ -39,19 +34,17 @@ final class HeadersFile {
     private static final Pattern MISTAKE = Pattern.compile("(^|,)[^=,]*+=[=\\s]*+(,|$)|%20\\s*+(,|$)|(^|,)\\s*+#");
 
     private final Path path;
-    private final StateLog stateLog = new StateLog(LOG, System::nanoTime);
-
-    @GuardedBy("this")
-    private @Nullable Content lastValid;
+    private final ReloadedFiles<Headers> file;
 
     /** The last text that was invalid. It is not parsed again, because the parser may log warnings. */
-    @GuardedBy("this")
-    private String lastInvalid = "";
-
-    private record Content(String text, Headers headers) {}
+    private volatile String lastInvalid = "";
 
     HeadersFile(Path path) {
         this.path = path;
+        this.file = new ReloadedFiles<>(
+                List.of(path),
+                files -> parse(files.apply(path)),
+                e -> LOG.warn("The previous OTLP headers stay in use, because {}", e.getMessage()));
     }
 
     /**
@@ -60,70 +53,51 @@ final class HeadersFile {
      * @throws UnusableException if the file has never been valid. The caller must log this failure
      */
     Headers applyTo(Headers others) throws UnusableException {
-        Headers own = current();
+        Headers own;
+        try {
+            own = file.current();
+        } catch (IOException e) {
+            throw new UnusableException(e);
+        }
         Headers.Builder merged = others.newBuilder();
         own.names().forEach(merged::removeAll);
         return merged.addAll(own).build();
     }
 
-    private synchronized Headers current() throws UnusableException {
-        Content content = lastValid;
-        try {
-            String text = read();
-            if (content == null || !content.text().equals(text)) {
-                content = new Content(text, parse(text));
-                lastValid = content;
-                LOG.info("Using the headers in {}", path);
-            }
-            stateLog.recovered("The file " + path + " is valid again");
-        } catch (UnusableException e) {
-            if (content == null) {
-                throw e;
-            }
-            stateLog.failed("The previous OTLP headers stay in use, because " + e.getMessage());
+    private Headers parse(FileContent content) throws IOException {
+        if (!content.problem().isEmpty()) {
+            throw unusable(content.problem());
         }
-        stateLog.tick();
-        return content.headers();
-    }
-
-    private String read() throws UnusableException {
-        try {
-            // Opening a named pipe would block.
-            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            if (!file.isRegularFile() || file.size() > MAX_BYTES) {
-                throw new UnusableException(path, "is not a regular file of at most " + MAX_BYTES + " bytes");
-            }
-            return new String(ByteOrderMark.strip(Files.readAllBytes(path)), StandardCharsets.UTF_8).strip();
-        } catch (NoSuchFileException e) {
-            throw new UnusableException(path, "does not exist");
-        } catch (IOException e) {
-            throw new UnusableException(path, "cannot be read (" + e.getClass().getSimpleName() + ")");
+        if (content.bytes().length > MAX_BYTES) {
+            throw unusable("must have at most " + MAX_BYTES + " bytes");
         }
-    }
-
-    @GuardedBy("this")
-    private Headers parse(String text) throws UnusableException {
+        String text = new String(content.bytes(), StandardCharsets.UTF_8).strip();
         if (text.isEmpty()) {
-            throw new UnusableException(path, "is empty");
+            throw unusable("is empty");
         }
         try {
             OtelProperties.Setting setting = new OtelProperties.Setting(KEY, text, path.toString());
             setting.require(!text.equals(lastInvalid) && !MISTAKE.matcher(text).find());
             Headers headers = OtlpSettings.parseHeaders(setting).build();
             setting.require(headers.size() > 0);
+            LOG.info("Using the headers in {}", path);
             return headers;
         } catch (RuntimeException mayQuoteSecrets) {
             lastInvalid = text;
-            throw new UnusableException(path, INVALID);
+            throw unusable(INVALID);
         }
+    }
+
+    private IOException unusable(String problem) {
+        return new IOException("the file " + path + " (" + KEY + ") " + problem);
     }
 
     /** Signals that the file is missing, empty or invalid. */
     static final class UnusableException extends Exception {
         private static final long serialVersionUID = 1;
 
-        private UnusableException(Path path, String problem) {
-            super("the file " + path + " (" + KEY + ") " + problem);
+        private UnusableException(IOException cause) {
+            super(cause.getMessage());
         }
 
         /** Returns a result that keeps the pushes. Without the headers, the backend would reject them permanently. */

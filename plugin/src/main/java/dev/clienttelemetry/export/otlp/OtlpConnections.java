@@ -5,20 +5,21 @@
 package dev.clienttelemetry.export.otlp;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.clienttelemetry.core.connection.FileContent;
+import dev.clienttelemetry.core.connection.ReloadedFiles;
 import dev.clienttelemetry.core.message.ExceptionText;
-import dev.clienttelemetry.core.message.RateLimitedLog;
 import dev.clienttelemetry.export.Reachability;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
 import okhttp3.Dns;
 import okhttp3.OkHttpClient;
 import okhttp3.Protocol;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +42,7 @@ final class OtlpConnections {
     private final OtlpSettings settings;
     private final Reachability reachability;
     private final LongSupplier nanoClock;
-    private final RateLimitedLog limitedLog;
+    private final ReloadedFiles<OkHttpClient> tlsFiles;
     private final OtlpSocketFactory sockets;
 
     /** Replaced only under this object's lock. */
@@ -53,16 +54,13 @@ final class OtlpConnections {
     @GuardedBy("this")
     private TlsFiles tls;
 
-    @GuardedBy("this")
-    private @Nullable String tlsVersion;
-
     OtlpConnections(OtlpSettings settings, Reachability reachability, Dns dns, LongSupplier nanoClock) {
         this.settings = settings;
         this.tls = settings.tls();
         this.reachability = reachability;
         this.nanoClock = nanoClock;
-        this.limitedLog = new RateLimitedLog(LOG, nanoClock);
         this.sockets = new OtlpSocketFactory(settings.callTimeout());
+        this.tlsFiles = new ReloadedFiles<>(settings.tls().watched(), this::useTls, this::keepTls);
         this.client = clientWithoutTls(settings).dns(dns).socketFactory(sockets).build();
         this.poolCreatedNanos = nanoClock.getAsLong();
     }
@@ -96,9 +94,9 @@ final class OtlpConnections {
     }
 
     /** Returns the client for one request, with the latest valid TLS files. The caller must {@link #release} it. */
-    synchronized OkHttpClient acquire() throws IOException, GeneralSecurityException {
+    synchronized OkHttpClient acquire() throws IOException {
         if (settings.url().isHttps()) {
-            loadTls();
+            tlsFiles.current();
         }
         long now = nanoClock.getAsLong();
         boolean failing = reachability.state() == Reachability.State.UNREACHABLE;
@@ -111,28 +109,21 @@ final class OtlpConnections {
         return client;
     }
 
-    @GuardedBy("this")
-    private void loadTls() throws IOException, GeneralSecurityException {
-        try {
-            String version = tls.version();
-            if (!version.equals(tlsVersion)) {
-                TlsFiles current = tls.rechecked();
-                client = current.applyTo(client);
-                if (!current.equals(tls)) {
-                    LOG.info("TLS files that were ignored have become valid. Now using {}", current.paths());
-                }
-                tls = current;
-                tlsVersion = version;
-            }
-        } catch (IOException | GeneralSecurityException | RuntimeException e) {
-            if (tlsVersion == null) {
-                throw e;
-            }
-            limitedLog.warn(
-                    "tls",
-                    "Cannot load the changed TLS files " + tls.paths() + ", so the previous ones stay in use: "
-                            + ExceptionText.text(e));
+    private synchronized OkHttpClient useTls(Function<Path, FileContent> files) throws IOException {
+        TlsFiles current = tls.rechecked(files);
+        client = current.applyTo(client, files);
+        if (!current.equals(tls)) {
+            LOG.info("TLS files that were ignored have become valid. Now using {}", current.paths());
         }
+        tls = current;
+        return client;
+    }
+
+    private synchronized void keepTls(Exception cause) {
+        LOG.warn(
+                "Cannot load the changed TLS files {}, so the previous ones stay in use: {}",
+                tls.paths(),
+                ExceptionText.text(cause));
     }
 
     CallTrace newTrace() {

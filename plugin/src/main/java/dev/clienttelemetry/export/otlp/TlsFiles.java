@@ -4,18 +4,17 @@
  */
 package dev.clienttelemetry.export.otlp;
 
-import dev.clienttelemetry.core.connection.ByteOrderMark;
+import dev.clienttelemetry.core.connection.FileContent;
+import dev.clienttelemetry.core.connection.KeyPairs;
 import dev.clienttelemetry.core.message.ExceptionText;
 import io.opentelemetry.exporter.internal.TlsUtil;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.GeneralSecurityException;
-import java.security.Signature;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -58,7 +57,7 @@ record TlsFiles(
                 .orElse(properties.path("client.certificate"));
         Optional<Path> validKey = properties.option("client.key", KEY, s -> {
             Path path = Path.of(s.value());
-            keyManager(path, Objects.requireNonNull(chain));
+            keyManager(FileContent.of(path), FileContent.of(Objects.requireNonNull(chain)));
             return path;
         });
         return new TlsFiles(
@@ -70,13 +69,16 @@ record TlsFiles(
     }
 
     /** Returns a copy that also uses the files that were ignored so far but have since become valid. */
-    TlsFiles rechecked() {
+    TlsFiles rechecked(Function<Path, FileContent> files) {
         return new TlsFiles(
                 trusted,
                 chain,
                 key,
-                usesTrusted || (trusted != null && isValid(() -> trustManager(trusted))),
-                usesKey || (key != null && chain != null && isValid(() -> keyManager(key, chain))));
+                usesTrusted || (trusted != null && isValid(() -> trustManager(files.apply(trusted)))),
+                usesKey
+                        || (key != null
+                                && chain != null
+                                && isValid(() -> keyManager(files.apply(key), files.apply(chain)))));
     }
 
     private static boolean isValid(Runnable load) {
@@ -95,32 +97,25 @@ record TlsFiles(
                 .toList();
     }
 
-    /**
-     * Returns a fingerprint that changes when a file is created, written, replaced or made readable, even behind a
-     * symbolic link.
-     */
-    String version() {
-        return version(trusted) + "," + version(chain) + "," + version(key);
+    /** Returns all files, including those that are ignored until they become valid. */
+    List<Path> watched() {
+        return Stream.of(trusted, chain, key).filter(Objects::nonNull).toList();
     }
 
-    private static String version(@Nullable Path path) {
-        if (path == null) {
-            return "";
-        }
+    /** Returns a client with this content of the files. It does not reuse the connections of the given client. */
+    OkHttpClient applyTo(OkHttpClient client, Function<Path, FileContent> files) throws IOException {
+        X509TrustManager trust =
+                trusted == null || !usesTrusted ? defaultTrustManager() : trustManager(files.apply(trusted));
+        KeyManager[] keys = key == null || chain == null || !usesKey
+                ? null
+                : new KeyManager[] {keyManager(files.apply(key), files.apply(chain))};
+        SSLContext context;
         try {
-            BasicFileAttributes file = Files.readAttributes(path, BasicFileAttributes.class);
-            return file.fileKey() + " " + file.lastModifiedTime() + " " + file.size() + " " + Files.isReadable(path);
-        } catch (IOException e) {
-            return "missing";
+            context = SSLContext.getInstance("TLS");
+            context.init(keys, new TrustManager[] {trust}, null);
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
         }
-    }
-
-    /** Returns a client with the current content of the files. It does not reuse the connections of the given client. */
-    OkHttpClient applyTo(OkHttpClient client) throws IOException, GeneralSecurityException {
-        X509TrustManager trust = trusted == null || !usesTrusted ? defaultTrustManager() : trustManager(trusted);
-        KeyManager[] keys = key == null || chain == null || !usesKey ? null : new KeyManager[] {keyManager(key, chain)};
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys, new TrustManager[] {trust}, null);
         return client.newBuilder()
                 .connectionSpecs(List.of(ConnectionSpec.MODERN_TLS))
                 .sslSocketFactory(context.getSocketFactory(), trust)
@@ -140,15 +135,15 @@ record TlsFiles(
 
     private static Path certificates(OtelProperties.Setting setting) {
         Path path = Path.of(setting.value());
-        trustManager(path);
+        trustManager(FileContent.of(path));
         return path;
     }
 
-    private static X509TrustManager trustManager(Path certificates) {
+    private static X509TrustManager trustManager(FileContent certificates) {
         try {
-            X509TrustManager trust = TlsUtil.trustManager(ByteOrderMark.strip(Files.readAllBytes(certificates)));
+            X509TrustManager trust = TlsUtil.trustManager(certificates.bytes());
             if (trust.getAcceptedIssuers().length == 0) {
-                throw new IOException(certificates + " has no certificate");
+                throw new IOException(certificates.path() + " has no certificate");
             }
             return trust;
         } catch (IOException e) {
@@ -156,22 +151,12 @@ record TlsFiles(
         }
     }
 
-    /**
-     * Loads the key and verifies that it matches the certificate, because a renewal may have replaced only one of the
-     * two files so far.
-     */
-    private static X509KeyManager keyManager(Path key, Path chain) {
+    private static X509KeyManager keyManager(FileContent key, FileContent chain) {
         try {
-            X509KeyManager keys = TlsUtil.keyManager(
-                    ByteOrderMark.strip(Files.readAllBytes(key)), ByteOrderMark.strip(Files.readAllBytes(chain)));
+            X509KeyManager keys = TlsUtil.keyManager(key.bytes(), chain.bytes());
             String alias = keys.chooseClientAlias(new String[] {"RSA", "EC"}, null, null);
-            boolean rsa = keys.getPrivateKey(alias).getAlgorithm().equals("RSA");
-            Signature signature = Signature.getInstance(rsa ? "SHA256withRSA" : "SHA256withECDSA");
-            signature.initSign(keys.getPrivateKey(alias));
-            byte[] signed = signature.sign();
-            signature.initVerify(keys.getCertificateChain(alias)[0].getPublicKey());
-            if (!signature.verify(signed)) {
-                throw new GeneralSecurityException(key + " is not the key of the first certificate in " + chain);
+            if (!KeyPairs.match(keys.getPrivateKey(alias), keys.getCertificateChain(alias)[0].getPublicKey())) {
+                throw new IOException(key.path() + " is not the key of the first certificate in " + chain.path());
             }
             return keys;
         } catch (IOException | GeneralSecurityException e) {

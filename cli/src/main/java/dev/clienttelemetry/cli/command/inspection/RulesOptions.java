@@ -6,12 +6,14 @@ package dev.clienttelemetry.cli.command.inspection;
 
 import dev.clienttelemetry.cli.command.option.SettingsException;
 import dev.clienttelemetry.cli.finding.RuleSettings;
+import dev.clienttelemetry.core.connection.ReloadedFiles;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,61 +27,45 @@ final class RulesOptions {
             description = "A YAML file that changes thresholds, disables rules, or silences findings.")
     private @Nullable Path file;
 
-    private boolean rereadable;
-    private String applied = "";
-    private String lastRead = "";
-    private @Nullable String lastFailure;
+    private @Nullable ReloadedFiles<RuleSettings> reloaded;
+    private RuleSettings applied = RuleSettings.defaults();
+    private Consumer<String> log = line -> {};
 
+    /** Returns the latest valid rules. A change counts once it has settled, since a partly written file can be valid. */
     RuleSettings settings() {
-        if (file == null) {
-            return RuleSettings.defaults();
+        Path path = file;
+        if (path == null) {
+            return applied;
         }
-        // A pipe can be read only once.
-        rereadable = Files.isRegularFile(file);
-        applied = read(file);
-        return parse(file, applied);
-    }
-
-    /**
-     * Returns the rules if the file has changed and is valid. Two consecutive calls must see the same text, because a
-     * partly written file can be valid too.
-     */
-    Optional<RuleSettings> changed(Consumer<String> log) {
-        if (file == null || !rereadable) {
-            return Optional.empty();
+        if (reloaded == null && Files.isRegularFile(path)) {
+            reloaded = new ReloadedFiles<>(
+                    List.of(path),
+                    files -> parse(path, files.apply(path).bytes()),
+                    e -> log.accept("The last valid rules stay active: " + e.getMessage()));
         }
         try {
-            String previous = lastRead;
-            lastRead = read(file);
-            if (!lastRead.equals(previous) || (lastRead.equals(applied) && lastFailure == null)) {
-                return Optional.empty();
-            }
-            RuleSettings settings = parse(file, lastRead);
-            applied = lastRead;
-            lastFailure = null;
-            log.accept("Applied --rules " + Quoted.text(file.toString()) + ".");
-            return Optional.of(settings);
-        } catch (SettingsException e) {
-            if (!Objects.equals(e.getMessage(), lastFailure)) {
-                lastFailure = e.getMessage();
-                log.accept("The last valid rules stay active: " + lastFailure);
-            }
-            return Optional.empty();
-        }
-    }
-
-    private static String read(Path path) {
-        try {
-            return Files.readString(path);
+            applied = reloaded == null ? parse(path, Files.readAllBytes(path)) : reloaded.settled();
+            return applied;
         } catch (IOException e) {
             throw new SettingsException(
                     "cannot read --rules " + Quoted.text(path.toString()) + ": " + ExceptionText.text(e));
         }
     }
 
-    private static RuleSettings parse(Path path, String text) {
+    /** Returns the rules if they have changed since the last call. A pipe is not read again. */
+    Optional<RuleSettings> changed(Consumer<String> log) {
+        this.log = log;
+        RuleSettings previous = applied;
+        if (reloaded == null || settings().equals(previous)) {
+            return Optional.empty();
+        }
+        log.accept("Applied --rules " + Quoted.text(String.valueOf(file)) + ".");
+        return Optional.of(applied);
+    }
+
+    private static RuleSettings parse(Path path, byte[] content) {
         try {
-            return RuleSettings.parse(text);
+            return RuleSettings.parse(new String(content, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             throw new SettingsException("--rules " + Quoted.text(path.toString()) + ": " + e.getMessage());
         }

@@ -4,24 +4,22 @@
  */
 package dev.clienttelemetry.cli.web.server;
 
-import dev.clienttelemetry.core.connection.ByteOrderMark;
+import dev.clienttelemetry.core.connection.FileContent;
+import dev.clienttelemetry.core.connection.KeyPairs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
-import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,18 +30,14 @@ record PemFiles(Path certificate, Path key) {
 
     private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
 
-    KeyStore load() throws IOException {
-        for (Path file : List.of(certificate, key)) {
-            if (!Files.isReadable(file)) {
-                throw new IOException("cannot read " + file);
-            }
-        }
-        Matcher pem = PKCS8.matcher(Files.readString(key, StandardCharsets.ISO_8859_1));
+    KeyStore load(Function<Path, FileContent> files) throws IOException {
+        InputStream in = new ByteArrayInputStream(files.apply(certificate).bytes());
+        Matcher pem = PKCS8.matcher(new String(files.apply(key).bytes(), StandardCharsets.ISO_8859_1));
         if (!pem.find()) {
             throw new IOException(key
                     + " is not an unencrypted PKCS#8 key; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key);
         }
-        try (InputStream in = new ByteArrayInputStream(ByteOrderMark.strip(Files.readAllBytes(certificate)))) {
+        try {
             Certificate[] chain = CertificateFactory.getInstance("X.509")
                     .generateCertificates(in)
                     .toArray(Certificate[]::new);
@@ -54,7 +48,7 @@ record PemFiles(Path certificate, Path key) {
                             chain[0].getPublicKey().getAlgorithm())
                     .generatePrivate(
                             new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(pem.group(1))));
-            if (!isPair(privateKey, chain[0].getPublicKey())) {
+            if (!KeyPairs.match(privateKey, chain[0].getPublicKey())) {
                 throw new IOException(key + " is not the key of " + certificate);
             }
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -64,19 +58,5 @@ record PemFiles(Path certificate, Path key) {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("cannot use " + certificate + " with " + key + ": " + e.getMessage(), e);
         }
-    }
-
-    /** Detects a renewal that has replaced only one of the two files so far. */
-    private static boolean isPair(PrivateKey privateKey, PublicKey publicKey) throws GeneralSecurityException {
-        Signature signature = Signature.getInstance(
-                switch (publicKey.getAlgorithm()) {
-                    case "RSA" -> "SHA256withRSA";
-                    case "EC" -> "SHA256withECDSA";
-                    default -> publicKey.getAlgorithm();
-                });
-        signature.initSign(privateKey);
-        byte[] signed = signature.sign();
-        signature.initVerify(publicKey);
-        return signature.verify(signed);
     }
 }

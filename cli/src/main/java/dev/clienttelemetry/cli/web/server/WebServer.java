@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web.server;
 
+import dev.clienttelemetry.core.connection.ReloadedFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -61,7 +63,7 @@ public final class WebServer implements AutoCloseable {
     private final ServerSettings settings;
     private final Consumer<String> log;
     private final @Nullable BasicAuthentication users;
-    private final @Nullable PemFiles pem;
+    private final @Nullable ReloadedFiles<KeyStore> pem;
     private final SslContextFactory.Server tls = new SslContextFactory.Server();
     private final Server server = new Server(new QueuedThreadPool(MAX_THREADS, 4));
     private final ServerConnector connector;
@@ -73,14 +75,17 @@ public final class WebServer implements AutoCloseable {
         users = settings.basicAuthFile() == null ? null : new BasicAuthentication(settings.basicAuthFile());
         pem = settings.certificate() == null || settings.key() == null
                 ? null
-                : new PemFiles(settings.certificate(), settings.key());
+                : new ReloadedFiles<>(
+                        List.of(settings.certificate(), settings.key()),
+                        new PemFiles(settings.certificate(), settings.key())::load,
+                        e -> log.accept("The previous certificate stays in use: " + e.getMessage()));
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         http.setRequestHeaderSize(MAX_HEADER_BYTES);
         // Otherwise Jetty reuses earlier credentials of the same connection if they differ only in case.
         http.setHeaderCacheCaseSensitive(true);
         if (pem != null) {
-            tls.setKeyStore(pem.load());
+            tls.setKeyStore(pem.current());
             tls.setKeyStorePassword(PemFiles.PASSWORD);
             // SNI is not checked, because probes and scrapers connect to an IP address that the certificate does not
             // name.
@@ -207,10 +212,12 @@ public final class WebServer implements AutoCloseable {
 
     void reloadCertificate() {
         try {
-            KeyStore renewed = Objects.requireNonNull(pem).load();
-            tls.reload(factory -> factory.setKeyStore(renewed));
+            KeyStore latest = Objects.requireNonNull(pem).current();
+            if (!latest.equals(tls.getKeyStore())) {
+                tls.reload(factory -> factory.setKeyStore(latest));
+            }
         } catch (Exception e) {
-            log.accept("The previous certificate stays in use: " + e.getMessage());
+            log.accept("Cannot use the renewed certificate: " + e.getMessage());
         }
     }
 

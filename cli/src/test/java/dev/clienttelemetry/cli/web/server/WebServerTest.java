@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.connection.FileContent;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -149,7 +150,9 @@ class WebServerTest {
             Files.writeString(file, "\uFEFF" + Files.readString(file));
         }
 
-        assertThat(new PemFiles(identity.certificate(), identity.key()).load().size())
+        assertThat(new PemFiles(identity.certificate(), identity.key())
+                        .load(FileContent::of)
+                        .size())
                 .isOne();
     }
 
