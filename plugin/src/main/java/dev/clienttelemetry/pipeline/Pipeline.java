@@ -83,17 +83,11 @@ public final class Pipeline implements AutoCloseable {
     private volatile boolean threadsStarted;
 
     @GuardedBy("this")
-    private @Nullable WarmUp warmUp;
-
-    @GuardedBy("this")
     private boolean closed;
 
     /** The parts that depend on the host's identity. */
     private record Assembly(
-            @Nullable String nodeId,
-            ServiceIdentity exportedIdentity,
-            ConversionSettings conversion,
-            ApplicationMetrics applications) {}
+            @Nullable String nodeId, ServiceIdentity exportedIdentity, ApplicationMetrics applications) {}
 
     private Pipeline(
             ClientTelemetryConfig config,
@@ -188,7 +182,7 @@ public final class Pipeline implements AutoCloseable {
         ServiceIdentity exported = identity.redacted(config.redaction());
         ApplicationMetrics applications = createApplications(conversion, exported);
         createWorkers(conversion, applications);
-        assembly = new Assembly(nodeId, exported, conversion, applications);
+        assembly = new Assembly(nodeId, exported, applications);
     }
 
     /** Does the work that is due for the workers, the timer and the senders, so that a simulation needs no threads. */
@@ -210,8 +204,7 @@ public final class Pipeline implements AutoCloseable {
         if (synchronizer != null) {
             synchronizer.start(parts.nodeId(), metrics, instances::size);
         }
-        warmUp = new WarmUp(parts.conversion(), WarmUp.DELAY);
-        warmUp.start();
+        WarmUp.run();
         try {
             expositions.open(parts.exportedIdentity(), config.prometheus(), parts.applications(), timer);
         } catch (RuntimeException | LinkageError unexpected) {
@@ -257,9 +250,6 @@ public final class Pipeline implements AutoCloseable {
         long start = System.nanoTime();
         // This comes first, because the timer may be waiting for the backlog of a backend that is down.
         closeStep(exporters::endBackpressureIfDown);
-        if (warmUp != null) {
-            warmUp.stop();
-        }
         if (synchronizer != null) {
             closeStep(synchronizer::close);
         }

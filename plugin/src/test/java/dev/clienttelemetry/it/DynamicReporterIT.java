@@ -101,7 +101,6 @@ class DynamicReporterIT {
                 ids.add(producer.clientInstanceId(BrokerWithPlugin.ARRIVAL));
             }
             ids.forEach(broker::awaitNextPush);
-            await().until(() -> threads("client-telemetry-warm-up").isEmpty());
             Map<String, Long> threadsBefore = threads("client-telemetry");
             int librariesThreadsBefore = total(threads("Ok"));
             int started = count(STARTED);
