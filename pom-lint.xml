@@ -18,7 +18,7 @@
     <description>Checks the format and the style rules of all modules.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <gpg.skip>true</gpg.skip>
     </properties>

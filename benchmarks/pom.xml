@@ -12,15 +12,15 @@
 
     <artifactId>kafka-client-telemetry-benchmarks</artifactId>
     <name>Kafka Client Telemetry: benchmarks</name>
-    <description>What a push costs, beside what decoding it would cost; see README.md.</description>
+    <description>Measures the cost of the plugin and the console against a baseline; see README.md.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- As in the command line, for Jetty. -->
+        <!-- Jetty needs SLF4J 2, as it does in the command line. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
     </properties>
 
@@ -51,7 +51,7 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
         </dependency>
-        <!-- As on a broker's class path, for the plugin's metrics in JMX. -->
+        <!-- A broker provides this library, and the plugin needs it for its metrics in JMX. -->
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-server-common</artifactId>

@@ -15,14 +15,14 @@
     <description>The command line client-metrics.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
         <!-- Jetty is built against SLF4J 2. The plugin uses the broker's SLF4J 1. -->
         <slf4j.version>${slf4j2.version}</slf4j.version>
-        <!-- The gateway is built at the same time. -->
+        <!-- There are fewer forks, because Maven builds the gateway at the same time. -->
         <it.forks>3</it.forks>
     </properties>
 
@@ -257,7 +257,7 @@
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- JLine's POM links to BSD-3-Clause but calls it "The BSD License", which CycloneDX takes for BSD-4-Clause. -->
+                        <!-- JLine's POM links to BSD-3-Clause but calls it "The BSD License", which CycloneDX reads as BSD-4-Clause. -->
                         <id>jline-licence</id>
                         <phase>package</phase>
                         <goals>

@@ -15,12 +15,12 @@
     <description>Shared by the plugin and the command line: reading OTLP, labels, the topic's format, the subscription model.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- Another module is built at the same time. -->
+        <!-- One fork is enough, because Maven builds another module at the same time. -->
         <test.forks>1</test.forks>
     </properties>
 

@@ -17,7 +17,7 @@
     <description>The archives and the image that operators install.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
@@ -32,7 +32,7 @@
     </properties>
 
     <dependencies>
-        <!-- Provided, so that the image's plugin adds no class path of its own. -->
+        <!-- These have the scope provided, so that Jib does not add them to the image. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry</artifactId>
@@ -238,7 +238,7 @@
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- Here, because this module is built last. -->
+                        <!-- The summary runs in this module, because it is built last. -->
                         <id>test-summary</id>
                         <phase>${test.summary.phase}</phase>
                         <goals>
@@ -291,7 +291,7 @@
                         </goals>
                         <configuration>
                             <target>
-                                <!-- The format that sha512sum -c reads. -->
+                                <!-- This is the format that sha512sum -c reads. -->
                                 <checksum algorithm="SHA-512" fileext=".sha512" forceoverwrite="true" format="MD5SUM">
                                     <fileset dir="${project.build.directory}" includes="*.tar.gz,*.zip,*.tar"/>
                                 </checksum>

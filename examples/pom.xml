@@ -15,12 +15,12 @@
     <description>The runnable quickstarts and the sample configurations.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- Another module is built at the same time. -->
+        <!-- One fork is enough, because Maven builds another module at the same time. -->
         <test.forks>1</test.forks>
     </properties>
 
@@ -58,7 +58,7 @@
             <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
-            <!-- For the quickstart alone; the tests of other modules choose their own. -->
+            <!-- Only the quickstart uses this logging backend. The tests of other modules choose their own. -->
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-simple</artifactId>
             <version>${slf4j.version}</version>

@@ -15,9 +15,10 @@
     <description>A Kroxylicious filter that plays the broker's side of KIP-714 and KIP-1313.</description>
 
     <properties>
-        <!-- Those of Kroxylicious ${kroxylicious.version}, which hosts the filter. -->
+        <!-- These are the versions that Kroxylicious ${kroxylicious.version} uses. -->
         <kafka.version>4.0.0</kafka.version>
-        <!-- The newest API of the host, and the newest kafka-clients that it goes with: 4.2 has moved a class that it names. -->
+        <!-- The newest Kroxylicious API that the filter is compiled against. That API refers to a class that
+             kafka-clients 4.2 has moved, so it needs an older kafka-clients. -->
         <newer.kroxylicious-api.version>0.19.0</newer.kroxylicious-api.version>
         <newer.kafka.version>4.1.1</newer.kafka.version>
         <jackson-annotations.version>2.18.3</jackson-annotations.version>
@@ -25,20 +26,20 @@
         <lz4-java.version>1.8.0</lz4-java.version>
         <snappy-java.version>1.1.10.5</snappy-java.version>
         <micrometer.version>1.14.6</micrometer.version>
-        <!-- Another module is built at the same time. -->
+        <!-- One fork is enough, because Maven builds another module at the same time. -->
         <test.forks>1</test.forks>
         <it.forks>1</it.forks>
     </properties>
 
     <dependencies>
-        <!-- Bundled. -->
+        <!-- Bundled in the gateway's jar. -->
         <dependency>
             <groupId>dev.clienttelemetry</groupId>
             <artifactId>kafka-client-telemetry</artifactId>
             <version>${project.version}</version>
         </dependency>
 
-        <!-- On the proxy's class path already. -->
+        <!-- The proxy provides these libraries. -->
         <dependency>
             <groupId>io.kroxylicious</groupId>
             <artifactId>kroxylicious-api</artifactId>
@@ -99,7 +100,7 @@
             <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
-        <!-- The reference of the differential test. -->
+        <!-- The differential test compares the gateway with Kafka's own implementation. -->
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-server</artifactId>
@@ -165,7 +166,7 @@
                             <createDependencyReducedPom>true</createDependencyReducedPom>
                             <shadedArtifactAttached>false</shadedArtifactAttached>
                             <artifactSet>
-                                <!-- The packaged plugin has relocated what it brings. -->
+                                <!-- The plugin's jar already contains its relocated dependencies. -->
                                 <includes>
                                     <include>dev.clienttelemetry:kafka-client-telemetry</include>
                                 </includes>
@@ -192,7 +193,7 @@
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>
-                        <!-- What FiveParameterFilter is compiled with, and NewerHostTest loads classes with. -->
+                        <!-- FiveParameterFilter is compiled against these jars, and NewerHostTest loads them. -->
                         <id>newer-host</id>
                         <phase>generate-resources</phase>
                         <goals>

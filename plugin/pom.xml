@@ -15,7 +15,7 @@
     <description>The jar for the broker: receives the metrics that Kafka clients push (KIP-714) and sends them over OTLP.</description>
 
     <properties>
-        <!-- Many of its unit tests wait for timeouts. -->
+        <!-- There are more forks, because many unit tests of this module wait for timeouts. -->
         <test.forks>4</test.forks>
     </properties>
 
@@ -61,7 +61,7 @@
             <version>${project.version}</version>
         </dependency>
 
-        <!-- On the broker's class path already. -->
+        <!-- The broker provides these libraries. -->
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-clients</artifactId>
@@ -80,7 +80,7 @@
         <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
-            <!-- Not managed for all modules: the gateway's host has another version. -->
+            <!-- The parent POM does not manage this version, because Kroxylicious uses a different one. -->
             <version>${jackson.version}</version>
             <scope>provided</scope>
         </dependency>
@@ -101,7 +101,7 @@
             <artifactId>kafka-server</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- For the names of its metrics, without the native library of its state stores. -->
+        <!-- The tests need only the names of Kafka Streams' metrics, and not RocksDB. -->
         <dependency>
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-streams</artifactId>
@@ -211,14 +211,14 @@
                                     <pattern>io.opentelemetry</pattern>
                                     <shadedPattern>dev.clienttelemetry.shaded.io.opentelemetry</shadedPattern>
                                     <excludes>
-                                        <!-- Shade rewrites strings too. These are names of instrumentation scopes,
-                                             which go over the wire, and no class or package prefix in use. -->
+                                        <!-- Shade also relocates strings. These strings name instrumentation scopes, which are exported
+                                         and must not change. No bundled class has these prefixes. -->
                                         <exclude>io.opentelemetry.exporters.</exclude>
                                         <exclude>io.opentelemetry.sdk.metrics</exclude>
                                     </excludes>
                                 </relocation>
                                 <relocation>
-                                    <!-- The variants for Java 9 take the place of those for Java 8: the jar needs 17. -->
+                                    <!-- The classes for Java 9 replace those for Java 8, because the jar requires Java 17. -->
                                     <pattern>META-INF.versions.9.io.opentelemetry</pattern>
                                     <shadedPattern>dev.clienttelemetry.shaded.io.opentelemetry</shadedPattern>
                                 </relocation>
@@ -243,7 +243,7 @@
                             </artifactSet>
                             <filters>
                                 <filter>
-                                    <!-- All of it, because the gateway uses classes that the plugin does not. -->
+                                    <!-- Keeps all classes of core, because the gateway uses some that the plugin does not. -->
                                     <artifact>dev.clienttelemetry:kafka-client-telemetry-core</artifact>
                                     <includes>
                                         <include>dev/**</include>
@@ -259,12 +259,12 @@
                                 <filter>
                                     <artifact>io.opentelemetry:opentelemetry-exporter-otlp</artifact>
                                     <excludes>
-                                        <!-- The plugin uses its parser of settings, but none of its exporters. -->
+                                        <!-- The plugin uses this library to parse settings, but uses none of its exporters. -->
                                         <exclude>META-INF/services/**</exclude>
                                     </excludes>
                                 </filter>
                                 <filter>
-                                    <!-- All of it, because minimizeJar misses the references of classes with names such as "-Buffer". -->
+                                    <!-- Keeps all of Okio, because minimizeJar misses references from classes with names such as "-Buffer". -->
                                     <artifact>com.squareup.okio:okio-jvm</artifact>
                                     <includes>
                                         <include>okio/**</include>
@@ -327,7 +327,7 @@
         </plugins>
     </build>
     <profiles>
-        <!-- src/build/fuzz.sh; the tests themselves replay what it found without Jazzer's agent. -->
+        <!-- src/build/fuzz.sh uses this profile. The normal tests replay its findings without Jazzer's agent. -->
         <profile>
             <id>fuzz</id>
             <dependencies>

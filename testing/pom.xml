@@ -15,7 +15,7 @@
     <description>A Kafka broker as a process and an OTLP receiver, shared by the tests and the quickstarts.</description>
 
     <properties>
-        <!-- Not for Maven Central. -->
+        <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
@@ -64,7 +64,7 @@
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
         </dependency>
-        <!-- Modules that use these parts bring the libraries. -->
+        <!-- A module that uses the classes which need these libraries must declare them itself. -->
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>

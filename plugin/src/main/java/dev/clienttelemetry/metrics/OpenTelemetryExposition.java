@@ -196,7 +196,7 @@ public final class OpenTelemetryExposition implements Exposition {
         try {
             instrument.close();
         } catch (Exception e) {
-            throw new IllegalStateException("an observable instrument does not throw", e);
+            throw new IllegalStateException("An observable instrument failed unexpectedly", e);
         }
     }
 }

@@ -151,7 +151,7 @@ public final class TelemetryMetrics {
         }
         withdraw(instrument);
         if (series.stream().anyMatch(counted -> counted.instrument() == instrument)) {
-            throw new IllegalArgumentException(instrument + " is counted here");
+            throw new IllegalArgumentException(instrument + " is counted by TelemetryMetrics, and cannot be provided");
         }
         InstrumentSeries added = InstrumentSeries.of(instrument, reading);
         provided.put(instrument, added);

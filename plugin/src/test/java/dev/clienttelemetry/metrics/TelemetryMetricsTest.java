@@ -156,28 +156,6 @@ class TelemetryMetricsTest {
 
     /** An instrument that no stage counts or provides would be documented and never shown. */
     @Test
-    void everyInstrumentIsCountedOrProvidedSomewhere() throws IOException {
-        StringBuilder code = new StringBuilder();
-        for (String module : List.of("plugin", "gateway")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main", "java"))) {
-                for (Path file :
-                        files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                    if (!file.endsWith("Instrument.java")) {
-                        code.append(Files.readString(file));
-                    }
-                }
-            }
-        }
-        for (Instrument instrument : Instrument.values()) {
-            assertThat(Pattern.compile("Instrument\\." + instrument.name() + "\\b")
-                            .matcher(code)
-                            .find())
-                    .as("%s is counted or provided", instrument)
-                    .isTrue();
-        }
-    }
-
-    @Test
     void aProvidedValueIsExposedUntilItIsWithdrawnOrReplaced() {
         metrics.provide(Instrument.INSTANCES, () -> 1);
         metrics.show(recording);

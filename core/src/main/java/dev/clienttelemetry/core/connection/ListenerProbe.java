@@ -226,7 +226,7 @@ public final class ListenerProbe {
             engine.wrap(ByteBuffer.allocate(0), hello);
             return Arrays.copyOf(hello.array(), hello.position());
         } catch (NoSuchAlgorithmException | SSLException e) {
-            throw new IllegalStateException("This JVM has no TLS", e);
+            throw new IllegalStateException("This JVM does not support TLS", e);
         }
     }
 }

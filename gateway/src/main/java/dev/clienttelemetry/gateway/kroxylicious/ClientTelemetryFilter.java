@@ -89,7 +89,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         try {
             return CONSTRUCTOR.newInstance(gateway, meters, eventLoop);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the filter's constructor does not throw", e);
+            throw new IllegalStateException("Cannot create the filter", e);
         }
     }
 

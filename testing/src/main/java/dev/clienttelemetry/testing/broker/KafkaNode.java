@@ -177,7 +177,7 @@ public final class KafkaNode {
      */
     void begin() throws IOException {
         if (isAlive()) {
-            throw new IllegalStateException("node " + id + " runs already");
+            throw new IllegalStateException("node " + id + " is already running");
         }
         Path file = directory.resolve("server.properties");
         Properties written = new Properties();

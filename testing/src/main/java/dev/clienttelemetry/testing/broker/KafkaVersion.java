@@ -31,7 +31,7 @@ public record KafkaVersion(int major, int minor, int patch) implements Comparabl
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is no version of Kafka; one looks like 4.4.0 (three numbers)");
+                    "'" + text + "' is not a Kafka version; expected three numbers, such as 4.4.0");
         }
         return new KafkaVersion(
                 Integer.parseInt(matcher.group(1)),

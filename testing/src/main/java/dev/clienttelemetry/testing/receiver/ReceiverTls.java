@@ -72,7 +72,7 @@ public final class ReceiverTls {
             context.init(keyManagers, trustManagers, null);
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM speaks no TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 }

@@ -39,7 +39,7 @@ public final class Playback implements Closeable {
         // A continuous stream ends at a truncation without an error.
         in = new DataInputStream(new BufferedInputStream(new ZstdInputStream(file).setContinuous(true)));
         if (!(read(in.read()) instanceof Recording.Start first)) {
-            throw new IOException("it has no start");
+            throw new IOException("it does not begin with a start entry");
         }
         start = first;
     }
