@@ -544,7 +544,29 @@
                                         <arg>-XDcompilePolicy=simple</arg>
                                         <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                                         <arg>--should-stop=ifError=FLOW</arg>
-                                        <arg>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=dev.clienttelemetry -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:UnannotatedSubPackages=dev.clienttelemetry.(testing|examples|shaded) -XepExcludedPaths:.*/clienttelemetry/benchmarks/.*</arg>
+                                        <arg>
+                                            -Xplugin:ErrorProne
+                                            -XepExcludedPaths:.*/clienttelemetry/benchmarks/.*
+                                            -Xep:NullAway:ERROR
+                                            -XepOpt:NullAway:AnnotatedPackages=dev.clienttelemetry
+                                            -XepOpt:NullAway:UnannotatedSubPackages=dev.clienttelemetry.(testing|examples|shaded)
+                                            -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.Spec
+                                            <!-- Every default warning is an error, except for this list. -->
+                                            <!-- Records carry payloads as arrays to avoid copies, and are never compared. -->
+                                            -Xep:ArrayRecordComponent:OFF
+                                            <!-- Counters and bit sets are indexed by ordinal, which needs no allocation. -->
+                                            -Xep:EnumOrdinal:OFF
+                                            <!-- Producers report to callbacks or metrics, and scheduled tasks end with their executor. -->
+                                            -Xep:FutureReturnValueIgnored:OFF
+                                            <!-- It accepts only types with its own annotation, which the JDK's and Kafka's lack. -->
+                                            -Xep:ImmutableEnumChecker:OFF
+                                            <!-- The hot path compares identities to see whether a shared object was replaced. -->
+                                            -Xep:ReferenceEquality:OFF
+                                            <!-- It recommends Guava, and some callers must split exactly as Kafka does. -->
+                                            -Xep:StringSplitter:OFF
+                                            <!-- A missing console only saves loading JLine, which detects terminals itself. -->
+                                            -Xep:SystemConsoleNull:OFF
+                                        </arg>
                                     </compilerArgs>
                                     <annotationProcessorPaths combine.children="append">
                                         <path>

@@ -111,8 +111,8 @@ public final class ClientSettings {
                 || settings.keySet().stream().anyMatch(key -> key.startsWith("sasl.login."))
                 || settings.containsKey("sasl.client.callback.handler.class")
                 // The JVM's JAAS configuration is enough if a mechanism is set for this client.
-                || settings.containsKey("sasl.mechanism")
-                        && System.getProperty("java.security.auth.login.config") != null;
+                || (settings.containsKey("sasl.mechanism")
+                        && System.getProperty("java.security.auth.login.config") != null);
         if (protocol.toUpperCase(Locale.ROOT).startsWith("SASL_") && !hasCredentials) {
             throw new KafkaException(protocol + " requires credentials. Set " + kind.prefix() + "sasl.mechanism and "
                     + kind.prefix() + "sasl.jaas.config, and restart");

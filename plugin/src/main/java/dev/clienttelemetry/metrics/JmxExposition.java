@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.server.metrics.KafkaYammerMetrics;
@@ -143,7 +144,7 @@ public final class JmxExposition implements Exposition, AutoCloseable {
     private static double millis(long nanos) {
         // A Unix timestamp in nanoseconds has more digits than a double holds, but it is a whole number of
         // milliseconds.
-        return nanos % 1_000_000 == 0 ? nanos / 1_000_000 : nanos / 1e6;
+        return nanos % 1_000_000 == 0 ? (double) TimeUnit.NANOSECONDS.toMillis(nanos) : nanos / 1e6;
     }
 
     /** Returns a cumulative bucket count, as in Prometheus. */

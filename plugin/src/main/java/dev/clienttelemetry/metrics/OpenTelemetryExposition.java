@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,7 +155,7 @@ public final class OpenTelemetryExposition implements Exposition {
             if (nanos != Instrument.NOT_KNOWN) {
                 // A Unix timestamp in nanoseconds has more digits than a double holds, but it is a whole number of
                 // milliseconds.
-                double seconds = nanos % 1_000_000 == 0 ? nanos / 1_000_000 / 1e3 : nanos / 1e9;
+                double seconds = nanos % 1_000_000 == 0 ? TimeUnit.NANOSECONDS.toMillis(nanos) / 1e3 : nanos / 1e9;
                 measurement.record(seconds, attributesOf(series));
             }
         }

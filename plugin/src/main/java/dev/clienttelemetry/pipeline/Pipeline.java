@@ -58,8 +58,8 @@ public final class Pipeline implements AutoCloseable {
 
     // The deadlines for the steps of close(), measured from its start. The last 500 ms are for closing the exporters.
     private static final Duration CONVERTED_BY = Duration.ofMillis(2500);
-    private static final Duration COLLECTED_BY = Duration.ofMillis(3000);
-    private static final Duration DELIVERED_BY = Duration.ofMillis(4000);
+    private static final Duration COLLECTED_BY = Duration.ofSeconds(3);
+    private static final Duration DELIVERED_BY = Duration.ofSeconds(4);
     private static final Duration OWN_METRICS_DELIVERED_BY = Duration.ofMillis(4500);
 
     /**

@@ -146,7 +146,7 @@ final class TopicFlows {
         for (GroupPartition partition : group.partitions()) {
             Member owner = partition.owner();
             String topic = partition.id().topic();
-            boolean isCounted = owner != null && owner.instanceId() != null
+            boolean isCounted = (owner != null && owner.instanceId() != null)
                     ? countedInstances.contains(new Counted(owner.instanceId(), topic))
                     : countedGroups.contains(new Counted(group.id(), topic));
             Participant consumer =

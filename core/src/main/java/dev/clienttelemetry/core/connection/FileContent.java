@@ -39,7 +39,7 @@ public record FileContent(Path path, ByteBuffer content, String problem) {
     }
 
     /**
-     * Returns the bytes, which the caller must not change.
+     * Returns a copy of the bytes.
      *
      * @throws IOException if the file could not be read
      */
@@ -47,6 +47,8 @@ public record FileContent(Path path, ByteBuffer content, String problem) {
         if (!problem.isEmpty()) {
             throw new IOException("cannot read " + path + ", which " + problem);
         }
-        return content.array();
+        byte[] bytes = new byte[content.limit()];
+        content.get(0, bytes);
+        return bytes;
     }
 }

@@ -33,7 +33,7 @@ public final class NearestName {
                 continue;
             }
             int distance = beginning ? 1 : distance(name, candidate);
-            if (distance < least || distance == least && nearest != null && candidate.length() < nearest.length()) {
+            if (distance < least || (distance == least && nearest != null && candidate.length() < nearest.length())) {
                 least = distance;
                 nearest = candidate;
             }

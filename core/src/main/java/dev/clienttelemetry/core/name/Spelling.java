@@ -78,7 +78,7 @@ public final class Spelling {
 
     /** Returns whether a byte is an underscore or part of a character that backends translate to an underscore. */
     public static boolean isSeparator(byte b) {
-        return !(b >= 'a' && b <= 'z' || b >= 'A' && b <= 'Z' || b >= '0' && b <= '9');
+        return !((b >= 'a' && b <= 'z') || (b >= 'A' && b <= 'Z') || (b >= '0' && b <= '9'));
     }
 
     private static boolean isAscii(byte[] bytes, int start, int end) {

@@ -244,8 +244,8 @@ public final class PushCheck {
                 int value = content(keyEnd + 1, end);
                 if (fieldEnd(keyEnd + 1, end) == end
                         && value < end
-                        && (b[value] == Tag.STRING_VALUE && fieldEnd(value + 1, end) == end
-                                || b[value] == Tag.INT_ATTRIBUTE_VALUE && value + 2 == end)
+                        && ((b[value] == Tag.STRING_VALUE && fieldEnd(value + 1, end) == end)
+                                || (b[value] == Tag.INT_ATTRIBUTE_VALUE && value + 2 == end))
                         && Wire.isAscii(b, start, end)) {
                     return;
                 }
@@ -274,7 +274,7 @@ public final class PushCheck {
             return skip(b[lengthAt], lengthAt + 1, end);
         }
         if (lengthAt + 1 < end && b[lengthAt + 1] >= 0) {
-            return skip(b[lengthAt + 1] << 7 | b[lengthAt] & 0x7f, lengthAt + 2, end);
+            return skip(b[lengthAt + 1] << 7 | (b[lengthAt] & 0x7f), lengthAt + 2, end);
         }
         int length = longLength(lengthAt, end);
         return skip(length, afterVarint, end);
@@ -380,17 +380,15 @@ public final class PushCheck {
                     tagAt,
                     "field " + number + " with wire type " + wire + " instead of " + Schema.wire(type + number));
         }
-        switch (wire) {
-            case Schema.WIRE_VARINT:
-                return skipVarint(at, end);
-            case Schema.WIRE_FIXED64:
-                return skip(8, at, end);
-            case Schema.WIRE_FIXED32:
-                return skip(4, at, end);
-            default:
+        return switch (wire) {
+            case Schema.WIRE_VARINT -> skipVarint(at, end);
+            case Schema.WIRE_FIXED64 -> skip(8, at, end);
+            case Schema.WIRE_FIXED32 -> skip(4, at, end);
+            default -> {
                 int length = longLength(at, end);
-                return skip(length, afterVarint, end);
-        }
+                yield skip(length, afterVarint, end);
+            }
+        };
     }
 
     private static int skip(int length, int at, int end) throws MalformedPushException {

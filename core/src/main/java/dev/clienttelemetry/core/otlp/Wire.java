@@ -81,16 +81,12 @@ final class Wire {
 
     /** Returns the position after a field's value in checked bytes. It handles every wire type except groups. */
     static int afterValue(byte[] bytes, int at, int wireType) {
-        switch (wireType) {
-            case Schema.WIRE_VARINT:
-                return afterVarint(bytes, at);
-            case Schema.WIRE_FIXED64:
-                return at + 8;
-            case Schema.WIRE_FIXED32:
-                return at + 4;
-            default:
-                return afterVarint(bytes, at) + (int) varint(bytes, at);
-        }
+        return switch (wireType) {
+            case Schema.WIRE_VARINT -> afterVarint(bytes, at);
+            case Schema.WIRE_FIXED64 -> at + 8;
+            case Schema.WIRE_FIXED32 -> at + 4;
+            default -> afterVarint(bytes, at) + (int) varint(bytes, at);
+        };
     }
 
     /** Returns where the content of a checked length-delimited field begins, given the position of its length. */

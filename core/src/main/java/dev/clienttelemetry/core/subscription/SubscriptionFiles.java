@@ -73,7 +73,11 @@ public final class SubscriptionFiles {
 
     public static SubscriptionSet parse(Map<Path, ByteBuffer> files) throws InvalidSourceException {
         SubscriptionYaml yaml = new SubscriptionYaml();
-        files.forEach((file, bytes) -> yaml.read(file.toString(), bytes.array()));
+        files.forEach((file, content) -> {
+            byte[] bytes = new byte[content.limit()];
+            content.get(0, bytes);
+            yaml.read(file.toString(), bytes);
+        });
         return yaml.subscriptions();
     }
 

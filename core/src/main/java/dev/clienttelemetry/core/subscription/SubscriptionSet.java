@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.Uuid;
@@ -77,7 +78,7 @@ public final class SubscriptionSet {
         return new CompiledSubscription(withoutCovered(prefixes), intervalMs);
     }
 
-    private static List<String> withoutCovered(TreeSet<String> sorted) {
+    private static List<String> withoutCovered(SortedSet<String> sorted) {
         if (sorted.contains(Subscription.ALL_METRICS)) {
             return List.of(Subscription.ALL_METRICS);
         }

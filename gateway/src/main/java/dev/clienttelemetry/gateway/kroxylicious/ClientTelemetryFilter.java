@@ -112,7 +112,7 @@ abstract class ClientTelemetryFilter implements RequestFilter, ResponseFilter {
         return api == ApiKeys.API_VERSIONS
                 || api == ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS
                 || api == ApiKeys.PUSH_TELEMETRY
-                || headerRule && ConnectionClientInstanceId.appliesTo(api.requestHeaderVersion(version));
+                || (headerRule && ConnectionClientInstanceId.appliesTo(api.requestHeaderVersion(version)));
     }
 
     @Override

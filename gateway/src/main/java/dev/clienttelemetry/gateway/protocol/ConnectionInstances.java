@@ -28,7 +28,7 @@ public final class ConnectionInstances {
      *     once it is {@linkplain #register registered}
      */
     public boolean admits(Uuid id) {
-        return ids.contains(id) || ids.size() < MAX && (Uuid.ZERO_UUID.equals(id) || ids.add(id));
+        return ids.contains(id) || (ids.size() < MAX && (Uuid.ZERO_UUID.equals(id) || ids.add(id)));
     }
 
     /**

@@ -72,7 +72,7 @@ final class BackOff {
 
     void sent(long now) {
         sentNanos = now;
-        intervalNanos = withJitter(MAX_INTERVAL_NANOS);
+        intervalNanos = withJitter((double) MAX_INTERVAL_NANOS);
     }
 
     /** Records that the backend has processed a request, even if it rejected the content. */
@@ -104,7 +104,7 @@ final class BackOff {
     /** Returns how long a batch waits after it has failed the given number of times. */
     long retryDelayNanos(int failures) {
         return withJitter(
-                Math.min(MAX_RETRY_DELAY_NANOS, FIRST_RETRY_DELAY_NANOS * Math.pow(MULTIPLIER, failures - 1)));
+                Math.min((double) MAX_RETRY_DELAY_NANOS, FIRST_RETRY_DELAY_NANOS * Math.pow(MULTIPLIER, failures - 1)));
     }
 
     private long withJitter(double nanos) {

@@ -54,7 +54,7 @@ public final class DeliveryLoop {
     private final CongestionWindow window;
     private final ResultPolicy policy;
     private final Thread thread = new Thread(this::run);
-    private final List<Attempt> inFlight = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<Attempt> inFlight = new CopyOnWriteArrayList<>();
 
     private volatile boolean closing;
     private volatile long deadlineNanos;

@@ -57,7 +57,7 @@ final class GrpcTransport extends OtlpTransport {
 
             @Override
             public long contentLength() {
-                return FRAME_HEADER_BYTES + message.getContentLength();
+                return (long) FRAME_HEADER_BYTES + message.getContentLength();
             }
 
             @Override

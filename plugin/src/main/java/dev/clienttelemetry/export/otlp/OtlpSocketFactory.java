@@ -100,7 +100,7 @@ final class OtlpSocketFactory extends SocketFactory {
 
     private final class BoundedSocket extends Socket {
         @Override
-        public void close() throws IOException {
+        public synchronized void close() throws IOException {
             open.remove(this);
             super.close();
         }

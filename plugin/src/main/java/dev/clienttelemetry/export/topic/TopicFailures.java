@@ -71,7 +71,7 @@ final class TopicFailures {
     static boolean mayBeMissing(Throwable failure) {
         return failure instanceof UnknownTopicOrPartitionException
                 // The producer has no metadata for the topic.
-                || failure instanceof TimeoutException && !isBufferFull(failure);
+                || (failure instanceof TimeoutException && !isBufferFull(failure));
     }
 
     /** Returns whether the producer must be replaced. */

@@ -186,13 +186,11 @@ final class TopicProducer implements AutoCloseable {
                 if (System.nanoTime() - deadline > 0) {
                     throw notYet;
                 }
-                waitBeforeNextPoll();
+                synchronized (this) {
+                    wait(METADATA_POLL_MS);
+                }
             }
         }
-    }
-
-    private synchronized void waitBeforeNextPoll() throws InterruptedException {
-        wait(METADATA_POLL_MS);
     }
 
     private synchronized void publish(Producer<byte[], byte[]> created) {
@@ -229,7 +227,7 @@ final class TopicProducer implements AutoCloseable {
     private synchronized boolean await(boolean untilRequested, long backoffMs) {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
         long leftMs = backoffMs;
-        while (!closed && (leftMs > 0 || untilRequested && !checkRequested)) {
+        while (!closed && (leftMs > 0 || (untilRequested && !checkRequested))) {
             try {
                 if (leftMs > 0) {
                     wait(leftMs);

@@ -48,7 +48,6 @@ public final class FreePorts {
                 return free.getLocalPort();
             } catch (IOException e) {
                 // An unrelated server is using this port, so try the next one.
-                continue;
             }
         }
     }

@@ -229,7 +229,7 @@ public enum FieldSequences {
     private static String field(String tag, String content) {
         int length = content.length() / 2;
         return tag
-                + (length < 128 ? "%02x".formatted(length) : "%02x%02x".formatted(length & 0x7f | 0x80, length >> 7))
+                + (length < 128 ? "%02x".formatted(length) : "%02x%02x".formatted((length & 0x7f) | 0x80, length >> 7))
                 + content;
     }
 }

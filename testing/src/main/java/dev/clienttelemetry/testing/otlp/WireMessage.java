@@ -251,7 +251,7 @@ public final class WireMessage {
         long rest = value;
         int length = 1;
         while ((rest & ~0x7FL) != 0) {
-            out.write((int) (rest & 0x7F | 0x80));
+            out.write((int) ((rest & 0x7F) | 0x80));
             rest >>>= 7;
             length++;
         }
@@ -320,7 +320,7 @@ public final class WireMessage {
 
         private void writeFixed(ByteArrayOutputStream out, int size) {
             for (int i = 0; i < size; i++) {
-                out.write((int) (bits >>> 8 * i));
+                out.write((int) (bits >>> (8 * i)));
             }
         }
     }

@@ -122,7 +122,7 @@ public final class WireRules {
         for (int i = 0; i < 10; i++) {
             advance(1, end);
             byte next = bytes[position - 1];
-            value |= (long) (next & 0x7F) << 7 * i;
+            value |= (long) (next & 0x7F) << (7 * i);
             if (next >= 0) {
                 if (i == 9 && next > 1) {
                     break;

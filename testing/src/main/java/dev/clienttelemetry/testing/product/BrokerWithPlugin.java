@@ -76,7 +76,8 @@ public final class BrokerWithPlugin implements AutoCloseable {
     public static Path pluginJar() {
         String jar = System.getProperty("plugin.jar");
         if (jar == null) {
-            throw new IllegalStateException("the system property plugin.jar is not the path of a file; run this test with mvn verify");
+            throw new IllegalStateException(
+                    "the system property plugin.jar is not the path of a file; run this test with mvn verify");
         }
         return Path.of(jar);
     }

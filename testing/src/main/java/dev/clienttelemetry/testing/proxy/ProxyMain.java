@@ -51,7 +51,7 @@ public final class ProxyMain {
                             try {
                                 proxy.close();
                             } catch (Exception e) {
-                                e.printStackTrace();
+                                throw new IllegalStateException("Cannot stop the proxy", e);
                             }
                         },
                         "proxy-shutdown"));

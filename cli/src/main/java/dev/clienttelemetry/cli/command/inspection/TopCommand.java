@@ -153,7 +153,7 @@ public final class TopCommand implements Callable<Integer> {
             Where<T> condition = where == null ? Where.everything() : Where.parse(where, fields);
             // The rows are already sorted by severity.
             Comparator<T> order = sort == null || sort.equals("severity")
-                    ? (one, other) -> 0
+                    ? Comparator.comparingInt(unused -> 0)
                     : Field.named(sort, fields).order();
             return all ->
                     all.stream().filter(condition).sorted(order).limit(limit).toList();
@@ -188,7 +188,7 @@ public final class TopCommand implements Callable<Integer> {
                         + HumanFormat.count((double) count(findings, Severity.WARNING), "warning") + " (!)"
                         + (view.inactiveGroups() == 0
                                 ? ""
-                                : ", " + HumanFormat.count(view.inactiveGroups(), "inactive group")));
+                                : ", " + HumanFormat.count((double) view.inactiveGroups(), "inactive group")));
         lines.addAll(rows.table()
                 .apply(new TerminalTables(screen.columns(), snapshot.timeMs()), selected.subList(0, shown)));
         if (once) {

@@ -94,7 +94,7 @@ public final class TrafficCommand implements Callable<Integer> {
         try {
             Where<TrafficRow> condition = where == null ? Where.everything() : Where.parse(where, Fields.TRAFFIC);
             Comparator<TrafficRow> order = sort == null
-                    ? (one, other) -> 0
+                    ? Comparator.comparingInt(unused -> 0)
                     : Field.named(sort, Fields.TRAFFIC).order();
             return all ->
                     all.stream().filter(condition).sorted(order).limit(limit).toList();

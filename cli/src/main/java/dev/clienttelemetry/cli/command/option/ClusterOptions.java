@@ -81,7 +81,7 @@ public final class ClusterOptions {
 
     /** The main class reads this option before any logger exists. */
     @Option(names = "--verbose", description = "Print the Kafka client's warnings and errors to standard error.")
-    private boolean verbose;
+    private boolean unusedVerbose;
 
     public boolean isGiven() {
         return bootstrapServer != null || commandConfig != null;

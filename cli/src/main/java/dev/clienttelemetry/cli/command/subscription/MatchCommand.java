@@ -165,7 +165,7 @@ public final class MatchCommand implements Callable<Integer> {
     }
 
     private @Nullable String port() {
-        if (port == null || port.matches("0|[1-9][0-9]{0,4}") && Integer.parseInt(port) <= 65535) {
+        if (port == null || (port.matches("0|[1-9][0-9]{0,4}") && Integer.parseInt(port) <= 65535)) {
             return port;
         }
         throw wrong("--port", port, "a number up to 65535");
@@ -179,10 +179,10 @@ public final class MatchCommand implements Callable<Integer> {
         int percent = address.indexOf('%');
         String zone = percent < 0 ? "" : address.substring(percent);
         String numbers = percent < 0 ? address : address.substring(0, percent);
-        boolean literal = numbers.matches(IPV4) && zone.isEmpty()
-                || numbers.indexOf(':') >= 0
+        boolean literal = (numbers.matches(IPV4) && zone.isEmpty())
+                || (numbers.indexOf(':') >= 0
                         && numbers.matches("[0-9A-Fa-f:.]+")
-                        && zone.matches("(%[a-zA-Z0-9._-]+)?");
+                        && zone.matches("(%[a-zA-Z0-9._-]+)?"));
         try {
             if (literal) {
                 // Does not resolve names, because the text has the form of an address.

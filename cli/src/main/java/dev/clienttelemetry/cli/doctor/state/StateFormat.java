@@ -169,7 +169,7 @@ public final class StateFormat {
 
         Content(SavedState state, int maxBytes) {
             this.state = state;
-            freeBytes = maxBytes - FRAME_BYTES - size(json(state.clusterId()));
+            freeBytes = (long) maxBytes - FRAME_BYTES - size(json(state.clusterId()));
         }
 
         void addOpenFindingsAndConsumers(boolean pushed) {
