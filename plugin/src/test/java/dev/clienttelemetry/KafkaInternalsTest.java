@@ -6,12 +6,12 @@ package dev.clienttelemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import dev.clienttelemetry.core.client.Client;
+import dev.clienttelemetry.pipeline.Pipeline;
 import dev.clienttelemetry.testing.KafkaReferences;
-import java.io.IOException;
-import java.net.URI;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.kafka.common.annotation.InterfaceAudience;
 import org.junit.jupiter.api.Test;
 
@@ -41,18 +41,11 @@ class KafkaInternalsTest {
             "org.apache.kafka.server.metrics.KafkaYammerMetrics");
 
     @Test
-    void usesOnlyTheAcceptedInternalClasses() throws IOException {
-        List<URI> classFiles = new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackages("dev.clienttelemetry")
-                        .stream()
-                        .filter(type -> !type.getPackageName().startsWith("dev.clienttelemetry.testing"))
-                        .map(type -> type.getSource().orElseThrow().getUri())
-                        .toList();
+    void usesOnlyTheAcceptedInternalClasses() throws Exception {
+        Set<String> referenced = new TreeSet<>(KafkaReferences.inModuleOf(Pipeline.class));
+        referenced.addAll(KafkaReferences.inModuleOf(Client.class));
 
-        assertThat(KafkaReferences.in(classFiles))
-                .filteredOn(name -> !isPublicApi(name))
-                .containsExactlyInAnyOrderElementsOf(ACCEPTED);
+        assertThat(referenced).filteredOn(name -> !isPublicApi(name)).containsExactlyInAnyOrderElementsOf(ACCEPTED);
     }
 
     private static boolean isPublicApi(String name) {

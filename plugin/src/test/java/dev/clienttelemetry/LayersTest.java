@@ -45,8 +45,8 @@ class LayersTest {
 
     private static final JavaClasses PLUGIN = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ROOT)
-            .that(not(resideInAPackage(within("testing"))));
+            .withImportOption(location -> !location.contains("/clienttelemetry/testing/"))
+            .importPackages(ROOT);
 
     static Stream<String> eachLayerUsesOnlyThoseBelow() {
         return LAYERS.stream();

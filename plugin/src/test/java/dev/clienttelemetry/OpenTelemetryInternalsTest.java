@@ -28,10 +28,11 @@ class OpenTelemetryInternalsTest {
 
     @Test
     void usesOnlyTheAcceptedInternalClasses() {
+        // LayersTest ensures that no other package uses OpenTelemetry.
         JavaClasses classes = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .withImportOption(location -> !location.contains("/clienttelemetry/testing/"))
-                .importPackages("dev.clienttelemetry");
+                .importPackages(
+                        "dev.clienttelemetry.export", "dev.clienttelemetry.metrics", "dev.clienttelemetry.application");
 
         assertThat(classes.stream()
                         .flatMap(type -> type.getDirectDependenciesFromSelf().stream())

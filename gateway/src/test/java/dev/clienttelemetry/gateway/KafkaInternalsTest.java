@@ -6,11 +6,7 @@ package dev.clienttelemetry.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.clienttelemetry.testing.KafkaReferences;
-import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,15 +44,8 @@ class KafkaInternalsTest {
             "org.apache.kafka.common.requests.ApiVersionsRequest");
 
     @Test
-    void usesOnlyTheAcceptedInternalClasses() throws IOException {
-        List<URI> classFiles = new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                        .importPackages("dev.clienttelemetry.gateway")
-                        .stream()
-                        .map(type -> type.getSource().orElseThrow().getUri())
-                        .toList();
-
-        assertThat(KafkaReferences.in(classFiles))
+    void usesOnlyTheAcceptedInternalClasses() throws Exception {
+        assertThat(KafkaReferences.inModuleOf(Gateway.class))
                 .filteredOn(name -> !PUBLIC_PACKAGES.contains(name.substring(0, name.lastIndexOf('.'))))
                 .containsExactlyInAnyOrderElementsOf(ACCEPTED);
     }

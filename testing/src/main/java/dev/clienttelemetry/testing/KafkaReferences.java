@@ -5,13 +5,16 @@
 package dev.clienttelemetry.testing;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the Kafka classes that class files refer to, including those that are named in a string for reflection. */
 public final class KafkaReferences {
@@ -20,14 +23,21 @@ public final class KafkaReferences {
 
     private KafkaReferences() {}
 
-    /** Returns the sorted names of the referenced classes. A nested class is reported as its top-level class. */
-    public static Set<String> in(List<URI> classFiles) throws IOException {
+    /**
+     * Returns the sorted names of the referenced classes. A nested class is reported as its top-level class.
+     *
+     * @param module a class of the directory or jar to search
+     */
+    public static Set<String> inModuleOf(Class<?> module) throws IOException, URISyntaxException {
+        Path source = Path.of(
+                module.getProtectionDomain().getCodeSource().getLocation().toURI());
         Set<String> names = new TreeSet<>();
-        for (URI classFile : classFiles) {
-            try (InputStream in = classFile.toURL().openStream()) {
-                String constants = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        try (FileSystem jar = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source);
+                Stream<Path> files = Files.walk(jar == null ? source : jar.getPath("/"))) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".class")).toList()) {
                 KAFKA_CLASS
-                        .matcher(constants)
+                        .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
                         .results()
                         .forEach(name -> names.add(name.group().replace('/', '.')));
             }

@@ -77,6 +77,7 @@ class GeneratedBackendsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("extended")
     void aBackendWithHalfTheNeededCapacityStillGetsAboutHalfOfThePushes(Excess excess) {
         Result result = run(new Scenario(600, 0.5, excess, 0, 0, 0, 1), DEFAULT_TIMEOUT_MS);
 
@@ -93,6 +94,7 @@ class GeneratedBackendsTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1200, 3", "6, 300, 2", "12, 300, 3", "30, 1200, 3"})
+    @Tag("extended")
     void brokersThatShareASlowBackendAllCatchUp(int brokerCount, int clients, int capacity) {
         List<DeliverySimulation> brokers = IntStream.range(0, brokerCount)
                 .mapToObj(seed -> new DeliverySimulation(clients / brokerCount, DEFAULTS, true, seed))
@@ -109,6 +111,7 @@ class GeneratedBackendsTest {
     }
 
     @Test
+    @Tag("extended")
     void noneOfAFewBackendsLosesOnePercent() {
         assertThat(lossyAmong(8)).isEmpty();
     }

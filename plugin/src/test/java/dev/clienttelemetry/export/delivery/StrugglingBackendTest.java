@@ -165,9 +165,24 @@ class StrugglingBackendTest {
                 .flatMap(seed -> Stream.concat(mainCases(), variations()).map(each -> Arguments.of(each, seed)));
     }
 
+    static Stream<Case> smallMainCases() {
+        return mainCases().filter(fault -> fault.clients <= 300);
+    }
+
+    static Stream<Case> largeMainCases() {
+        return mainCases().filter(fault -> fault.clients > 300);
+    }
+
     @ParameterizedTest(name = "{0}")
-    @MethodSource("mainCases")
-    void theMainCasesMeetTheirRequirements(Case fault) {
+    @MethodSource("smallMainCases")
+    void theSmallMainCasesMeetTheirRequirements(Case fault) {
+        everyCaseMeetsItsRequirements(fault, 1);
+    }
+
+    @Tag("extended")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("largeMainCases")
+    void theLargeMainCasesMeetTheirRequirements(Case fault) {
         everyCaseMeetsItsRequirements(fault, 1);
     }
 

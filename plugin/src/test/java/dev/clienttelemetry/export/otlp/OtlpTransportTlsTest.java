@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,6 +77,7 @@ class OtlpTransportTlsTest extends OtlpTransportFixture {
 
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
+    @Tag("extended")
     void aMissingOrWrongClientCertificateIsExplained(
             OtlpProtocol protocol, @TempDir Path directory, @TempDir Path others) throws Exception {
         Certificates authority = new Certificates(directory);
