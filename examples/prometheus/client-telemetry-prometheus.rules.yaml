@@ -59,7 +59,7 @@ groups:
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
           summary: Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} has sent no plugin metrics for 10 minutes
-      - alert: ClientTelemetryPushesRefused
+      - alert: ClientTelemetryPushesRejected
         expr: |-
           sum by (kafka_cluster_id, kafka_node_id, error_type) (
             (
@@ -78,7 +78,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrejected
           summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} rejected pushes as too large or malformed: {{ $labels.error_type }}'
       - alert: ClientTelemetryBufferFull
         expr: |-

@@ -56,7 +56,7 @@ groups:
         annotations:
           runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
           summary: Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} has sent no plugin metrics for 10 minutes
-      - alert: ClientTelemetryPushesRefused
+      - alert: ClientTelemetryPushesRejected
         expr: |-
           sum by (kafka\.cluster\.id, kafka\.node\.id, error\.type) (
             (
@@ -75,7 +75,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
+          runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrejected
           summary: 'Broker {{ index $labels "kafka.node.id" }} of cluster {{ index $labels "kafka.cluster.id" }} rejected pushes as too large or malformed: {{ index $labels "error.type" }}'
       - alert: ClientTelemetryBufferFull
         expr: |-

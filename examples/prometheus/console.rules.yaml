@@ -41,7 +41,7 @@ groups:
           summary: The console cannot read the cluster, or its evaluation fails. It cannot detect new problems. See its log.
           runbook_url: '{{ $labels.url }}'
 
-      - alert: KafkaClientConsolePartlyBlind
+      - alert: KafkaClientConsoleDegraded
         expr: |
           group by (job, url) (
             client_metrics_console_ready == 1 and on (job, instance) (

@@ -64,7 +64,7 @@ spec:
           annotations:
             runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrybrokersilent
             summary: Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} has sent no plugin metrics for 10 minutes
-        - alert: ClientTelemetryPushesRefused
+        - alert: ClientTelemetryPushesRejected
           expr: |-
             sum by (kafka_cluster_id, kafka_node_id, error_type) (
               (
@@ -83,7 +83,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrefused
+            runbook_url: https://github.com/clienttelemetry/kafka-client-telemetry/blob/main/src/site/markdown/operations.md#clienttelemetrypushesrejected
             summary: 'Broker {{ $labels.kafka_node_id }} of cluster {{ $labels.kafka_cluster_id }} rejected pushes as too large or malformed: {{ $labels.error_type }}'
         - alert: ClientTelemetryBufferFull
           expr: |-
@@ -262,7 +262,7 @@ spec:
           annotations:
             summary: The console cannot read the cluster, or its evaluation fails. It cannot detect new problems. See its log.
             runbook_url: '{{ $labels.url }}'
-        - alert: KafkaClientConsolePartlyBlind
+        - alert: KafkaClientConsoleDegraded
           expr: |
             group by (job, url) (
               client_metrics_console_ready == 1 and on (job, instance) (

@@ -118,6 +118,6 @@ tests:
       - expr: count by (alertname, job) (last_over_time(ALERTS{alertstate="firing"}[1h]))
         eval_time: 19m
         exp_samples:
-          - {labels: '{alertname="KafkaClientConsolePartlyBlind", job="denied"}', value: 1}
-          - {labels: '{alertname="KafkaClientConsolePartlyBlind", job="errors"}', value: 1}
+          - {labels: '{alertname="KafkaClientConsoleDegraded", job="denied"}', value: 1}
+          - {labels: '{alertname="KafkaClientConsoleDegraded", job="errors"}', value: 1}
           - {labels: '{alertname="KafkaClientConsoleHiddenResources", job="hidden"}', value: 1}

@@ -209,7 +209,7 @@ tests:
               kafka_cluster_id: 'c'
             exp_annotations:
               summary: 'Only 50% of the clients of cluster c are pushing metrics'
-  - name: ClientTelemetryPushesRefused
+  - name: ClientTelemetryPushesRejected
     interval: 1m
     input_series:
       - series: 'client_telemetry_broker_push_errors_total{kafka_cluster_id="c",kafka_node_id="1",error_type="INVALID_RECORD"}'
@@ -224,13 +224,13 @@ tests:
         values: '0x20 1x40'
     alert_rule_test:
       - eval_time: 5m
-        alertname: ClientTelemetryPushesRefused
+        alertname: ClientTelemetryPushesRejected
         exp_alerts:
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '2', error_type: 'INVALID_RECORD'}
             exp_annotations:
               summary: 'Broker 2 of cluster c rejected pushes as too large or malformed: INVALID_RECORD'
       - eval_time: 25m
-        alertname: ClientTelemetryPushesRefused
+        alertname: ClientTelemetryPushesRejected
         exp_alerts:
           - exp_labels: {severity: warning, kafka_cluster_id: 'c', kafka_node_id: '1', error_type: 'INVALID_RECORD'}
             exp_annotations:
@@ -239,7 +239,7 @@ tests:
             exp_annotations:
               summary: 'Broker gateway of cluster c rejected pushes as too large or malformed: truncated'
       - eval_time: 50m
-        alertname: ClientTelemetryPushesRefused
+        alertname: ClientTelemetryPushesRejected
         exp_alerts: []
   - name: ClientTelemetryStateNearlyFull
     interval: 1m

@@ -51,7 +51,7 @@ final class GatewayDashboard {
                         .value(total("", metric("gateway_late_answers_total"))),
                 stat("Rejected requests", ERROR_COUNT)
                         .about("Requests within the time range that were rejected because a limit was reached.")
-                        .value(total("", metric("gateway_refused_requests_total"))));
+                        .value(total("", metric("gateway_rejected_requests_total"))));
     }
 
     private static Dashboard.Row requests() {
@@ -63,13 +63,13 @@ final class GatewayDashboard {
                         .lines("unknown", perMinute("", metric("unknown_instance_requests_total"))),
                 graph("Rejected pushes", PER_MINUTE)
                         .about("Pushes that were rejected because of their payload, by reason.")
-                        .nonZero("{{reason}}", perMinute("reason", metric("gateway_refused_pushes_total"))),
+                        .nonZero("{{reason}}", perMinute("reason", metric("gateway_rejected_pushes_total"))),
                 graph("Throttled pushes", PER_MINUTE)
                         .about("Pushes that arrived before the push interval had elapsed.")
                         .nonZero(NAME, perMinute(GATEWAY, metric("throttled_requests_total"))),
                 graph("Rejected instances", PER_MINUTE)
                         .about("Requests from connections that exceeded the limit of ten new client instances.")
-                        .nonZero(NAME, perMinute(GATEWAY, metric("gateway_refused_instances_total"))));
+                        .nonZero(NAME, perMinute(GATEWAY, metric("gateway_rejected_instances_total"))));
     }
 
     private static Dashboard.Row load() {

@@ -70,7 +70,7 @@ final class Rules {
                             + " (last_over_time(@client_telemetry.plugin.exports[1h])) unless group by (kafka.cluster.id,"
                             + " kafka.node.id) (last_over_time(@client_telemetry.plugin.exports[10m]))"),
             Rule.alert(
-                    "ClientTelemetryPushesRefused",
+                    "ClientTelemetryPushesRejected",
                     "warning",
                     "0m",
                     "Broker {{ $labels.kafka.node.id }} of cluster {{ $labels.kafka.cluster.id }} rejected"

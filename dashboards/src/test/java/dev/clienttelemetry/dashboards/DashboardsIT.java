@@ -274,7 +274,7 @@ class DashboardsIT {
         assertAlert(backend, "KafkaProducerBufferExhausted", "client_application", "full-writer");
         assertAlert(backend, "KafkaClientThrottled", "client_application", "throttled-writer");
         assertAlert(backend, "KafkaClientHarmfulVersion", "client_software_version", "4.0.1", "2.6.1");
-        assertAlert(backend, "ClientTelemetryPushesRefused", node, "1");
+        assertAlert(backend, "ClientTelemetryPushesRejected", node, "1");
         assertAlert(backend, "ClientTelemetrySubscriptionSourceFailing", node, "1");
         for (String quiet : List.of(
                 "PushesDropped",

@@ -196,7 +196,7 @@ public final class StateBudget {
                 || (after <= entitledLimit && shares.isEntitled(account.owner, account.purpose, more, sharedBytes));
         // Limiting the size of a lease keeps a single client instance from taking all of its owner's memory.
         if (more > 0 && (!fits || leaseBytes > reserveBytes)) {
-            countLoss(account, StateDropReason.REFUSED);
+            countLoss(account, StateDropReason.REJECTED);
             return false;
         }
         add(account, more);

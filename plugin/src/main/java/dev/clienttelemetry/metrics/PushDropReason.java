@@ -13,7 +13,7 @@ public enum PushDropReason {
     /** The decompressed push is larger than {@code telemetry.max.bytes}. */
     TOO_LARGE,
     /** The backend permanently rejected the push. */
-    REFUSED_BY_BACKEND,
+    REJECTED_BY_BACKEND,
     /** The push is too large for a record in the telemetry topic. */
     RECORD_TOO_LARGE,
     /** The push was not delivered within {@code client.telemetry.batch.max.age.ms}. */

@@ -207,7 +207,7 @@ class DeliveryTest {
             await().atMost(Duration.ofSeconds(60)).until(() -> buffer.pushes() == 0);
             assertThat(acceptedPushes()).isEqualTo(99);
             assertThat(accepted.get("instance3")).containsExactly(0L, 1L, 2L, 3L, 4L, 6L, 7L, 8L, 9L);
-            assertThat(metrics.exporter("otlp").pushesDropped().total(PushDropReason.REFUSED_BY_BACKEND))
+            assertThat(metrics.exporter("otlp").pushesDropped().total(PushDropReason.REJECTED_BY_BACKEND))
                     .isEqualTo(1);
         }
     }

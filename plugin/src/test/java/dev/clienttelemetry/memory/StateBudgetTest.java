@@ -35,7 +35,7 @@ class StateBudgetTest {
 
         assertThat(budget.bytes()).isBetween(7_000_000 - 2 * PIECE_BYTES, 7_000_000L);
         assertThat(evicted).isEmpty();
-        assertThat(metrics.stateDropped().total(StateDropReason.REFUSED)).isEqualTo(1);
+        assertThat(metrics.stateDropped().total(StateDropReason.REJECTED)).isEqualTo(1);
     }
 
     @Test

@@ -329,7 +329,7 @@ class IncidentSimulationTest {
                 ReasonCounter<PushDropReason> dropped = plugin.stop().pushesDropped();
                 evictedPushes += dropped.total(PushDropReason.BUFFER_FULL);
                 droppedPushes +=
-                        dropped.total(PushDropReason.BUFFER_FULL) + dropped.total(PushDropReason.REFUSED_BY_BACKEND);
+                        dropped.total(PushDropReason.BUFFER_FULL) + dropped.total(PushDropReason.REJECTED_BY_BACKEND);
                 plugin = null;
             }
 

@@ -203,7 +203,7 @@ class PushAccountingTest {
         assertThat(value(Instrument.PUSHES_EMPTY)).isEqualTo(of(Kind.NOTHING) + of(Kind.NOT_MEASURED));
         assertThat(dropped(PushDropReason.TOO_LARGE)).isEqualTo(of(Kind.TOO_LARGE));
         assertThat(dropped(PushDropReason.INTERNAL_ERROR)).isEqualTo(of(Kind.OUR_FAULT));
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isPositive();
+        assertThat(dropped(PushDropReason.REJECTED_BY_BACKEND)).isPositive();
         assertThat(value(Instrument.PUSHES_DELIVERED)).isPositive().isEqualTo(taken.size());
         assertThat(shown.value(Instrument.PUSHES_DELIVERED, "topic"))
                 .as("a push that one backend rejects still reaches the other")

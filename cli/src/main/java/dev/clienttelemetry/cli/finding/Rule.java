@@ -45,7 +45,7 @@ public enum Rule {
     RECORDS_DROPPED("Kafka Streams is dropping records"),
     ACKNOWLEDGEMENTS_FAIL("A share consumer cannot acknowledge records"),
     HARMFUL_VERSION("The client's version has a known serious bug"),
-    TELEMETRY_REFUSED("A broker is rejecting or dropping pushes"),
+    TELEMETRY_REJECTED("A broker is rejecting or dropping pushes"),
     RECORDS_NOT_BATCHED("A busy producer sends its records one by one"),
     NO_COMPRESSION("A busy producer does not use compression"),
     DEFAULT_CLIENT_ID("A client id does not identify its application");

@@ -276,7 +276,7 @@ class ServiceIT {
             admin.deleteAcls(ACLS.stream().map(AclBinding::toFilter).toList())
                     .all()
                     .get();
-            awaitAlerts(prometheus, "KafkaClientConsolePartlyBlind");
+            awaitAlerts(prometheus, "KafkaClientConsoleDegraded");
 
             grant();
             awaitAlerts(prometheus);

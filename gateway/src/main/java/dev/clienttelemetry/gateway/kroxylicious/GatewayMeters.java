@@ -62,7 +62,7 @@ final class GatewayMeters implements AutoCloseable {
                     "not_served.connections",
                     "Connections closed because the upstream broker did not confirm that they are authenticated");
             this.instancesRejected = counter(
-                    "refused.instances",
+                    "rejected.instances",
                     "Telemetry requests throttled because their connection had too many client instances");
             registerWorkers(gateway.workers());
             TelemetryRequestMetrics metrics = gateway.metrics();
@@ -101,7 +101,7 @@ final class GatewayMeters implements AutoCloseable {
                 workers,
                 Workers::late,
                 "Telemetry requests throttled because they took too long to process");
-        total("refused.requests", workers, Workers::rejected, "Telemetry requests throttled due to a full queue");
+        total("rejected.requests", workers, Workers::rejected, "Telemetry requests throttled due to a full queue");
     }
 
     private void gauge(String name, @Nullable String unit, Supplier<Number> value, String description) {
@@ -121,7 +121,7 @@ final class GatewayMeters implements AutoCloseable {
 
     private void registerRejectedPushes(String reason, dev.clienttelemetry.metrics.Counter pushes) {
         total(
-                "refused.pushes",
+                "rejected.pushes",
                 pushes,
                 dev.clienttelemetry.metrics.Counter::total,
                 "Pushes rejected because of their payload before they reached the plugin",

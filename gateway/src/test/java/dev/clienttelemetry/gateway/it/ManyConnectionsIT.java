@@ -103,7 +103,7 @@ class ManyConnectionsIT {
                     payload.length,
                     sum / count * 1e6,
                     max * 1e6,
-                    gateway.prometheus("client_telemetry_gateway_refused_requests_total"),
+                    gateway.prometheus("client_telemetry_gateway_rejected_requests_total"),
                     peakMemory(gateway.proxy.pid()),
                     HEAP);
             // Two steps of each request run there: handing it to a worker, and forwarding the response.

@@ -175,7 +175,8 @@ class ClientTelemetryFilterTest {
                     answer(host.request(host.connection(), FilterHost.header(ApiKeys.PUSH_TELEMETRY, 0), push));
 
             assertThat(rejected.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
-            assertThat(count(host, "client_telemetry.gateway.refused.requests")).isEqualTo(1);
+            assertThat(count(host, "client_telemetry.gateway.rejected.requests"))
+                    .isEqualTo(1);
             assertThat(gauge(host, "client_telemetry.gateway.waiting.requests")).isEqualTo(2);
             assertThat(gauge(host, "client_telemetry.gateway.waiting"))
                     .isEqualTo(host.gateway.workers().waitingBytes())
@@ -239,7 +240,7 @@ class ClientTelemetryFilterTest {
 
     private static double refusedPushes(FilterHost host, String reason) {
         return host.registry
-                .get("client_telemetry.gateway.refused.pushes")
+                .get("client_telemetry.gateway.rejected.pushes")
                 .tag("reason", reason)
                 .functionCounter()
                 .count();
@@ -473,7 +474,7 @@ class ClientTelemetryFilterTest {
             assertThat(rejected.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
             assertThat(unknown.errorCode()).isEqualTo(Errors.THROTTLING_QUOTA_EXCEEDED.code());
             assertThat(host.registry
-                            .get("client_telemetry.gateway.refused.instances")
+                            .get("client_telemetry.gateway.rejected.instances")
                             .counter()
                             .count())
                     .isEqualTo(2);

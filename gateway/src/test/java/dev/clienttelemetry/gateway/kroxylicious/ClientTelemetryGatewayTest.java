@@ -175,10 +175,10 @@ class ClientTelemetryGatewayTest {
                         "client_telemetry.gateway.header.violations",
                         "client_telemetry.gateway.waiting",
                         "client_telemetry.gateway.waiting.requests",
-                        "client_telemetry.gateway.refused.requests",
+                        "client_telemetry.gateway.rejected.requests",
                         "client_telemetry.gateway.late.answers",
-                        "client_telemetry.gateway.refused.pushes");
-        assertThat(meters().get("client_telemetry.gateway.refused.pushes"))
+                        "client_telemetry.gateway.rejected.pushes");
+        assertThat(meters().get("client_telemetry.gateway.rejected.pushes"))
                 .extracting(meter -> meter.getId().getTag("reason"))
                 .containsExactlyInAnyOrder("unsupported_compression", "too_large", "undecompressable");
         assertThat(CountingProvider.open).isEqualTo(1);
@@ -193,7 +193,7 @@ class ClientTelemetryGatewayTest {
             strings = {
                 "client_telemetry.gateway.header.violations",
                 "client_telemetry.gateway.waiting",
-                "client_telemetry.gateway.refused.requests",
+                "client_telemetry.gateway.rejected.requests",
                 "client_telemetry.instances",
             })
     void aRejectedMeterLeaksNothingAndTheNextStartSucceeds(String meter) {
@@ -311,7 +311,7 @@ class ClientTelemetryGatewayTest {
                             .functionCounter()
                             .count())
                     .isEqualTo(1));
-            assertThat(registry.get("client_telemetry.gateway.refused.requests")
+            assertThat(registry.get("client_telemetry.gateway.rejected.requests")
                             .functionCounter()
                             .count())
                     .isZero();

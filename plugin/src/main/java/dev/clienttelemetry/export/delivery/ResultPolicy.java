@@ -127,7 +127,7 @@ final class ResultPolicy {
             case TOO_LARGE -> tooLarge(delivery, result, now);
             case RECORD_TOO_LARGE -> dropTooLarge(batch, PushDropReason.RECORD_TOO_LARGE, result.detail(), now);
             case ENDPOINT_REJECTS -> {
-                queue.done(batch, PushDropReason.REFUSED_BY_BACKEND, now);
+                queue.done(batch, PushDropReason.REJECTED_BY_BACKEND, now);
                 log.warn(
                         "endpoint",
                         () -> "Dropped a batch of " + batch.size() + " bytes, because the "
@@ -227,7 +227,7 @@ final class ResultPolicy {
             return;
         }
         queue.isolate(batch.first().source(), ISOLATION_NANOS, now);
-        queue.done(batch, PushDropReason.REFUSED_BY_BACKEND, now);
+        queue.done(batch, PushDropReason.REJECTED_BY_BACKEND, now);
         log.warn(
                 "refused",
                 () -> "Dropped " + batch.first().describe() + ", which the backend rejected: " + result.detail()
@@ -238,7 +238,7 @@ final class ResultPolicy {
         Batch batch = delivery.batch;
         if (batch.itemCount() == 1) {
             dropTooLarge(
-                    batch, PushDropReason.REFUSED_BY_BACKEND, result.detail() + ". Raise the backend's limit", now);
+                    batch, PushDropReason.REJECTED_BY_BACKEND, result.detail() + ". Raise the backend's limit", now);
             return;
         }
         int size = batch.size();

@@ -40,7 +40,7 @@ class BatchSplittingTest extends DeliveryFixture {
                     .contains("client-" + (int) 'f', "For 30 minutes, data from this source");
         }
 
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(1);
+        assertThat(dropped(PushDropReason.REJECTED_BY_BACKEND)).isEqualTo(1);
         assertThat(metrics.counter(Instrument.POINTS_SENT).total()).isEqualTo(7 * 3);
         assertThat(requests.sent)
                 .containsExactly("a1 b1 c1 d1 e1 f1 g1 h1", "a1 b1 c1 d1", "e1 f1 g1 h1", "e1 f1", "g1 h1", "e1", "f1");
@@ -91,7 +91,7 @@ class BatchSplittingTest extends DeliveryFixture {
         }
 
         assertThat(requests.sent).containsExactly("a1 a2 a3 b1", "a1 a2 a3", "b1", "a1", "a2 a3", "a2", "a3");
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(1);
+        assertThat(dropped(PushDropReason.REJECTED_BY_BACKEND)).isEqualTo(1);
         assertThat(metrics.counter(Instrument.POINTS_SENT).total()).isEqualTo(3 * 3);
     }
 

@@ -203,7 +203,7 @@ class BatchingTest extends DeliveryFixture {
             stepAfter(LINGER_MS);
         }
 
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(1);
+        assertThat(dropped(PushDropReason.REJECTED_BY_BACKEND)).isEqualTo(1);
         assertThat(metrics.counter(Instrument.PUSHES_DELIVERED).total()).isEqualTo(2);
     }
 }

@@ -272,7 +272,7 @@ class RetryTest extends DeliveryFixture {
         stepAfter(100_000);
 
         assertThat(requests.sent).hasSize(1);
-        assertThat(dropped(PushDropReason.REFUSED_BY_BACKEND)).isEqualTo(2);
+        assertThat(dropped(PushDropReason.REJECTED_BY_BACKEND)).isEqualTo(2);
         assertThat(buffer.bytes()).isZero();
     }
 

@@ -161,7 +161,7 @@ class TwoExportersTest {
                 case 3 -> {
                     if (!inFlight.isEmpty()) {
                         boolean delivered = random.nextBoolean();
-                        PushDropReason reason = delivered ? null : PushDropReason.REFUSED_BY_BACKEND;
+                        PushDropReason reason = delivered ? null : PushDropReason.REJECTED_BY_BACKEND;
                         owners.remove().done(inFlight.remove(), reason, clock.getAsLong());
                     }
                 }

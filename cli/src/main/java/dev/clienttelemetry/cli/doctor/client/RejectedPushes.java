@@ -20,14 +20,14 @@ final class RejectedPushes implements Check {
             double dropped = broker.series(Broker.Counter.PUSHES_DROPPED).increase();
             if (rejected > 0) {
                 examination
-                        .report(Rule.TELEMETRY_REFUSED, Severity.ADVICE, subject)
+                        .report(Rule.TELEMETRY_REJECTED, Severity.ADVICE, subject)
                         .evidence("Pushes that Kafka rejected as too large or malformed: "
                                 + HumanFormat.number(rejected) + ".")
                         .remedy("Raise telemetry.max.bytes or subscribe to fewer metrics. Then restart the client,"
                                 + " because it has stopped pushing.");
             } else if (dropped > 0) {
                 examination
-                        .report(Rule.TELEMETRY_REFUSED, Severity.ADVICE, subject)
+                        .report(Rule.TELEMETRY_REJECTED, Severity.ADVICE, subject)
                         .evidence("Pushes that the plugin dropped: " + HumanFormat.number(dropped) + ".")
                         .remedy("The broker's log names the exporter and the reason.");
             }

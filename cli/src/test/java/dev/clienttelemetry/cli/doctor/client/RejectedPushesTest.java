@@ -21,7 +21,7 @@ class RejectedPushesTest {
         scene.broker(1, metric, "5 5", "error.type", "INVALID_RECORD");
         scene.broker(2, metric, "5 6", "error.type", "INVALID_RECORD");
 
-        assertThat(scene.verdicts(60)).isEqualTo("advice telemetry-refused");
+        assertThat(scene.verdicts(60)).isEqualTo("advice telemetry-rejected");
         assertThat(scene.only(60).subject()).isEqualTo("broker 2");
         assertThat(scene.only(60).evidence()).endsWith(evidence);
         assertThat(scene.only(60).remedy()).contains(remedy);
