@@ -20,7 +20,7 @@
     </properties>
 
     <dependencies>
-        <!-- Bundled and relocated. Decision 023 explains why the plugin does not use OpenTelemetry's senders. -->
+        <!-- Bundled and relocated. Decision 006 explains why the plugin does not use OpenTelemetry's senders. -->
         <dependency>
             <groupId>io.opentelemetry</groupId>
             <artifactId>opentelemetry-exporter-otlp</artifactId>

@@ -161,7 +161,7 @@ class PanelRulesTest {
     @Test
     void graphsOfErrorsOmitSeriesWithoutErrors() {
         assertThat(queries("timeseries"))
-                .filteredOn(query -> query.matches(".*_(errors?|failed|dropped|refused)_.*"))
+                .filteredOn(query -> query.matches(".*_(errors?|failed|dropped|rejected)_.*"))
                 // The incoming rate only subtracts errors.
                 .filteredOn(query -> !query.contains("record_send_total"))
                 .isNotEmpty()
