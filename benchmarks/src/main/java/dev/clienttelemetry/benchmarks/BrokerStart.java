@@ -32,12 +32,12 @@ import javax.management.remote.JMXServiceURL;
 /**
  * Measures a broker's startup without the plugin and with each of the given jars, in alternation. It prints the median
  * time from the start of the JVM until Kafka logs that it has started, and the median numbers of classes and threads
- * after the plugin's warm-up. Arguments: {@code RUNS JAR...}.
+ * 15 seconds later. Arguments: {@code RUNS JAR...}.
  */
 public final class BrokerStart {
     private static final String STARTED = "Kafka Server started";
     private static final DateTimeFormatter LOG_TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS");
-    private static final long WARM_UP_SECONDS = 15;
+    private static final long SETTLING_SECONDS = 15;
 
     private BrokerStart() {}
 
@@ -76,7 +76,7 @@ public final class BrokerStart {
         }
         try (KafkaCluster cluster = builder.start()) {
             KafkaNode node = cluster.node(1);
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(WARM_UP_SECONDS));
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(SETTLING_SECONDS));
             try (JMXConnector jmx = JMXConnectorFactory.connect(new JMXServiceURL(node.jmxUrl()))) {
                 MBeanServerConnection beans = jmx.getMBeanServerConnection();
                 return new Start(
