@@ -136,7 +136,8 @@ class ReadmeIT {
                 await().untilAsserted(() -> assertThat(console.err())
                         .contains(
                                 "READ on the topic",
-                                "DESCRIBE on topics, groups and transactional ids",
+                                "DESCRIBE on topics.",
+                                "DESCRIBE on groups and transactional ids",
                                 "DescribeConfigs")
                         .doesNotContain("succeed again", "Without --state"));
                 run(home, step(broker, "console-acls"));

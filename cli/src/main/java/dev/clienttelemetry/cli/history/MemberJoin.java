@@ -123,9 +123,11 @@ final class MemberJoin {
         if (!instances.isEmpty()) {
             return instances.get(instances.size() - 1).history().identity().application();
         }
-        return previous != null
-                ? previous
-                : applicationNamed.apply(
-                        ApplicationRules.BUILT_IN.match(null, groupId, null).name());
+        if (previous == null) {
+            return applicationNamed.apply(
+                    ApplicationRules.BUILT_IN.match(null, groupId, null).name());
+        }
+        // The first push of an application can arrive after the members of this group have left.
+        return previous.principal().isEmpty() ? applicationNamed.apply(previous.name()) : previous;
     }
 }

@@ -34,6 +34,10 @@ final class SoftwareInventory {
     /** Allows for the plugin's producer and Admin client, and for the client that writes transaction markers. */
     private static final int CLIENTS_PER_BROKER = 3;
 
+    /** A client that has found no subscription asks again only after five minutes. */
+    private static final String NO_SUBSCRIPTION =
+            "no subscription matches, the clients have not picked it up yet (which can take five minutes)";
+
     private SoftwareInventory() {}
 
     static List<SoftwareRow> of(Snapshot snapshot) {
@@ -116,7 +120,7 @@ final class SoftwareInventory {
             }
             return isBefore(library, "3.7.0")
                     ? "too old: Java clients push from 3.7"
-                    : "no subscription matches, enable.metrics.push is false (as in brokers and admin"
+                    : NO_SUBSCRIPTION + ", enable.metrics.push is false (as in brokers and admin"
                             + " tools), or the client was not restarted since the plugin was"
                             + " installed" + orDisconnected(software);
         }
@@ -126,7 +130,7 @@ final class SoftwareInventory {
             }
             return isBefore(library, "2.5.0")
                     ? "too old: librdkafka pushes from 2.5, and safely from 2.10.1"
-                    : "no subscription matches, or enable.metrics.push is false";
+                    : NO_SUBSCRIPTION + ", or enable.metrics.push is false";
         }
         if (library.name().equals("unknown")) {
             return "it sends no software name: a client without KIP-714, or a broker's own connection";
@@ -135,7 +139,7 @@ final class SoftwareInventory {
             return "unknown: there are too many software names and versions to report each one";
         }
         return OTHERS_WITH_SUPPORT.contains(library.name())
-                ? "no subscription matches, or the version is too old"
+                ? NO_SUBSCRIPTION + ", or the version is too old"
                 : "not known to support KIP-714";
     }
 

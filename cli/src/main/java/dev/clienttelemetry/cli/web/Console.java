@@ -50,6 +50,7 @@ public final class Console implements AutoCloseable {
     private long errors;
     private Instant lastErrorLog = Instant.EPOCH;
     private String loggedFailures = "";
+    private long loggedRestrictions;
     private Instant lastFailureLog = Instant.EPOCH;
     private @Nullable Instant loadingSince;
     private Instant lastLoadingLog = Instant.EPOCH;
@@ -117,25 +118,33 @@ public final class Console implements AutoCloseable {
 
     /**
      * Logs the first failure and the recovery immediately, and a change from one failure to another at most once a
-     * minute.
+     * minute. Permissions that only some checks need are logged when their number changes, because their messages also
+     * change with the cluster's topics.
      */
     private void logFailures(Coverage coverage) {
         String failures = messages(coverage, CoverageGap::isFailure);
-        boolean tooEarly = !failures.isEmpty() && !loggedFailures.isEmpty() && isRecent(lastFailureLog);
-        if (failures.equals(loggedFailures) || tooEarly) {
+        Predicate<CoverageGap> isRestriction = gap -> gap.kind() == CoverageGap.Kind.RESTRICTED;
+        long restrictionCount = coverage.gaps().stream().filter(isRestriction).count();
+        boolean hadFailed = !loggedFailures.isEmpty();
+        boolean changed =
+                !failures.equals(loggedFailures) || (failures.isEmpty() && restrictionCount != loggedRestrictions);
+        if (!changed || (!failures.isEmpty() && hadFailed && isRecent(lastFailureLog))) {
             return;
         }
         loggedFailures = failures;
+        loggedRestrictions = restrictionCount;
         lastFailureLog = clock.instant();
-        String restrictions = messages(coverage, gap -> gap.kind() == CoverageGap.Kind.RESTRICTED);
+        String restrictions = messages(coverage, isRestriction);
         if (!failures.isEmpty()) {
             log.accept(("A read has failed. Open findings stay open, and the console keeps trying. " + failures + " "
                             + restrictions)
                     .strip());
         } else if (restrictions.isEmpty()) {
             log.accept("All reads succeed again.");
-        } else {
+        } else if (hadFailed) {
             log.accept("The failed reads succeed again, but a permission is still missing. " + restrictions);
+        } else {
+            log.accept("A permission is missing. " + restrictions);
         }
     }
 

@@ -599,8 +599,8 @@ class LiveIT {
     @CsvSource(
             delimiter = '|',
             value = {
-                "guest | DENIED | DESCRIBE on topics, groups and transactional ids.",
-                "reader | DENIED | DESCRIBE on topics, groups and transactional ids.",
+                "guest | DENIED | DESCRIBE on topics. It also needs DESCRIBE on groups and transactional ids,",
+                "reader | DENIED | DESCRIBE on topics. It also needs DESCRIBE on groups and transactional ids,",
                 "nogroups | DENIED | DESCRIBE on groups.",
                 "notransactions | RESTRICTED | DESCRIBE on transactional ids.",
                 "noconfigs | RESTRICTED | DESCRIBE_CONFIGS on topics"

@@ -42,6 +42,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -205,15 +206,40 @@ class ConsoleTest {
     @Test
     void theRecoveryNamesThePermissionsThatAreStillMissing() {
         console.update(fleet.fail(CoverageGap.Kind.DENIED));
-        long timeMs = fleet.run(1).timeMs();
-        FleetHistory restricted = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
-        List<CoverageGap> gaps = List.of(new CoverageGap(CoverageGap.Kind.RESTRICTED, "Needs DESCRIBE_CONFIGS."));
-        restricted.add(new TopicStatus(timeMs, 0, 0, null));
-        restricted.add(new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), gaps, null));
 
-        console.update(restricted.snapshot(timeMs));
+        console.update(restricted("Needs DESCRIBE_CONFIGS."));
 
         assertThat(log).last().asString().endsWith("Needs DESCRIBE_CONFIGS.").doesNotContain("All reads");
+    }
+
+    @Test
+    void logsOnceThatAPermissionIsMissingAndOnceThatItHasBeenGranted() {
+        console.update(restricted("Needs DESCRIBE_CONFIGS on 2 topics."));
+        console.update(restricted("Needs DESCRIBE_CONFIGS on 3 topics."));
+        console.update(restricted());
+        console.update(restricted());
+
+        assertThat(log)
+                .containsExactly(
+                        "A permission is missing. Needs DESCRIBE_CONFIGS on 2 topics.", "All reads succeed again.");
+    }
+
+    private Snapshot restricted(String... messages) {
+        long timeMs = fleet.run(1).timeMs();
+        FleetHistory history = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        List<CoverageGap> gaps = Stream.of(messages)
+                .map(message -> new CoverageGap(CoverageGap.Kind.RESTRICTED, message))
+                .toList();
+        history.add(new TopicStatus(timeMs, 0, 0, null));
+        history.add(new ClusterSample(timeMs, Set.of(), List.of(), Set.of(), List.of(), List.of(), gaps, null));
+        return history.snapshot(timeMs);
+    }
+
+    @Test
+    void aMissingTopicAlsoPointsToTheBrokersLog() throws Exception {
+        console.update(fleet.fail(CoverageGap.Kind.NO_TOPIC));
+
+        assertThat(viewer.page("").select("#setup").text()).contains("broker's log");
     }
 
     @Test
@@ -223,6 +249,8 @@ class ConsoleTest {
         assertThat(operations(viewer.page("").select("#setup pre").text()))
                 .hasSize(3)
                 .isEqualTo(operations(Recipe.read("installation.md", "console-acls")));
+        assertThat(viewer.page("").select("#setup pre").text().lines())
+                .allMatch(command -> command.contains("--command-config"));
     }
 
     private static List<String> operations(String commands) {

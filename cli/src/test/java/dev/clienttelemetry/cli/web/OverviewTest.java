@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the status, the numbers and the advice of the console agree with each other. */
 class OverviewTest {
@@ -51,6 +53,67 @@ class OverviewTest {
                         row -> assertThat(row).contains("8,400", "blue", "(retired)"));
         assertThat(story.finding().evidence()).contains("deployment").doesNotContain("not been seen");
         assertThat(story.finding().remedy()).doesNotContain("start it again");
+    }
+
+    @Test
+    void aReplacedGroupThatNeverPushedJoinsTheApplicationOfItsSuccessor() throws Exception {
+        story.group("blue", steady().stoppingAt(ofSeconds(120)))
+                .clientId("billing")
+                .leavesAt(ofSeconds(120));
+        story.group("green", second -> 10 * second - 50).clientId("billing").exists(second -> second > 120);
+        story.client("billing").as("app").firstPushAt(ofSeconds(180));
+
+        assertThat(viewAt(600).api("applications")).singleElement().satisfies(application -> {
+            assertThat(application.path("principal").asText()).endsWith("app");
+            assertThat(application.path("lag").asInt()).isEqualTo(50);
+        });
+    }
+
+    @Test
+    void anEmptyGroupJoinsNoApplicationIfSeveralPrincipalsUseItsName() throws Exception {
+        story.group("blue", steady().stoppingAt(ofSeconds(120)))
+                .clientId("billing")
+                .leavesAt(ofSeconds(120));
+        story.client("billing").as("one").firstPushAt(ofSeconds(180));
+        story.client("billing").as("other").firstPushAt(ofSeconds(180));
+
+        assertThat(viewAt(600).api("applications")).hasSize(3);
+    }
+
+    @Test
+    void anApplicationIsNotCalledInactiveBeforeItsGroupIs() throws Exception {
+        story.group("billing", steady().stoppingAt(ofSeconds(120))).leavesAt(ofSeconds(120));
+
+        Viewer viewer = viewAt(600);
+
+        assertThat(viewer.api("applications").path(0).path("inactive").asBoolean())
+                .isFalse();
+        assertThat(viewer.page("").select("#applications .badge").text()).isEqualTo("no instances");
+    }
+
+    @Test
+    void aNewInstallationIsToldToWaitBeforeItIsToldToChangeAnything() throws Exception {
+        story.group("billing", steady());
+
+        assertThat(viewAt(30).page("").select("#setup").text())
+                .containsSubsequence("waiting for clients", "five minutes", "client-metrics apply")
+                .doesNotContain("missing");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"apache-kafka-java, 4.3.2", "librdkafka, 2.14.1", "kgo, 1.20.0"})
+    void aSupportedClientMayStillBeWaitingForItsSubscription(String name, String version) throws Exception {
+        PushBytes report = PushBytes.cumulative(1, Story.ms(0));
+        report.gauge(
+                "client_telemetry.broker.connections",
+                100,
+                "client_software_name",
+                name,
+                "client_software_version",
+                version);
+        story.add(Records.ofBroker(1).at(Story.ms(0), report.bytes()));
+
+        assertThat(viewAt(30).page("").select("#not-pushing tbody").text()).contains("five minutes");
     }
 
     @Test

@@ -17,7 +17,6 @@ import dev.clienttelemetry.cli.web.server.ServerSettings;
 import dev.clienttelemetry.core.subscription.ClusterException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -116,7 +115,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             paramLabel = "URL",
             description = "The URL at which users reach the console. Alerts link to this URL. If the console"
                     + " listens on loopback, it also accepts requests whose Host header names this URL's host.")
-    private @Nullable URI externalUrl;
+    private @Nullable String externalUrl;
 
     @Override
     @SuppressWarnings("try") // The body never uses 'termination', which delays the JVM's exit until it is closed.
@@ -187,7 +186,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             ServerSettings server = new ServerSettings(
                     new InetSocketAddress(bind, port),
                     pathPrefix,
-                    externalUrl,
+                    externalUrl == null ? null : ServerSettings.parseExternalUrl(externalUrl),
                     basicAuthFile,
                     behindProxy,
                     certificate,

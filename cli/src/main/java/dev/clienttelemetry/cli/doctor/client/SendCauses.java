@@ -77,15 +77,19 @@ final class SendCauses {
 
     private static Optional<Explanation> tooLarge(ProducerImpact impact) {
         double largest = impact.producer().series(Signal.RECORD_SIZE_MAX).max();
-        Optional<String> limit = impact.topic()
-                .map(impact.snapshot().topics()::get)
-                .map(topic -> topic.configs().get("max.message.bytes"));
+        Optional<String> limit = maxMessageBytes(impact);
         return explainIf(
                 impact.fails() && largest > Long.parseLong(limit.orElse(DEFAULT_MAX_MESSAGE_BYTES)),
                 Rule.SEND_ERRORS,
                 "The largest record has " + HumanFormat.number(largest) + " bytes"
                         + limit.map(bytes -> "; max.message.bytes is " + bytes).orElse("") + ".",
                 "Send smaller records, or raise the topic's max.message.bytes.");
+    }
+
+    /** Returns the topic's limit, which is unknown without DESCRIBE_CONFIGS. */
+    private static Optional<String> maxMessageBytes(ProducerImpact impact) {
+        return impact.topic().map(impact.snapshot().topics()::get).map(topic -> topic.configs()
+                .get("max.message.bytes"));
     }
 
     private static Optional<Explanation> retried(ProducerImpact impact) {
@@ -121,7 +125,9 @@ final class SendCauses {
                 Rule.SEND_ERRORS,
                 "All records for this topic fail, without retries.",
                 "Either the principal lacks WRITE on the topic, or the topic rejects these records, for"
-                        + " example because it is compacted and they have no key. With retries=0, which Kafka Connect"
+                        + " example because "
+                        + (maxMessageBytes(impact).isEmpty() ? "they exceed its max.message.bytes, or because " : "")
+                        + "it is compacted and they have no key. With retries=0, which Kafka Connect"
                         + " uses for its status topic, a change of leader is enough. The exception from send() says"
                         + " which.");
     }

@@ -47,7 +47,8 @@ final class DescribePermissions {
     }
 
     /**
-     * Returns a gap that names all missing permissions, if there are any.
+     * Returns a gap if a permission is missing. The gap also names the permissions that cannot be checked, but those
+     * alone cause no gap, because a cluster may never use groups or transactions.
      *
      * @param topics the listed topics, including the internal ones
      * @param noGroups whether all brokers have answered, and none has listed a group
@@ -55,33 +56,35 @@ final class DescribePermissions {
      */
     Optional<CoverageGap> check(Admin admin, Set<String> topics, boolean noGroups, boolean noTransactions) {
         List<String> missing = new ArrayList<>();
+        List<String> unchecked = new ArrayList<>();
         // READ on the telemetry topic makes that one topic visible.
-        boolean topicsDenied = topics.size() <= 1
+        if (topics.size() <= 1
                 && isDenied(TOPICS, () -> admin.describeTopics(
                                 UNUSED_NAME, new DescribeTopicsOptions().timeoutMs(timeoutMs))
-                        .allTopicNames());
-        if (topicsDenied) {
+                        .allTopicNames())) {
             missing.add(TOPICS);
         }
         // A request to a coordinator would create its internal topic, so it is sent only if that topic is known to
         // exist.
-        if (noGroups
-                && (topicsDenied
-                        || (topics.contains("__consumer_offsets")
-                                && isDenied(GROUPS, () -> admin.describeConsumerGroups(
-                                                UNUSED_NAME, new DescribeConsumerGroupsOptions().timeoutMs(timeoutMs))
-                                        .all())))) {
-            missing.add(GROUPS);
+        if (noGroups) {
+            if (!topics.contains("__consumer_offsets")) {
+                unchecked.add(GROUPS);
+            } else if (isDenied(GROUPS, () -> admin.describeConsumerGroups(
+                            UNUSED_NAME, new DescribeConsumerGroupsOptions().timeoutMs(timeoutMs))
+                    .all())) {
+                missing.add(GROUPS);
+            }
         }
-        if (noTransactions
-                && (topicsDenied
-                        || (topics.contains("__transaction_state")
-                                && isDenied(TRANSACTIONAL_IDS, () -> admin.describeTransactions(
-                                                UNUSED_NAME, new DescribeTransactionsOptions().timeoutMs(timeoutMs))
-                                        .all())))) {
-            missing.add(TRANSACTIONAL_IDS);
+        if (noTransactions) {
+            if (!topics.contains("__transaction_state")) {
+                unchecked.add(TRANSACTIONAL_IDS);
+            } else if (isDenied(TRANSACTIONAL_IDS, () -> admin.describeTransactions(
+                            UNUSED_NAME, new DescribeTransactionsOptions().timeoutMs(timeoutMs))
+                    .all())) {
+                missing.add(TRANSACTIONAL_IDS);
+            }
         }
-        return missing.isEmpty() ? Optional.empty() : Optional.of(gap(missing));
+        return missing.isEmpty() ? Optional.empty() : Optional.of(gap(missing, unchecked));
     }
 
     private boolean isDenied(String resources, Supplier<KafkaFuture<?>> request) {
@@ -99,11 +102,20 @@ final class DescribePermissions {
         return failures.get(UNUSED_NAME) instanceof AuthorizationException;
     }
 
-    private static CoverageGap gap(List<String> missing) {
-        String resources = String.join(", ", missing).replaceFirst(", ([^,]+)$", " and $1");
+    private static CoverageGap gap(List<String> missing, List<String> unchecked) {
+        String message = "Cannot list the cluster's " + list(missing) + ": the principal needs DESCRIBE on "
+                + list(missing) + ".";
+        if (!unchecked.isEmpty()) {
+            message += " It also needs DESCRIBE on " + list(unchecked) + ", which cannot be checked until Kafka's"
+                    + " internal topic for them exists and is visible.";
+        }
         // Lag and most findings do not depend on transactions.
         return new CoverageGap(
                 missing.equals(List.of(TRANSACTIONAL_IDS)) ? CoverageGap.Kind.RESTRICTED : CoverageGap.Kind.DENIED,
-                "Cannot list the cluster's " + resources + ": the principal needs DESCRIBE on " + resources + ".");
+                message);
+    }
+
+    private static String list(List<String> resources) {
+        return String.join(", ", resources).replaceFirst(", ([^,]+)$", " and $1");
     }
 }

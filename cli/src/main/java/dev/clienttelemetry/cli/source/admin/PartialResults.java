@@ -26,9 +26,12 @@ import org.apache.kafka.clients.admin.AbstractOptions;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -135,12 +138,23 @@ public final class PartialResults {
         } else if (failure instanceof AuthorizationException) {
             gaps.add(new CoverageGap(
                     CoverageGap.Kind.DENIED,
-                    "Cannot read " + subject
-                            + ": the principal needs DESCRIBE on groups, topics and transactional ids."));
+                    "Cannot read " + subject + ": the principal needs DESCRIBE on " + deniedResources(failure) + "."));
         } else {
             gaps.add(new CoverageGap(
                     CoverageGap.Kind.UNAVAILABLE, "Cannot read " + subject + ": " + ExceptionText.text(failure)));
         }
+    }
+
+    private static String deniedResources(Throwable failure) {
+        if (failure instanceof GroupAuthorizationException) {
+            return "groups";
+        }
+        if (failure instanceof TopicAuthorizationException) {
+            return "topics";
+        }
+        return failure instanceof TransactionalIdAuthorizationException
+                ? "transactional ids"
+                : "groups, topics and transactional ids";
     }
 
     /** Returns one of the failures that are due to a missing API, if there is any. */

@@ -61,8 +61,11 @@ final class HtmlTables {
         if (!row.current()) {
             return "unknown";
         }
+        if (row.inactive()) {
+            return "inactive";
+        }
         if (row.instances() == 0) {
-            return row.membersNotPushing() > 0 ? "not-pushing" : "inactive";
+            return row.membersNotPushing() > 0 ? "not-pushing" : "no instances";
         }
         boolean errorsUnknown = application.instances().stream()
                 .anyMatch(each -> each.isActive()

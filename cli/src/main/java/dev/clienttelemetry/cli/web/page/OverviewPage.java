@@ -23,7 +23,6 @@ import dev.clienttelemetry.cli.web.state.Evaluation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
@@ -67,9 +66,7 @@ public final class OverviewPage {
         return card(
                 "setup",
                 "No pushes are arriving",
-                tag(
-                        "span.badge.warning",
-                        "missing: " + step.name().toLowerCase(Locale.ROOT).replace('_', ' ')),
+                tag("span.badge.warning", step.summary()),
                 tag(
                         "div.body",
                         tag("p", step.message()),
@@ -100,8 +97,8 @@ public final class OverviewPage {
                         evaluation.locate(row.application(), row.principal()),
                         row.membersNotPushing(),
                         "group member",
-                        "just started, not restarted since the plugin was installed, too old, no matching subscription,"
-                                + " or enable.metrics.push=false"));
+                        "first push still due (about five minutes), not restarted since the plugin was installed, too old,"
+                                + " no matching subscription, or enable.metrics.push=false"));
             }
         }
         return new Table<>("not-pushing", "Not pushing", rows)

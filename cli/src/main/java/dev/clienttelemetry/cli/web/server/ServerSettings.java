@@ -7,6 +7,7 @@ package dev.clienttelemetry.cli.web.server;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +33,13 @@ public record ServerSettings(
         @Nullable Path certificate,
         @Nullable Path key) {
     /** {@link URI#getHost} does not recognize names that containers often have, such as {@code client_metrics}. */
-    private static final Pattern URL = Pattern.compile("https?://(?<host>[\\w.-]+|\\[[^]]+])(:\\d*)?(/[^@?#]*)?");
+    private static final Pattern URL =
+            Pattern.compile("https?://(?<host>[\\w.-]+|\\[[^]]+])(:(?<port>[1-9]\\d{0,4})?)?(/[^@?#]*)?");
+
+    private static final int MAX_PORT = 65_535;
+    private static final String INVALID_URL =
+            "--external-url must be a URL such as https://example.com/kafka, and its port must be from 1 to "
+                    + MAX_PORT;
 
     /**
      * Validates the settings.
@@ -56,10 +63,24 @@ public record ServerSettings(
             throw new IllegalArgumentException("--path-prefix must be a path such as /kafka");
         }
         if (externalUrl != null) {
-            if (!URL.matcher(externalUrl.toString()).matches()) {
-                throw new IllegalArgumentException("--external-url must be a URL such as https://example.com/kafka");
+            Matcher url = URL.matcher(externalUrl.toString());
+            if (!url.matches() || (url.group("port") != null && Integer.parseInt(url.group("port")) > MAX_PORT)) {
+                throw new IllegalArgumentException(INVALID_URL);
             }
             externalUrl = URI.create(externalUrl.toString().replaceFirst("/?$", "/"));
+        }
+    }
+
+    /**
+     * Parses the value of {@code --external-url}.
+     *
+     * @throws IllegalArgumentException with a message that names the option
+     */
+    public static URI parseExternalUrl(String text) {
+        try {
+            return new URI(text);
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException(INVALID_URL, e);
         }
     }
 

@@ -31,6 +31,16 @@ class ConsoleCommandTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"client_metrics:8080", "http://a b"})
+    void explainsAnExternalUrlThatCannotBeParsed(String url) {
+        try (RunningConsole console = new RunningConsole("--bootstrap-server=localhost:1", "--external-url=" + url)) {
+            await().atMost(BrokerWithPlugin.ARRIVAL).until(() -> console.log().endsWith("\n"));
+
+            assertThat(console.log()).contains("--external-url must be a URL").doesNotContain("Exception");
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "README.md",

@@ -100,6 +100,7 @@ class SendErrorsTest {
                 "BUFFER_WAIT_NS=+30e9 | 50 % of the time | batch.size",
                 "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9; TOPIC_RECORDS_SENT@orders=+10 | without retries | lacks WRITE",
                 "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9; TOPIC_RECORDS_SENT@orders=+10 | without retries | retries=0",
+                "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9; TOPIC_RECORDS_SENT@orders=+10 | without retries | max.message.bytes",
                 "RECORD_ERRORS=+8; TOPIC_ERRORS@orders=+8; TOPIC_RECORDS_SENT@orders=+10 | log has the cause | Log the exception"
             })
     void theFirstCauseExplainsTheImpact(String signals, String evidence, String remedy) {

@@ -92,6 +92,9 @@ class WebServerTest {
                 "http:///a",
                 "http://:80",
                 "http://a:b",
+                "http://a:0",
+                "http://a:65536",
+                "http://a_b:99999999999",
                 "http://me@a_b",
                 "http://a/?b"
             })
