@@ -12,7 +12,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
@@ -28,11 +29,14 @@ final class HttpTransport extends OtlpTransport {
 
     private static final int MAX_ACKNOWLEDGEMENT_BYTES = 64;
 
+    /** Limits the warnings about a backend whose text changes with each response, for example because it has an id. */
+    private static final int MAX_QUOTED_TEXTS = 5;
+
     /** Matches text without markup. Bytes that are not UTF-8 have been decoded as U+FFFD. */
     private static final Pattern PLAIN_TEXT = Pattern.compile("(?:[^<\\p{Cc}\\uFFFD]|\\s)+");
 
     private final Clock clock;
-    private final AtomicBoolean acknowledgementQuoted = new AtomicBoolean();
+    private final Set<String> quotedTexts = ConcurrentHashMap.newKeySet();
 
     HttpTransport(OtlpSettings settings, Reachability reachability, OtlpConnections connections, Clock clock) {
         super(settings, reachability, connections);
@@ -123,11 +127,11 @@ final class HttpTransport extends OtlpTransport {
                         + " and a body that is not an OTLP response" + OtlpResponses.CHECK_ADDRESS);
     }
 
-    /** Returns a success, with a warning the first time, because a health check at a wrong path answers in the same way. */
+    /** Returns a success, with a warning about a new text, because it may be an error or the answer of a health check. */
     private ExportResult acknowledged(Response response, String text) {
         return ExportResult.accepted(
                 0,
-                acknowledgementQuoted.getAndSet(true)
+                quotedTexts.size() >= MAX_QUOTED_TEXTS || !quotedTexts.add(text)
                         ? ""
                         : "HTTP " + response.code() + " with the text '" + Quoted.line(text)
                                 + "', which is not an OTLP response. Such requests count as delivered, and this is"

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,6 +159,21 @@ class OtlpTransportAnswersTest extends OtlpTransportFixture {
             assertThat(first.detail()).contains("'" + body.strip() + "'", "not an OTLP response");
             assertThat(send(connection, payload())).isEqualTo(ExportResult.accepted(0, ""));
             assertThat(connection.reachability().state()).isEqualTo(Reachability.State.REACHABLE);
+        }
+    }
+
+    @Test
+    void aNewShortTextIsQuotedTooUnlessTheTextKeepsChanging() {
+        try (OtlpExporter connection = open(OtlpProtocol.HTTP_PROTOBUF, Map.of())) {
+            Stream<String> details = Stream.of("OK", "OK", "invalid token", "OK", "id 1", "id 2", "id 3", "id 4")
+                    .map(text -> {
+                        receiver.answerWith(request -> new Http(200, Map.of(), text));
+                        return send(connection, payload()).detail();
+                    });
+
+            assertThat(details.filter(detail -> !detail.isEmpty()))
+                    .hasSize(5)
+                    .anyMatch(detail -> detail.contains("'invalid token'"));
         }
     }
 
