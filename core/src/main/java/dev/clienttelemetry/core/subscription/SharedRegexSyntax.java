@@ -18,8 +18,11 @@ import org.jspecify.annotations.Nullable;
  * selectors of a source are checked, because those that a cluster already holds stay valid there. Thread-safe.
  */
 final class SharedRegexSyntax {
-    /** How many elements the counted repetitions may add. RE2/J compiles {@code x{3}} as {@code xxx}, without a limit. */
-    private static final int MAX_REPEATED_ELEMENTS = 10_000;
+    /**
+     * How many elements the counted repetitions may add. RE2/J compiles {@code x{3}} as {@code xxx}, without a limit, and
+     * overflows the stack when it matches a few thousand optional elements.
+     */
+    private static final int MAX_REPEATED_ELEMENTS = 2_000;
 
     private static final String EXPECTED =
             "a regular expression that is also valid in RE2/J, which Kafka uses from version 4.5";
