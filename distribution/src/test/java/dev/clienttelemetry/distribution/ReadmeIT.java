@@ -263,7 +263,7 @@ class ReadmeIT {
                         .map(Object::toString)
                         .toList());
         addScript(home, "kafka-acls.sh", "org.apache.kafka.tools.AclCommand");
-        addScript(home, "kafka-configs.sh", "kafka.admin.ConfigCommand");
+        addScript(home, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
     }
 
     private static void addScript(Path home, String name, String mainClass) throws IOException {
