@@ -7,7 +7,6 @@ package dev.clienttelemetry.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.clienttelemetry.testing.broker.JavaProcess;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
 import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
@@ -19,8 +18,6 @@ import dev.clienttelemetry.testing.receiver.Answer;
 import dev.clienttelemetry.testing.receiver.OtlpReceiver;
 import dev.clienttelemetry.testing.receiver.ReceivedRequest;
 import io.grpc.Status;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +70,9 @@ class LifecycleIT {
             broker = cluster.node(1);
             servers = cluster.bootstrapServers();
             backend.answerWith(this::authenticate);
-            addScript(kafka, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
-            addScript(kafka, "kafka-client-metrics.sh", "org.apache.kafka.tools.ClientMetricsCommand");
+            Operator.addScript(broker.directory(), "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
+            Operator.addScript(
+                    broker.directory(), "kafka-client-metrics.sh", "org.apache.kafka.tools.ClientMetricsCommand");
 
             install(backend);
             rotateTheToken();
@@ -214,14 +212,6 @@ class LifecycleIT {
     }
 
     /** Adds a script that starts one of Kafka's tools, because the test's distribution has only the jars. */
-    private void addScript(KafkaDistribution kafka, String name, String mainClass) throws Exception {
-        List<String> command =
-                JavaProcess.shortLived("-cp", kafka.libs().resolve("*").toString(), mainClass);
-        Path script = Files.createDirectories(broker.directory().resolve("bin")).resolve(name);
-        Files.writeString(script, "#!/bin/sh\nexec '" + String.join("' '", command) + "' \"$@\"\n");
-        assertThat(script.toFile().setExecutable(true)).isTrue();
-    }
-
     private void produce(TopicPartition partition, Duration age) throws Exception {
         long timestamp = System.currentTimeMillis() - age.toMillis();
         try (KafkaProducer<String, String> producer = new KafkaProducer<>(

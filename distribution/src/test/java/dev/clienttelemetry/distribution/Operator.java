@@ -6,12 +6,15 @@ package dev.clienttelemetry.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.clienttelemetry.testing.broker.JavaProcess;
+import dev.clienttelemetry.testing.broker.KafkaDistribution;
 import dev.clienttelemetry.testing.broker.KafkaNode;
 import dev.clienttelemetry.testing.product.Recipe;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 
@@ -78,5 +81,14 @@ final class Operator {
         } finally {
             Files.deleteIfExists(output);
         }
+    }
+
+    /** Adds one of Kafka's scripts to {@code bin}, because the released artifacts contain only the classes. */
+    static void addScript(Path home, String name, String mainClass) throws IOException {
+        List<String> java = JavaProcess.shortLived(
+                "-cp", KafkaDistribution.ofDefaultVersion().libs() + "/*", mainClass);
+        Path script = Files.createDirectories(home.resolve("bin")).resolve(name);
+        Files.writeString(script, "#!/bin/sh\nexec '" + String.join("' '", java) + "' \"$@\"\n");
+        assertThat(script.toFile().setExecutable(true)).isTrue();
     }
 }

@@ -262,16 +262,8 @@ class ReadmeIT {
                 plainClient("admin", broker, certificates).entrySet().stream()
                         .map(Object::toString)
                         .toList());
-        addScript(home, "kafka-acls.sh", "org.apache.kafka.tools.AclCommand");
-        addScript(home, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
-    }
-
-    private static void addScript(Path home, String name, String mainClass) throws IOException {
-        List<String> java = JavaProcess.shortLived(
-                "-cp", KafkaDistribution.ofDefaultVersion().libs() + "/*", mainClass);
-        Path script = Files.createDirectories(home.resolve("bin")).resolve(name);
-        Files.writeString(script, "#!/bin/sh\nexec '" + String.join("' '", java) + "' \"$@\"\n");
-        assertThat(script.toFile().setExecutable(true)).isTrue();
+        Operator.addScript(home, "kafka-acls.sh", "org.apache.kafka.tools.AclCommand");
+        Operator.addScript(home, "kafka-configs.sh", "org.apache.kafka.tools.ConfigCommand");
     }
 
     /** Creates the application's topic and ACLs. */
