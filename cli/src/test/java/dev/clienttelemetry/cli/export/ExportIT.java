@@ -285,8 +285,8 @@ class ExportIT {
                     .filteredOn(query -> query.contains("client_metrics"))
                     // The console is running, so committed offsets replace the reported lag and rate.
                     // This broker has no rack, so TrafficIT checks the zones.
-                    .filteredOn(query ->
-                            !query.matches(".*((records.lag|consumed.total).* unless|is not running|zone!=).*"))
+                    .filteredOn(query -> !query.matches(
+                            ".*((records.lag|records.lead|consumed.total).* unless|is not running|zone!=).*"))
                     .isNotEmpty()
                     .allSatisfy(selecting -> {
                         eventually(() -> {

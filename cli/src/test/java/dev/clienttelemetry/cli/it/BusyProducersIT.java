@@ -20,6 +20,7 @@ import dev.clienttelemetry.testing.receiver.ReceivedPoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +55,7 @@ class BusyProducersIT {
 
     private final List<KafkaProducer<String, String>> producers = new ArrayList<>();
     private final ScheduledExecutorService sender = Executors.newSingleThreadScheduledExecutor();
+    private final List<TelemetryRecord> records = new ArrayList<>();
     private final FleetHistory fleet = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
     private final Map<String, Integer> brokerOfInstance = new HashMap<>();
     private final Map<String, Integer> movesOfInstance = new HashMap<>();
@@ -123,13 +125,10 @@ class BusyProducersIT {
             assertThat(sumOfLatest(ProducerCounts.RECORDS_SENT, BusyProducersIT::sequenceOf))
                     .as("the instances' counters")
                     .isEqualTo(sent);
-            assertThat(instancesOfTheConsole().stream()
-                            .mapToDouble(
-                                    each -> each.series(Signal.RECORDS_SENT).latest())
-                            .sum())
+            assertThat(instancesOfTheConsole()).hasSize(PRODUCERS).allMatch(Instance::isActive);
+            assertThat(recordsSentInTheConsole())
                     .as("the command line's counters")
                     .isEqualTo(sent);
-            assertThat(instancesOfTheConsole()).hasSize(PRODUCERS).allMatch(Instance::isActive);
         });
         assertThat(brokers.cluster().brokers()).noneMatch(broker -> broker.log().contains("short-lived"));
         System.out.printf("%.0f records, moves of each producer: %s%n", sent, movesOfInstance.values());
@@ -149,6 +148,7 @@ class BusyProducersIT {
     private Collection<Instance> instancesOfTheConsole() throws MalformedRecordException {
         for (ConsumerRecord<byte[], byte[]> consumed : telemetry.poll(Duration.ofMillis(100))) {
             TelemetryRecord record = TelemetryRecord.parse(consumed);
+            records.add(record);
             fleet.add(new TopicRecord(record));
             if (!record.isEnd() && record.application().name().equals(APPLICATION)) {
                 Integer previous = brokerOfInstance.put(record.key(), record.nodeId());
@@ -156,7 +156,25 @@ class BusyProducersIT {
                         record.key(), previous == null || previous == record.nodeId() ? 0 : 1, Integer::sum);
             }
         }
-        return fleet.snapshot(System.currentTimeMillis()).instances().values().stream()
+        return instancesOf(fleet);
+    }
+
+    /**
+     * The command line ignores a push that reaches the topic after the client's next push. That takes a delay of a whole
+     * push interval, which is only a second here, so the records are read in the order of their reception.
+     */
+    private double recordsSentInTheConsole() {
+        FleetHistory ordered = new FleetHistory(FleetSettings.of(FleetSettings.DEFAULT_WINDOW));
+        records.stream()
+                .sorted(Comparator.comparingLong(TelemetryRecord::receivedMs))
+                .forEach(record -> ordered.add(new TopicRecord(record)));
+        return instancesOf(ordered).stream()
+                .mapToDouble(each -> each.series(Signal.RECORDS_SENT).latest())
+                .sum();
+    }
+
+    private static Collection<Instance> instancesOf(FleetHistory history) {
+        return history.snapshot(System.currentTimeMillis()).instances().values().stream()
                 .filter(instance -> instance.clientId().equals(APPLICATION))
                 .toList();
     }
