@@ -87,7 +87,10 @@ class ReadmeIT {
             cluster.start();
             DistributionIT.awaitSubscription(cluster.node(1));
 
-            awaitQueryShowsProducer(Map.of("bootstrap.servers", cluster.bootstrapServers()));
+            try (KafkaProducer<String, String> producer =
+                    storefront(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
+                awaitQueryShows(producer);
+            }
 
             awaitPositive("{\"client_telemetry.plugin.exports\"}");
             awaitPositive("{\"client_telemetry.plugin.export.duration_sum\"}");
@@ -158,10 +161,12 @@ class ReadmeIT {
         Map<String, Object> consumerSettings = new HashMap<>(shop);
         consumerSettings.putAll(
                 Map.of("group.id", "billing", "client.id", "billing-1", "auto.offset.reset", "earliest"));
-        awaitQueryShowsProducer(shop);
-        awaitPositive("{\"org.apache.kafka.producer.record.send.total\", principal=\"User:shop\"}");
-        try (KafkaConsumer<String, String> consumer =
-                new KafkaConsumer<>(consumerSettings, new StringDeserializer(), new StringDeserializer())) {
+        // The producer stays open, because the console needs two of its pushes.
+        try (KafkaProducer<String, String> producer = storefront(shop);
+                KafkaConsumer<String, String> consumer =
+                        new KafkaConsumer<>(consumerSettings, new StringDeserializer(), new StringDeserializer())) {
+            awaitQueryShows(producer);
+            awaitPositive("{\"org.apache.kafka.producer.record.send.total\", principal=\"User:shop\"}");
             consumer.subscribe(List.of("orders"));
             URI api = URI.create("http://localhost:" + consolePort + "/api/v1/applications");
             await().pollInSameThread().untilAsserted(() -> {
@@ -284,18 +289,19 @@ class ReadmeIT {
         }
     }
 
-    private void awaitQueryShowsProducer(Map<String, String> connection) throws Exception {
+    private static KafkaProducer<String, String> storefront(Map<String, String> connection) {
         Map<String, Object> settings = new HashMap<>(connection);
         settings.put("client.id", "storefront-1");
+        return new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    }
+
+    private void awaitQueryShows(KafkaProducer<String, String> producer) throws Exception {
         String query = recipe(BACKENDS, "produce-rate");
-        try (KafkaProducer<String, String> producer =
-                new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-            await().untilAsserted(() -> {
-                producer.send(new ProducerRecord<>("orders", "value")).get();
-                assertThat(values(query).get(Map.of("client_application", "storefront", "topic", "orders")))
-                        .isPositive();
-            });
-        }
+        await().untilAsserted(() -> {
+            producer.send(new ProducerRecord<>("orders", "value")).get();
+            assertThat(values(query).get(Map.of("client_application", "storefront", "topic", "orders")))
+                    .isPositive();
+        });
     }
 
     private void awaitPositive(String query) {
