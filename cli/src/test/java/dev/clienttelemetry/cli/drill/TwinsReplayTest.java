@@ -42,6 +42,14 @@ class TwinsReplayTest {
         return pages;
     }
 
+    /** Returns the findings about a group from the examinations between two times. */
+    private static List<Finding> between(Verdicts verdicts, String group, int from, int to) {
+        return verdicts.findingsByTimeMs().subMap(START_MS + 1000L * from, START_MS + 1000L * to).values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.subject().equals("group " + group))
+                .toList();
+    }
+
     private static void assertPagesAfter(String group, int withinSeconds, int... faults) throws IOException {
         List<Integer> pages = pages(Verdicts.of("twins"), group);
 
@@ -100,6 +108,56 @@ class TwinsReplayTest {
                 .allSatisfy(group -> assertThat(pages(verdicts, group))
                         .singleElement()
                         .matches(second -> second >= 780 + 300 && second <= 780 + 360));
+        assertThat(TWINS).allSatisfy(twin -> assertThat(between(verdicts, "dbdown" + twin, 1150, 1400))
+                .extracting(Finding::remedy)
+                .noneMatch(remedy -> remedy.contains("Process records faster")));
+        assertThat(between(verdicts, "dbdown-push", 1150, 1400))
+                .anyMatch(finding -> finding.remedy().startsWith("Let the consumer catch up"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"batchretry, 2100", "threepills, 1680"})
+    void oneCommitDoesNotChangeTheDiagnosisOfAStuckConsumer(String name, int end) throws IOException {
+        for (String twin : TWINS) {
+            assertThat(between(Verdicts.of("twins"), name + twin, 780, end))
+                    .isNotEmpty()
+                    .allSatisfy(finding -> {
+                        assertThat(finding.rule()).isEqualTo("partition-stuck");
+                        assertThat(finding.remedy()).doesNotContain("Let the consumer catch up", "records faster");
+                    });
+        }
+    }
+
+    @Test
+    void oneRollingRestartDoesNotHideTheCauseOfAStall() throws IOException {
+        for (String twin : TWINS) {
+            assertThat(between(Verdicts.of("twins"), "kedapill" + twin, 780, 2100))
+                    .extracting(Finding::rule)
+                    .containsOnly("partition-stuck");
+        }
+        assertThat(between(Verdicts.of("twins"), "kedapill-push", 1700, 2000))
+                .isNotEmpty()
+                .allMatch(finding -> finding.remedy().contains("dead-letter"));
+    }
+
+    @Test
+    void anAutoscalerGetsNoAdviceOnceACrashLoopWouldHaveBeenSeen() throws IOException {
+        for (String twin : TWINS) {
+            assertThat(between(Verdicts.of("twins"), "hpa" + twin, 480, 2200)).isEmpty();
+        }
+    }
+
+    @Test
+    void theAdviceAboutAWorkerWithShortPausesDoesNotEndInEachCycle() throws IOException {
+        assertThat(Verdicts.of("twins").changes())
+                .filteredOn(line -> line.subject().startsWith("group duty-") && line.second() > 600)
+                .isEmpty();
+    }
+
+    @Test
+    void thePageOfAConsumerWithoutPushesMentionsAbortedRecords() throws IOException {
+        assertThat(Verdicts.of("twins").about("group txreader-nopush"))
+                .anyMatch(finding -> finding.remedy().contains("aborted records"));
     }
 
     @Test

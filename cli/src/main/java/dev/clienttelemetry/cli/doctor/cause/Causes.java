@@ -42,6 +42,7 @@ public final class Causes {
             new StuckPartition(),
             new EndedPushes(),
             new UncleanClose(),
+            new SingleCommit(),
             new SlowOrStuck(),
             new HotPartition(),
             CrashLoop::adviseOnShortRuns);

@@ -6,6 +6,7 @@ package dev.clienttelemetry.cli.doctor.cause;
 
 import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.doctor.impact.ConsumedPartition;
+import dev.clienttelemetry.cli.doctor.impact.Impact;
 import dev.clienttelemetry.cli.finding.HumanFormat;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Rule;
@@ -48,7 +49,7 @@ final class CrashLoop implements Cause {
         if (symptoms.changedWithin(Limits.MINUTE_MS)) {
             symptoms.suspect();
         }
-        return withoutProgress(symptoms).or(() -> despiteProgress(symptoms)
+        return withoutProgress(symptoms).or(() -> despiteProgress(symptoms, SHORT_LIFE_MS)
                 .filter(each -> each.minSeverity() != Severity.ADVICE
                         || !symptoms.impacted().isEmpty()
                         || !pausesBetweenRuns(symptoms)));
@@ -56,7 +57,11 @@ final class CrashLoop implements Cause {
 
     /** Gives the advice that {@link #explain} leaves out, because it would permanently hide the warnings of later causes. */
     static Optional<Explanation> adviseOnShortRuns(Symptoms symptoms) {
-        return despiteProgress(symptoms);
+        if (!symptoms.impacted().isEmpty() || !pausesBetweenRuns(symptoms)) {
+            return Optional.empty();
+        }
+        // The advice lasts through a pause and the next run, so that it does not end in each cycle.
+        return despiteProgress(symptoms, 2 * SHORT_LIFE_MS).filter(each -> each.minSeverity() == Severity.ADVICE);
     }
 
     /**
@@ -82,12 +87,15 @@ final class CrashLoop implements Cause {
         }
         ConsumedPartition partition = symptoms.stopped().get(0);
         long sinceMs = partition.sampleMs() - partition.timeLagMs();
-        long members = symptoms.consumer().group().stream()
+        List<Member> left = symptoms.consumer().group().stream()
                 .flatMap(group -> group.formerMembers().stream())
-                .mapToLong(Member::firstSeenMs)
-                .filter(ms -> ms > partition.gapStartMs())
-                .distinct()
-                .count();
+                .filter(member -> member.firstSeenMs() > partition.gapStartMs())
+                .toList();
+        long members = left.stream().mapToLong(Member::firstSeenMs).distinct().count();
+        if (members >= Limits.MIN_RESTARTS_WITHOUT_PROGRESS && ranTogether(left) && pagesForAnotherCause(symptoms)) {
+            // One restart of a stuck group also replaces the members that were added to it during the stall.
+            return Optional.empty();
+        }
         // A framework that assigns partitions itself has no members, but its consumers push when they close.
         long instances = symptoms
                 .ownInstances()
@@ -108,13 +116,28 @@ final class CrashLoop implements Cause {
                 REMEDY));
     }
 
-    private static Optional<Explanation> despiteProgress(Symptoms symptoms) {
-        return symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group));
+    /** Returns whether all these members had joined before the first of them left. */
+    private static boolean ranTogether(List<Member> members) {
+        long lastJoinMs = members.stream().mapToLong(Member::firstSeenMs).max().orElseThrow();
+        return members.stream().allMatch(member -> member.lastSeenMs() >= lastJoinMs);
     }
 
-    private static Optional<Explanation> despiteProgress(Symptoms symptoms, Group group) {
+    private static boolean pagesForAnotherCause(Symptoms symptoms) {
+        return symptoms.is(Impact.STALLED)
+                && symptoms.impacted().get(0).verdict().severity() == Severity.CRITICAL
+                && symptoms.open()
+                        .filter(open -> Rule.named(open.rule()) != Rule.CRASH_LOOP)
+                        .isPresent();
+    }
+
+    /** Counts the short-lived members, provided that the last of them has left within {@code recentMs}. */
+    private static Optional<Explanation> despiteProgress(Symptoms symptoms, long recentMs) {
+        return symptoms.consumer().group().flatMap(group -> despiteProgress(symptoms, group, recentMs));
+    }
+
+    private static Optional<Explanation> despiteProgress(Symptoms symptoms, Group group, long recentMs) {
         List<Member> crashed = shortLived(group).toList();
-        if (crashed.stream().noneMatch(member -> group.lastSampleMs() - member.lastSeenMs() < SHORT_LIFE_MS)) {
+        if (crashed.stream().noneMatch(member -> group.lastSampleMs() - member.lastSeenMs() < recentMs)) {
             return symptoms.changedWithin(Limits.MINUTE_MS)
                             && !group.formerMembers().isEmpty()
                     ? seenByPeers(symptoms)
@@ -126,18 +149,28 @@ final class CrashLoop implements Cause {
         }
         boolean certain =
                 crashed.stream().mapToLong(Member::firstSeenMs).distinct().count() >= MIN_SHORT_LIVED_MEMBERS;
+        boolean warns = certain && !pausesBetweenRuns(symptoms);
         Explanation seen = new Explanation(
                 Rule.CRASH_LOOP,
-                certain && !pausesBetweenRuns(symptoms) ? Severity.WARNING : Severity.ADVICE,
+                warns ? Severity.WARNING : Severity.ADVICE,
                 HumanFormat.count(crashed.size(), "member") + " joined and left within "
                         + HumanFormat.duration(group.lastSampleMs() - sinceMs) + ", including "
                         + crashed.get(0).clientId() + ".",
-                REMEDY);
-        // A few short-lived members are not enough to explain a stall or growing lag.
+                warns || !symptoms.impacted().isEmpty()
+                        ? REMEDY
+                        : "No action is needed if the members leave on purpose, as those of a periodic job or an autoscaler do. "
+                                + REMEDY);
+        // A few short-lived members are not enough to explain a stall or growing lag. They are worth advice only until
+        // the
+        // group has been sampled for long enough to show a crash loop, because an autoscaler also removes members
+        // early.
+        boolean tooEarlyToTell = group.lastSampleMs() - group.firstSampleMs() < MIN_SHORT_LIVED_MEMBERS * SHORT_LIFE_MS;
         return certain
                 ? Optional.of(seen)
                 : seenByPeers(symptoms).or(() -> Optional.of(seen)
-                        .filter(each -> symptoms.impacted().isEmpty() && symptoms.changedWithin(Limits.REBALANCE_MS)));
+                        .filter(each -> tooEarlyToTell
+                                && symptoms.impacted().isEmpty()
+                                && symptoms.changedWithin(Limits.REBALANCE_MS)));
     }
 
     /**

@@ -36,7 +36,7 @@ final class UnexplainedImpact {
             ConsumedPartition worst = symptoms.impacted().get(0);
             return Optional.of(
                     switch (worst.verdict().rule()) {
-                        case PARTITION_STUCK -> stuck(symptoms);
+                        case PARTITION_STUCK -> stuck(symptoms, worst);
                         case GROUP_EMPTY -> groupEmpty(symptoms, worst);
                         case RETENTION_RISK ->
                             advice(
@@ -107,7 +107,7 @@ final class UnexplainedImpact {
         return new Explanation(rule, Severity.ADVICE, evidence, remedy);
     }
 
-    private static Explanation stuck(Symptoms symptoms) {
+    private static Explanation stuck(Symptoms symptoms, ConsumedPartition partition) {
         return advice(
                 Rule.PARTITION_STUCK,
                 "No client metrics show the cause.",
@@ -115,6 +115,9 @@ final class UnexplainedImpact {
                                 .orElse("Take a thread dump and check the consumer's log to see whether it is"
                                         + " hanging, is failing on a record at or after this offset, or has paused the"
                                         + " partition.")
+                        + (partition.pushed().isEmpty()
+                                ? " A healthy read_committed consumer also looks stuck if only aborted records follow this offset."
+                                : "")
                         + " If this much time without progress is normal for the consumer, set its max-lag in the"
                         + " rules file.");
     }

@@ -112,7 +112,7 @@ final class SlowBrokers implements Check {
                     .affects(each.producer())
                     .since(each.latency().timeMs(0))
                     .evidence("Broker " + each.node() + " is slow for " + slow.size() + " of "
-                            + HumanFormat.count(views.size(), "producer") + " that also use other brokers.")
+                            + HumanFormat.count(views.size(), "producer") + " using more than one broker.")
                     .evidence(each.producer().clientId() + " waits "
                             + HumanFormat.number(each.latency().latest()) + " ms for this broker,"
                             + " and " + HumanFormat.number(each.medians().latest())

@@ -36,15 +36,17 @@ final class AlertState {
         adoptedMs = criticalSinceMs;
     }
 
-    /** Notes the time lag of a sample, and whether it shows a stall. */
+    /** Notes the time lag of a sample. */
     void observe(SignalSample sample) {
         if (!critical || sample.timeLagMs() > worstMs) {
             worstMs = sample.timeLagMs();
             worstAtMs = sample.timeMs();
         }
-        if (sample.stalled()) {
-            stalledAtMs = sample.timeMs();
-        }
+    }
+
+    /** Notes that a sample has shown a critical stall. */
+    void observeStall(long timeMs) {
+        stalledAtMs = timeMs;
     }
 
     void raise() {

@@ -85,6 +85,11 @@ final class BacklogDetector {
                             limitMs(Threshold.STALL_SECONDS),
                             limitMs(Threshold.CRITICAL_LAG_SECONDS));
             alert.judge(sample, limit().ms());
+            if (partitions.stream()
+                    .map(ConsumedPartition::verdict)
+                    .anyMatch(each -> each.impact() == Impact.STALLED && each.severity() == Severity.CRITICAL)) {
+                alert.state().observeStall(sample.timeMs());
+            }
         }
         TopicSignals signals = new TopicSignals(
                 worst.id().topic(),
@@ -154,7 +159,8 @@ final class BacklogDetector {
                     new Verdict(Impact.LOSING_DATA, Severity.CRITICAL, Rule.RETENTION_RISK, false, lost.evidence()));
         }
         if (partition.verdict().impact() == Impact.BEHIND) {
-            return Optional.empty();
+            return Optional.of(
+                    withTrend(partition, Severity.CRITICAL, partition.verdict().evidence()));
         }
         boolean learned = examination.settings().maxLag(scope).isEmpty();
         if (learned && isCriticallyBehind(partition)) {
@@ -221,7 +227,6 @@ final class BacklogDetector {
     }
 
     private Verdict behind(ConsumedPartition partition, Severity severity) {
-        Pace pace = pace(partition);
         boolean critical = severity == Severity.CRITICAL;
         String evidence = partition.describeTimeLag() + " " + limit().describe(critical ? "limit" : "limit for a page");
         boolean aboveLimit = partition.timeLagMs() > limit().ms();
@@ -230,12 +235,19 @@ final class BacklogDetector {
         } else if (!critical && aboveLimit) {
             evidence += " The finding becomes critical only if the backlog keeps growing.";
         }
+        return withTrend(partition, severity, evidence);
+    }
+
+    /** Returns the verdict for a consumer with a high time lag, which says whether the consumer is recovering. */
+    private Verdict withTrend(ConsumedPartition partition, Severity severity, String observation) {
+        Pace pace = pace(partition);
+        String evidence = observation;
         Impact impact = Impact.RECOVERING;
         if (pace.isFasterThanInput() && !alert.growth().isGrowing()) {
             evidence += " The consumer is recovering, and will have caught up in about "
                     + HumanFormat.seconds(Math.ceil(pace.lag() / (pace.read() - pace.written()))) + ".";
-        } else if (critical && alert.hasJustResumed()) {
-            evidence += " The consumer is making progress, and may be recovering.";
+        } else if (severity == Severity.CRITICAL && alert.hasJustResumed()) {
+            evidence += " The consumer has made progress, and may be recovering.";
         } else {
             impact = Impact.BEHIND;
             evidence += pace.isKnown() ? " " + pace.describe() : "";

@@ -158,6 +158,15 @@ class CrashLoopTest {
     }
 
     @Test
+    void restartsThatBeginDuringAPageStillNameItsCause() {
+        story.group("billing", steady().stoppingAt(ofSeconds(900)))
+                .members(second -> List.of(member("worker" + Math.max(second, 1200) / 120)));
+
+        assertThat(story.runUntil(ofSeconds(1200)).verdicts()).isEqualTo("critical partition-stuck");
+        assertThat(story.runUntil(ofSeconds(1700)).verdicts()).isEqualTo("critical crash-loop");
+    }
+
+    @Test
     void membersThatStartTogetherCountOnce() {
         story.group("job", steady().stoppingAt(ofSeconds(0)))
                 .members(second -> second >= 60 && second < 120
