@@ -54,6 +54,7 @@ public final class ApiVersionsProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Closeable> sockets = new ArrayList<>();
     private boolean closed;
+    private volatile boolean silent;
 
     /**
      * Starts a proxy.
@@ -85,6 +86,16 @@ public final class ApiVersionsProxy implements AutoCloseable {
         return Set.copyOf(requested);
     }
 
+    /** Closes all connections. New ones are accepted but never answered, as by a broker that is starting. */
+    public synchronized void silence() throws IOException {
+        silent = true;
+        for (Closeable socket : sockets) {
+            if (socket instanceof Socket) {
+                socket.close();
+            }
+        }
+    }
+
     private static int port(String address) {
         return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
@@ -96,7 +107,9 @@ public final class ApiVersionsProxy implements AutoCloseable {
     private void accept(ServerSocket server, int brokerPort) throws IOException {
         while (!server.isClosed()) {
             Socket client = closeLater(server.accept());
-            start(() -> relay(client, brokerPort));
+            if (!silent) {
+                start(() -> relay(client, brokerPort));
+            }
         }
     }
 

@@ -25,8 +25,6 @@ import dev.clienttelemetry.testing.proxy.ApiVersionsProxy;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -255,25 +253,23 @@ class ClusterSamplerIT {
     void theConsoleDoesNotQuestionSettingsThatHaveWorked(@TempDir Path directory) throws Exception {
         Path timeouts = Files.writeString(
                 directory.resolve("client.properties"), "default.api.timeout.ms=4000\nrequest.timeout.ms=4000");
-        ApiVersionsProxy proxy = new ApiVersionsProxy(cluster.bootstrapServers(), Map.of());
-        String address = proxy.bootstrapServers();
-        try (RunningConsole console =
-                new RunningConsole("--bootstrap-server=" + address, "--command-config=" + timeouts, "--interval=1s")) {
-            try (proxy) {
-                console.awaitReadiness();
-                await().atMost(Duration.ofMinutes(2))
-                        .until(() -> console.get("metrics").matches("(?s).*console_ready\\{[^}]*} 1.*"));
-            }
-            try (ServerSocket starting =
-                    new ServerSocket(URI.create("//" + address).getPort())) {
-                await().atMost(Duration.ofMinutes(2))
-                        .until(() -> console.get("api/v1/findings").contains("accepts connections"));
+        try (ApiVersionsProxy proxy = new ApiVersionsProxy(cluster.bootstrapServers(), Map.of());
+                RunningConsole console = new RunningConsole(
+                        "--bootstrap-server=" + proxy.bootstrapServers(),
+                        "--command-config=" + timeouts,
+                        "--interval=1s")) {
+            console.awaitReadiness();
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> console.get("metrics").matches("(?s).*console_ready\\{[^}]*} 1.*"));
 
-                assertThat(console.get("api/v1/findings"))
-                        .contains(":" + starting.getLocalPort(), "may be restarting")
-                        .doesNotContain("security.protocol");
-                assertThat(console.get("")).doesNotContain("Check --bootstrap-server");
-            }
+            proxy.silence();
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> console.get("api/v1/findings").contains("accepts connections"));
+
+            assertThat(console.get("api/v1/findings"))
+                    .contains(proxy.bootstrapServers().replace("localhost", ""), "may be restarting")
+                    .doesNotContain("security.protocol");
+            assertThat(console.get("")).doesNotContain("Check --bootstrap-server");
         }
     }
 
