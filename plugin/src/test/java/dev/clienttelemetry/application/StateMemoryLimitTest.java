@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that state stays within its budget, expires, and is not shared between principals. */
+@Tag("extended")
 class StateMemoryLimitTest {
     private static final String CONSUMED = "org.apache.kafka.consumer.fetch.manager.records.consumed.total";
     private static final double RECORDS_PER_PUSH = 12_900;
@@ -33,7 +34,6 @@ class StateMemoryLimitTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LONG_NAMES", "HISTOGRAMS", "COUNTERS", "LONG_TOPICS", "NEW_GROUPS", "NEW_CLIENT_IDS"})
-    @Tag("extended")
     void aFloodStaysWithinItsChargedBytesAndDoesNotAffectOtherPrincipals(HostilePushes attack) {
         fixture.maxBytes = SMALL_BUDGET;
         fixture.histograms = List.of("h");
@@ -67,7 +67,6 @@ class StateMemoryLimitTest {
     }
 
     @Test
-    @Tag("extended")
     void theLongestLabelsAreCounted() {
         fixture.maxBytes = SMALL_BUDGET;
         fixture.labels = EnumSet.allOf(Label.class);

@@ -29,10 +29,12 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kafka's real clients connect to a TLS listener that requires a valid client certificate. */
+@Tag("extended")
 class ExpiredKeyStoreTest {
     private static final Instant EXPIRY = Instant.parse("2020-01-02T03:04:05Z");
 

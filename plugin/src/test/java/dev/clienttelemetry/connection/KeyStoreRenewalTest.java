@@ -19,11 +19,13 @@ import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Kafka's real clients connect to a TLS listener that closes each connection after the handshake. */
+@Tag("extended")
 class KeyStoreRenewalTest {
     @ParameterizedTest
     @EnumSource(PluginClient.class)

@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the export of pushes, application metrics and the plugin's own metrics to a real OTLP receiver and to the
  * topic.
  */
+@Tag("extended")
 class ExportPathTest {
     private static final String COUNTER = "org.apache.kafka.producer.record.send.total";
     private static final String GAUGE = "org.apache.kafka.producer.request.latency.avg";
@@ -157,7 +158,6 @@ class ExportPathTest {
     }
 
     @Test
-    @Tag("extended")
     void ownMetricsBypassAFullBufferAndHungRequests() {
         settings.put("client.telemetry.buffer.max.bytes", "1048576");
         settings.put("client.telemetry.batch.max.bytes", "65536");
@@ -174,7 +174,6 @@ class ExportPathTest {
     }
 
     @Test
-    @Tag("extended")
     void anIntervalThatIsLargerThanTheBufferWaitsForTheBackend() {
         settings.put("client.telemetry.buffer.max.bytes", "1048576");
         settings.put("client.telemetry.batch.max.bytes", "65536");

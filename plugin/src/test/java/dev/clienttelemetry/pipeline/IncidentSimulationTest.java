@@ -50,6 +50,7 @@ import org.slf4j.helpers.NOPLogger;
  * backend's application counters must equal the deltas that the brokers accepted, and the counter of each client
  * instance may lack only what was counted as dropped. Times are seconds since the start of the simulation.
  */
+@Tag("extended")
 class IncidentSimulationTest {
     private static final int MINUTE = 60;
     private static final int HOUR = 60 * MINUTE;
@@ -69,7 +70,6 @@ class IncidentSimulationTest {
     }
 
     @Property(runs = 1)
-    @Tag("extended")
     void applicationDeltasAddUpToTheAcceptedDeltas(Generator random) {
         new Simulation(random, Temporality.DELTA).runAndCheck();
     }

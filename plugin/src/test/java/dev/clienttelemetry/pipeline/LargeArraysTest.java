@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** G1 gives an array of slightly more than 512 KiB a whole region of 1 MiB. The budgets must count that region. */
+@Tag("extended")
 class LargeArraysTest {
     private static final int INSTANCES = 16;
     private static final int WORKING_BYTES = 2 << 20;
@@ -80,7 +81,6 @@ class LargeArraysTest {
     /** The numbers of series are close enough that one of the tables is wasteful, whatever the size of a row. */
     @ParameterizedTest
     @ValueSource(ints = {6_000, 8_200, 11_000})
-    @Tag("extended")
     void seriesTablesAreCounted(int series) {
         pushFromEachInstance(counters(series));
         pipeline.drain();

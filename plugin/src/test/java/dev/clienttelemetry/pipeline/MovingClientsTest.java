@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
  * Checks what a backend shows for busy producers, which send a tenth of their pushes to a different broker than the previous
  * one. The tests print their figures, which {@code benchmarks/README.md} quotes.
  */
+@Tag("extended")
 class MovingClientsTest {
     private static final int BROKERS = 6;
     private static final double MOVES = 0.1;
@@ -27,20 +28,17 @@ class MovingClientsTest {
 
     /** A single producer often returns to a broker after more than an hour, so its share of wrong minutes varies widely. */
     @Property(runs = 1)
-    @Tag("extended")
     void theRateOfOneProducerIsRight(Generator random) {
         checkRate(new MovingFleet(random, BROKERS, MOVES), 1, 72, 0.12);
     }
 
     @Property(runs = 1)
-    @Tag("extended")
     void theRateOfProducersThatNeverMoveIsRight(Generator random) {
         checkRate(new MovingFleet(random, BROKERS, 0), 3, 24, 0.01);
     }
 
     /** The skew matters only while a producer pushes between the ends of two brokers' intervals. */
     @Property(runs = 1)
-    @Tag("extended")
     void clocksThatDifferByFiveSecondsDoLittleHarm(Generator random) {
         checkRate(new MovingFleet(random, BROKERS, MOVES).withClockSkew(5000), 3, 24, 0.1);
     }
@@ -55,14 +53,12 @@ class MovingClientsTest {
      * {@code applications.md} documents this limit.
      */
     @Property(runs = 1)
-    @Tag("extended")
     void anEstimatedPushIntervalDoublesTheErrorOfTheCount(Generator random) {
         checkLargeApplication(new MovingFleet(random, BROKERS, MOVES).withoutReportedInterval(), 1.13);
     }
 
     /** A producer is busiest while it closes, so all terminating pushes go to another broker here. */
     @Property(runs = 1)
-    @Tag("extended")
     void aDeploymentAndItsRollbackLoseOnlyTerminatingPushesAndLogNoAdvice(Generator random) {
         MovingFleet fleet = new MovingFleet(random, 3, MOVES);
         try (CapturedLog log = new CapturedLog()) {

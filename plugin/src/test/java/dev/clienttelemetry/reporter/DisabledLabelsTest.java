@@ -30,12 +30,14 @@ import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.KafkaMetricsContext;
 import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.utils.Time;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Searches all OTLP points and a scrape for the values of disabled labels. */
+@Tag("extended")
 class DisabledLabelsTest {
     private static final String INSTANCE_ID = "c2VjcmV0LWluc3RhbmNlMQ";
     private static final String SOFTWARE = "secret-software";

@@ -28,9 +28,11 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.telemetry.ClientTelemetryContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends the pushes of an unusual client and a healthy client through the whole reporter to a strict backend. */
+@Tag("extended")
 class UnusualClientsTest {
     private static final RecordedPush PRODUCER = new RecordedPush("java-4.4.0-producer-1");
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Applies the doctor to recordings of the drill. */
+@Tag("extended")
 class DrillReplayTest {
     private static final int SAMPLING_SECONDS = 60;
 
@@ -53,7 +54,6 @@ class DrillReplayTest {
     }
 
     @Test
-    @Tag("extended")
     void theVerdictsAreRightAtAShortPushInterval() throws IOException {
         assertEveryIncidentIsNamedWithoutAFalseAlarm(10);
         // In this recording, dead members with long sessions also hold one partition for minutes, which is a real
@@ -81,7 +81,6 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @CsvSource({"60, crashing-python", "10, crashing-python slow-streams"})
-    @Tag("extended")
     void aSingleRunNamesNearlyEveryIncidentAtLeastAsAdvice(int interval, String unnamed) throws IOException {
         Score score = score(last(singleRun(interval)));
 
@@ -94,7 +93,6 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60, 10})
-    @Tag("extended")
     void noRunRaisesAFalseAlarmRegardlessOfWhenItStarts(int interval) throws IOException {
         Replay replay = Replay.bundled(interval);
 
@@ -108,7 +106,6 @@ class DrillReplayTest {
 
     /** The recording is from {@link DrillIT#healthyFleet}. */
     @Test
-    @Tag("extended")
     void theHealthyFleetGetsOnlyAdviceAtEveryMomentOfItsRestarts() throws IOException {
         Replay replay = new Replay(Replay.class.getResourceAsStream("fleet-60s.recording"));
 
@@ -159,7 +156,6 @@ class DrillReplayTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("extended")
     void oneSourceAloneRaisesNoFalseAlarm(boolean samples) throws IOException {
         Replay replay = Replay.bundled(60);
 

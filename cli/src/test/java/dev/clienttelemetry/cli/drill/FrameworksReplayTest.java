@@ -10,9 +10,11 @@ import dev.clienttelemetry.cli.drill.ScoreHistory.Alert;
 import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scores the doctor on the recording of {@link DrillIT#frameworks}. */
+@Tag("extended")
 class FrameworksReplayTest {
     @Test
     void onlyCriticalIncidentsAlert() throws IOException {

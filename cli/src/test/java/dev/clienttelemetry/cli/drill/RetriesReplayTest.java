@@ -13,9 +13,11 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.finding.Severity;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scores the doctor on the recording of {@link DrillIT#retries}. */
+@Tag("extended")
 class RetriesReplayTest {
     @Test
     void aRetriedPoisonPillIsCriticalUntilTheConsumerMovesOn() throws IOException {

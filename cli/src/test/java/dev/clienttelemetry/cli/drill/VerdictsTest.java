@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the replay of each recording with the verdict file beside it, so that every change of the doctor's behaviour
  * appears in a diff. The files say what the doctor does, and the other tests of this package say what it should do.
  */
+@Tag("extended")
 class VerdictsTest {
     private static final Path DIRECTORY = Path.of("src/test/resources/dev/clienttelemetry/cli/drill");
     private static final String SUFFIX = ".recording";

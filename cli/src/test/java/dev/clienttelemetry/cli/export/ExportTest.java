@@ -68,6 +68,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Exports the real model with the real SDK to an HTTP server, and as the text of a scrape. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("extended")
 class ExportTest {
     private static final String ENDPOINT = "otel.exporter.otlp.endpoint";
     private static final String LAG = "kafka.consumer_group.lag";
@@ -404,7 +405,6 @@ class ExportTest {
     }
 
     @Test
-    @Tag("extended")
     void longNamesMergeNoSeriesAndKeepEachRequestBelowFourMebibytes() {
         long[] offsets = LongStream.range(0, 2500).toArray();
         String topic = "t".repeat(249);

@@ -42,6 +42,7 @@ import org.slf4j.helpers.NOPLogger;
  * not, because other classes check the log.
  */
 @Timeout(180)
+@Tag("extended")
 class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
@@ -124,7 +125,6 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     /** All requests on an HTTP/2 connection wait for a write that hangs. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    @Tag("extended")
     void allRequestsTimeOutIfTheServerStopsReading() throws IOException {
         try (RawServer deaf = hungServer();
                 OtlpExporter connection =
@@ -181,7 +181,6 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
     /** Without a ping, every later request would hang on the dead connection until TCP gives up, some 15 minutes. */
     @Test
     @Execution(ExecutionMode.CONCURRENT)
-    @Tag("extended")
     void anHttp2ConnectionThatDiedSilentlyIsReplaced() throws IOException {
         try (SilentRelay relay = new SilentRelay(receiver.grpcPort())) {
             try (OtlpExporter connection = openAt(OtlpProtocol.GRPC, relay.endpoint(), SHORT_TIMEOUT)) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("extended")
 class TlsRenewalTest extends OtlpTransportFixture {
     @ParameterizedTest
     @EnumSource(OtlpProtocol.class)
@@ -64,7 +65,6 @@ class TlsRenewalTest extends OtlpTransportFixture {
         "CERTIFICATE, EMPTY",
         "CERTIFICATE, MISSING"
     })
-    @Tag("extended")
     void usesAnInheritedFileAsSoonAsItIsValid(String option, Fault fault, @TempDir Path directory) throws Exception {
         Certificates authority = new Certificates(directory);
         Map<String, String> environment = environment(authority);

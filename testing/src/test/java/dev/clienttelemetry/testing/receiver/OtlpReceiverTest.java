@@ -51,9 +51,11 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("extended")
 class OtlpReceiverTest {
     private static final ExportMetricsServiceRequest MESSAGE = ExportMetricsServiceRequest.newBuilder()
             .addResourceMetrics(ResourceMetrics.newBuilder()

@@ -32,11 +32,13 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("extended")
 class ReplayTest {
     private static final long START_MS = 1_800_000_000_000L;
     private static final int HEADER_BYTES = "client-metrics recording\n".length() + 1;

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -190,6 +191,7 @@ class LostOffsetsTest {
     }
 
     @Test
+    @Tag("extended")
     void theRecordedGroupThatWasDeletedGetsAllThreeOffsetsBack() throws IOException {
         assertThat(Verdicts.of("twins").about("group x-lost"))
                 .filteredOn(finding -> finding.rule().equals("offsets-reset"))

@@ -83,6 +83,7 @@ class FallingBehindTest {
     }
 
     @Test
+    @Tag("extended")
     void aConsumerThatReadsHalfOfItsInputAlertsAndStaysCriticalForADay() {
         story.group("billing", second -> 5 * second);
 
