@@ -21,6 +21,8 @@
         <!-- This module is not published to Maven Central. -->
         <skipPublishing>true</skipPublishing>
         <gpg.skip>true</gpg.skip>
+        <checkstyle.phase>verify</checkstyle.phase>
+        <format.since>NONE</format.since>
     </properties>
 
     <build>
@@ -48,6 +50,9 @@
                         <goals>
                             <goal>check</goal>
                         </goals>
+                        <configuration>
+                            <ratchetFrom>${format.since}</ratchetFrom>
+                        </configuration>
                     </execution>
                 </executions>
             </plugin>
@@ -63,7 +68,7 @@
                 </configuration>
                 <executions>
                     <execution>
-                        <phase>verify</phase>
+                        <phase>${checkstyle.phase}</phase>
                         <goals>
                             <goal>check</goal>
                         </goals>
@@ -72,4 +77,23 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- Checking all files takes a minute of CPU time, so a checkout does that only with -Dextended. -->
+            <id>uncommitted-changes</id>
+            <activation>
+                <file>
+                    <exists>${basedir}/.git</exists>
+                </file>
+                <property>
+                    <name>!extended</name>
+                </property>
+            </activation>
+            <properties>
+                <checkstyle.phase>none</checkstyle.phase>
+                <format.since>HEAD</format.since>
+            </properties>
+        </profile>
+    </profiles>
 </project>

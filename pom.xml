@@ -56,9 +56,9 @@
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
-        <!-- The number of test JVMs that run in parallel. It can exceed the number of cores, because the tests mostly
-             wait for brokers and clients. Set both to 1 to measure how long a test takes. -->
-        <test.forks>2</test.forks>
+        <!-- The number of test JVMs that run in parallel. Each one loads and compiles the same classes, so the quick unit
+             tests share one. The integration tests mostly wait, so their number can exceed the number of cores. -->
+        <test.forks>1</test.forks>
         <it.forks>4</it.forks>
         <!-- These options save CPU time in a short-lived JVM. CONTRIBUTING.md has the measurements. -->
         <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
@@ -612,7 +612,7 @@
             </properties>
         </profile>
         <profile>
-            <!-- -Dextended adds the tests with the tag "extended". -->
+            <!-- -Dextended adds the tests with the tag "extended", many of which wait for timeouts. -->
             <id>extended</id>
             <activation>
                 <property>
@@ -621,6 +621,7 @@
             </activation>
             <properties>
                 <excludedGroups/>
+                <test.forks>2</test.forks>
             </properties>
         </profile>
         <profile>

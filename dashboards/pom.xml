@@ -20,8 +20,6 @@
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.source.skip>true</maven.source.skip>
         <gpg.skip>true</gpg.skip>
-        <!-- One fork is enough, because Maven builds another module at the same time. -->
-        <test.forks>1</test.forks>
         <it.forks>1</it.forks>
     </properties>
 

@@ -26,8 +26,6 @@
         <lz4-java.version>1.8.0</lz4-java.version>
         <snappy-java.version>1.1.10.5</snappy-java.version>
         <micrometer.version>1.14.6</micrometer.version>
-        <!-- One fork is enough, because Maven builds another module at the same time. -->
-        <test.forks>1</test.forks>
         <it.forks>1</it.forks>
     </properties>
 

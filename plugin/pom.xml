@@ -14,11 +14,6 @@
     <name>Kafka Client Telemetry: plugin</name>
     <description>The jar for the broker: receives the metrics that Kafka clients push (KIP-714) and sends them over OTLP.</description>
 
-    <properties>
-        <!-- There are more forks, because many unit tests of this module wait for timeouts. -->
-        <test.forks>4</test.forks>
-    </properties>
-
     <dependencies>
         <!-- Bundled and relocated. Decision 006 explains why the plugin does not use OpenTelemetry's senders. -->
         <dependency>
