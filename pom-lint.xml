@@ -1,5 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- No module waits for this one, so it runs beside them. It is in the root directory, because Spotless reads only files below its POM. -->
+<!-- No module depends on this module, so Maven builds it in parallel. It is in the root directory, because
+     Spotless reads only files below its POM. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">

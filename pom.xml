@@ -558,13 +558,13 @@
                                             -Xep:EnumOrdinal:OFF
                                             <!-- Producers report to callbacks or metrics, and scheduled tasks end with their executor. -->
                                             -Xep:FutureReturnValueIgnored:OFF
-                                            <!-- It accepts only types with its own annotation, which the JDK's and Kafka's lack. -->
+                                            <!-- This check accepts only types with Error Prone's annotation, which the JDK's and Kafka's lack. -->
                                             -Xep:ImmutableEnumChecker:OFF
                                             <!-- The hot path compares identities to see whether a shared object was replaced. -->
                                             -Xep:ReferenceEquality:OFF
-                                            <!-- It recommends Guava, and some callers must split exactly as Kafka does. -->
+                                            <!-- This check recommends Guava, and some callers must split exactly as Kafka does. -->
                                             -Xep:StringSplitter:OFF
-                                            <!-- A missing console only saves loading JLine, which detects terminals itself. -->
+                                            <!-- System.console() is used only to avoid loading JLine, which detects terminals itself. -->
                                             -Xep:SystemConsoleNull:OFF
                                         </arg>
                                     </compilerArgs>

@@ -55,7 +55,8 @@ class LayersTest {
             Map.entry(".source.admin", 2),
             Map.entry(".source.connection", 1),
             Map.entry(".source.recording", 1),
-            Map.entry(".source", 0));
+            Map.entry(".source", 0),
+            Map.entry(".tls", 0));
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .importUrl(ClientMetrics.class.getProtectionDomain().getCodeSource().getLocation());

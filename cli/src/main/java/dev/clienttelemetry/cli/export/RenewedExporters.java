@@ -4,6 +4,8 @@
  */
 package dev.clienttelemetry.cli.export;
 
+import dev.clienttelemetry.cli.tls.PemFiles;
+import dev.clienttelemetry.core.connection.FileContent;
 import dev.clienttelemetry.core.connection.ReloadedFiles;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.logs.ConfigurableLogRecordExporterProvider;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the SDK's OTLP exporters when their certificates or keys change, because an exporter reads these files only
@@ -44,7 +47,7 @@ final class RenewedExporters {
                 () -> otlp(ConfigurableMetricExporterProvider.class, ConfigurableMetricExporterProvider::getName)
                         .createExporter(config),
                 MetricExporter::shutdown,
-                tlsFiles(config, "metrics"),
+                TlsFiles.of(config, "metrics"),
                 log));
     }
 
@@ -55,7 +58,7 @@ final class RenewedExporters {
                 () -> otlp(ConfigurableLogRecordExporterProvider.class, ConfigurableLogRecordExporterProvider::getName)
                         .createExporter(config),
                 LogRecordExporter::shutdown,
-                tlsFiles(config, "logs"),
+                TlsFiles.of(config, "logs"),
                 log));
     }
 
@@ -67,13 +70,37 @@ final class RenewedExporters {
                 .orElseThrow();
     }
 
-    private static List<Path> tlsFiles(ConfigProperties config, String signal) {
-        return Stream.of("certificate", "client.certificate", "client.key")
-                .flatMap(key -> Stream.of("otel.exporter.otlp." + key, "otel.exporter.otlp." + signal + "." + key))
-                .map(config::getString)
-                .filter(Objects::nonNull)
-                .map(Path::of)
-                .toList();
+    /** Names the files that the exporter of one signal uses. */
+    private record TlsFiles(
+            @Nullable Path trusted,
+            @Nullable Path chain,
+            @Nullable Path key) {
+        static TlsFiles of(ConfigProperties config, String signal) {
+            return new TlsFiles(
+                    path(config, signal, "certificate"),
+                    path(config, signal, "client.certificate"),
+                    path(config, signal, "client.key"));
+        }
+
+        private static @Nullable Path path(ConfigProperties config, String signal, String option) {
+            String specific = config.getString("otel.exporter.otlp." + signal + "." + option);
+            String file = specific != null ? specific : config.getString("otel.exporter.otlp." + option);
+            return file == null ? null : Path.of(file);
+        }
+
+        List<Path> paths() {
+            return Stream.of(trusted, chain, key).filter(Objects::nonNull).toList();
+        }
+
+        /** The SDK accepts an empty file of certificates, and the key of another certificate. */
+        void check(Function<Path, FileContent> contents) throws IOException {
+            if (trusted != null) {
+                PemFiles.certificates(contents.apply(trusted));
+            }
+            if (chain != null && key != null) {
+                new PemFiles(chain, key).load(contents);
+            }
+        }
     }
 
     /** Holds the exporter that was created from the latest valid files. */
@@ -82,13 +109,19 @@ final class RenewedExporters {
         private final ReloadedFiles<E> files;
         private volatile E exporter;
 
-        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, List<Path> paths, SdkLog log) {
+        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, TlsFiles tls, SdkLog log) {
             AtomicBoolean started = new AtomicBoolean();
             this.exporter = first;
             this.shutdown = shutdown;
             this.files = new ReloadedFiles<>(
-                    paths,
-                    contents -> started.getAndSet(true) ? factory.get() : first,
+                    tls.paths(),
+                    contents -> {
+                        if (!started.getAndSet(true)) {
+                            return first;
+                        }
+                        tls.check(contents);
+                        return factory.get();
+                    },
                     e -> log.warn("A replaced certificate or key is invalid, so the previous files stay in use", e));
             renewed();
         }

@@ -105,9 +105,10 @@ final class SdkLog extends Handler {
         }
     }
 
-    /** Logs a warning of the console about the SDK, at most once a minute. */
+    /** Logs a warning of the console about the SDK. The same text is logged at most once a minute. */
     void warn(String message, Throwable cause) {
-        write(message, text(message, cause), "");
+        String text = text(message, cause);
+        write(text, text, "");
     }
 
     private void write(String component, String text, String remedy) {

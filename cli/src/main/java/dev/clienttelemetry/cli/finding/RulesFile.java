@@ -7,7 +7,6 @@ package dev.clienttelemetry.cli.finding;
 import dev.clienttelemetry.cli.finding.RuleSettings.Section;
 import dev.clienttelemetry.cli.finding.RuleSettings.Silence;
 import dev.clienttelemetry.core.message.NearestName;
-import dev.clienttelemetry.core.message.Quoted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -21,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /** Parses the rules file. Every error is an {@link IllegalArgumentException} that names the place and what is expected. */
@@ -34,6 +34,9 @@ final class RulesFile {
     private static final int MAX_ALIASES = 20;
     private static final Pattern PERIOD = Pattern.compile("([1-9][0-9]{0,6})([smhd])");
 
+    /** An error repeats only a single name or number, because the option may point to a file with secrets by mistake. */
+    private static final Pattern NAME = Pattern.compile("[\\w.*-]{1,40}");
+
     private RulesFile() {}
 
     static RuleSettings parse(String yaml) {
@@ -44,9 +47,15 @@ final class RulesFile {
                             .build())
                     .loadFromString(yaml);
         } catch (YamlEngineException e) {
-            throw new IllegalArgumentException("invalid YAML: " + Quoted.line(String.valueOf(e.getMessage())), e);
+            String position = e instanceof MarkedYamlEngineException marked
+                    ? marked.getProblemMark()
+                            .map(mark -> " in line " + (mark.getLine() + 1) + ", column " + (mark.getColumn() + 1))
+                            .orElse("")
+                    : "";
+            throw new IllegalArgumentException("invalid YAML" + position + "; check for wrong indentation, duplicate"
+                    + " keys, and missing quotes around a value that starts with *");
         }
-        Map<?, ?> file = map("the file", root, List.of(RULES, OVERRIDES, SILENCE));
+        Map<?, ?> file = map("the file", root instanceof Map ? root : null, List.of(RULES, OVERRIDES, SILENCE));
         List<Section> sections = new ArrayList<>(List.of(section(new Selector(Map.of()), file)));
         for (Object entry : list(OVERRIDES, file.get(OVERRIDES))) {
             Map<?, ?> override = map(OVERRIDES, entry, List.of("application", "group", "topic", MAX_LAG, RULES));
@@ -122,7 +131,7 @@ final class RulesFile {
         if (value instanceof Number number && Double.isFinite(number.doubleValue()) && number.doubleValue() > 0) {
             return number.doubleValue();
         }
-        throw invalid(place, "must be a number > 0", value);
+        throw invalid(place, "must be a number greater than 0", value);
     }
 
     private static Duration period(@Nullable Object value) {
@@ -153,7 +162,7 @@ final class RulesFile {
     }
 
     private static IllegalArgumentException invalid(String place, String expectation, @Nullable Object value) {
-        return new IllegalArgumentException(
-                place + ": " + expectation + ", not '" + Quoted.text(String.valueOf(value)) + "'");
+        boolean isName = value != null && NAME.matcher(value.toString()).matches();
+        return new IllegalArgumentException(place + ": " + expectation + (isName ? ", not '" + value + "'" : ""));
     }
 }

@@ -65,6 +65,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exports the real model with the real SDK to an HTTP server, and as the text of a scrape. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -278,12 +279,14 @@ class ExportTest {
         assertThat(scrape(true)).doesNotContain("kafka_");
     }
 
-    @Test
-    void metricsAndLogRecordsUseAReplacedKeyAndKeepTheOldOneWhileTheNewOneIsInvalid(@TempDir Path directory)
-            throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"invalid key", "only the certificate", "empty authority"})
+    void metricsAndLogRecordsUseRenewedFilesAndKeepTheOldOnesDuringAnIncompleteRenewal(
+            String fault, @TempDir Path directory) throws Exception {
         Certificates certificates = new Certificates(directory);
         Certificates.Identity files = certificates.issue("first");
         Certificates.Identity renewed = certificates.issue("renewed");
+        Path authority = Files.copy(certificates.authorityPem(), directory.resolve("trusted.pem"));
         Set<String> requests = serveMutualTls(certificates);
 
         try (OtlpExport export = export(Map.of(
@@ -292,15 +295,21 @@ class ExportTest {
                 "otel.metric.export.interval",
                 "50",
                 "otel.exporter.otlp.certificate",
-                certificates.authorityPem().toString(),
+                authority.toString(),
                 "otel.exporter.otlp.client.certificate",
                 files.certificate().toString(),
                 "otel.exporter.otlp.client.key",
                 files.key().toString()))) {
-            Files.writeString(files.key(), "hunter2");
+            switch (fault) {
+                case "invalid key" -> Files.writeString(files.key(), "hunter2");
+                case "only the certificate" ->
+                    Files.write(files.certificate(), Files.readAllBytes(renewed.certificate()));
+                default -> Files.writeString(authority, "");
+            }
             emit(export, Change.Kind.FIRING, "billing");
             await().untilAsserted(() -> assertThat(requests).contains("CN=first /v1/metrics", "CN=first /v1/logs"));
 
+            Files.write(authority, Files.readAllBytes(certificates.authorityPem()));
             Files.write(files.certificate(), Files.readAllBytes(renewed.certificate()));
             Files.write(files.key(), Files.readAllBytes(renewed.key()));
             emit(export, Change.Kind.RESOLVED, "billing");
@@ -308,6 +317,17 @@ class ExportTest {
             await().untilAsserted(() -> assertThat(requests).contains("CN=renewed /v1/metrics", "CN=renewed /v1/logs"));
         }
         assertThat(log).anyMatch(line -> line.contains("previous")).noneMatch(line -> line.contains("hunter2"));
+    }
+
+    @Test
+    void differentFaultsOfTheFilesAreEachLoggedOnce() {
+        SdkLog sdkLog = new SdkLog(log::add);
+        for (String fault : List.of("no key", "no key", "no certificate")) {
+            sdkLog.warn("Invalid files", new IOException(fault));
+        }
+        sdkLog.close();
+
+        assertThat(log).filteredOn(line -> line.contains("Invalid files")).hasSize(2);
     }
 
     /** Replaces the server with one that requires a certificate, and returns the subjects and paths of its requests. */

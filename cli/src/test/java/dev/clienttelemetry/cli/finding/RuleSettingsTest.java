@@ -11,6 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RuleSettingsTest {
     private static final Scope BILLING = new Scope("billing", "billing-eu", "orders", "group billing-eu");
@@ -21,8 +22,8 @@ class RuleSettingsTest {
             value = {
                 "rules: {lag-grow: off} | lag-grows",
                 "rules: {lag-grows: {lag-second: 1}} | lag-seconds",
-                "rules: {lag-grows: {lag-seconds: 0}} | must be a number > 0",
-                "rules: {lag-grows: {lag-seconds: .inf}} | must be a number > 0",
+                "rules: {lag-grows: {lag-seconds: 0}} | must be a number greater than 0",
+                "rules: {lag-grows: {lag-seconds: .inf}} | must be a number greater than 0",
                 "rules: {lag-grows: } | must be 'off', 'on' or a map",
                 "rules: {crash-loop: {a: 1}} | must be 'off' or 'on'",
                 "rules: [] | must be a map from rule names",
@@ -35,12 +36,28 @@ class RuleSettingsTest {
                 "silence: [{}] | must be a map with some of the keys",
                 "silence: [{rule: nothing}] | unknown rule",
                 "silence: billing | must be a list",
-                "rules: { | invalid YAML"
+                "rules: { | invalid YAML in line 1"
             })
     void anInvalidFileSaysWhatIsExpected(String yaml, String message) {
         assertThatThrownBy(() -> RuleSettings.parse(yaml))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "hunter2",
+                "authorization=Bearer%20hunter2",
+                "password: hunter2: x",
+                "password: *hunter2",
+                "password=hunter2: x",
+                "- hunter2"
+            })
+    void aFileThatHoldsSomethingElseIsNotQuoted(String content) {
+        assertThatThrownBy(() -> RuleSettings.parse(content))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageNotContaining("hunter2");
     }
 
     @ParameterizedTest

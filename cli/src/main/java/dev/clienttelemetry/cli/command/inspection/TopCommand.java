@@ -115,7 +115,7 @@ public final class TopCommand implements Callable<Integer> {
     @Override
     public Integer call() throws ClusterException, InterruptedException {
         if (limit < 1 || every < 1) {
-            throw new ParameterException(spec.commandLine(), "--limit and --every must be >= 1");
+            throw new ParameterException(spec.commandLine(), "--limit and --every must be at least 1");
         }
         if (by == Grouping.APPLICATION) {
             run(new Rows<>("application", Fields.APPLICATION, this::applications, TerminalTables::applications));

@@ -89,7 +89,7 @@ public final class TrafficCommand implements Callable<Integer> {
 
     private UnaryOperator<List<TrafficRow>> selection() {
         if (limit < 1) {
-            throw new ParameterException(spec.commandLine(), "--limit must be >= 1");
+            throw new ParameterException(spec.commandLine(), "--limit must be at least 1");
         }
         try {
             Where<TrafficRow> condition = where == null ? Where.everything() : Where.parse(where, Fields.TRAFFIC);

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.cli.web.server;
 
+import dev.clienttelemetry.cli.tls.PemFiles;
 import dev.clienttelemetry.core.connection.ReloadedFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -69,7 +69,7 @@ class TrafficCommandTest {
         "console, --price-per-gb=NaN, must be a number from 0 to",
         "traffic, --price-per-gb=1e308, must be a number from 0 to",
         "traffic, --sort=cross_zone_shar, did you mean cross_zone_share",
-        "traffic, --limit=0, must be >= 1"
+        "traffic, --limit=0, must be at least 1"
     })
     void anInvalidOptionIsRejectedBeforeTheClusterIsRead(
             String command, String option, String message, @TempDir Path directory) throws IOException {

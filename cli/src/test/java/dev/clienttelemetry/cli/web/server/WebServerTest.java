@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.cli.tls.PemFiles;
 import dev.clienttelemetry.core.connection.FileContent;
 import dev.clienttelemetry.testing.receiver.Certificates;
 import java.io.IOException;
@@ -203,6 +204,18 @@ class WebServerTest {
         Files.copy(second.key(), first.key(), StandardCopyOption.REPLACE_EXISTING);
         server.reloadCertificate();
         assertThat(subject(certificates)).contains("second");
+    }
+
+    @Test
+    void neverLogsAKeyThatIsInTheCertificateFile() throws Exception {
+        Certificates.Identity files = new Certificates(directory).issue("first");
+        start(new ServerSettings(LOOPBACK, "", null, null, false, files.certificate(), files.key()));
+        List<String> key = Files.readAllLines(files.key());
+
+        Files.writeString(files.certificate(), String.join("\\n", key) + "\n" + Files.readString(files.certificate()));
+        server.reloadCertificate();
+
+        assertThat(log).singleElement().asString().doesNotContain(key.get(1));
     }
 
     @Test
