@@ -210,12 +210,16 @@ class WebServerTest {
     void neverLogsAKeyThatIsInTheCertificateFile() throws Exception {
         Certificates.Identity files = new Certificates(directory).issue("first");
         start(new ServerSettings(LOOPBACK, "", null, null, false, files.certificate(), files.key()));
-        List<String> key = Files.readAllLines(files.key());
+        String key = Files.readString(files.key());
 
-        Files.writeString(files.certificate(), String.join("\\n", key) + "\n" + Files.readString(files.certificate()));
+        // A key that was copied from JSON is one line, which the JDK quotes as an illegal header.
+        Files.writeString(files.certificate(), key.replace("\n", "\\n") + "\n" + Files.readString(files.certificate()));
         server.reloadCertificate();
 
-        assertThat(log).singleElement().asString().doesNotContain(key.get(1));
+        assertThat(log)
+                .singleElement()
+                .asString()
+                .doesNotContain(key.lines().toList().get(1).substring(0, 16));
     }
 
     @Test
