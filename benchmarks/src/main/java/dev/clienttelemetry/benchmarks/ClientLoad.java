@@ -134,19 +134,18 @@ public final class ClientLoad implements Callable<Integer> {
                 BrokerCost.Reading start = broker.read();
                 pause(load.pushInterval());
                 BrokerCost.Reading loaded = broker.read().since(start);
+                long dropped = broker.read().since(idleStart).dropped();
                 print(loaded, loaded.cpuShare() - idle.cpuShare(), broker.heapAfterCollection() - idleHeap);
                 System.out.printf(
-                        "clients   %,d pushes accepted, %,d rejected or not answered%n",
-                        load.accepted(), load.refused());
-                return load.refused() + loaded.dropped() == 0 ? 0 : 1;
+                        "in all    %,d pushes accepted, %,d rejected or not answered, %,d dropped by the plugin%n",
+                        load.accepted(), load.refused(), dropped);
+                return load.refused() + dropped == 0 ? 0 : 1;
             }
         }
     }
 
     private static void print(BrokerCost.Reading loaded, double cpuShare, long heap) {
-        System.out.printf(
-                "pushes    %,.1f a second; %,d dropped by the plugin%n",
-                loaded.aSecond(loaded.pushes()), loaded.dropped());
+        System.out.printf("pushes    %,.1f a second%n", loaded.aSecond(loaded.pushes()));
         System.out.printf(
                 "backend   %,.0f points and %,.0f KB a second before compression; %,d series for each client%n",
                 loaded.aSecond(loaded.points()),
