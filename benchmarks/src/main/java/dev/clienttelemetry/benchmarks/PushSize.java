@@ -24,6 +24,7 @@ public final class PushSize {
 
     /** Prints one line for each topic and number of partitions. */
     public static void main(String[] topics) throws Exception {
+        System.setProperty("org.slf4j.simpleLogger.defaultLogLevel", "warn");
         try (BrokerWithPlugin broker = BrokerWithPlugin.builder()
                         .property("telemetry.max.bytes", "16777216")
                         .property("otel.metric.export.interval", "500")
