@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>For a longer search, set {@code -Dfuzz.seed} to the first seed and {@code -Dfuzz.runs} to the number of seeds.
  */
+@Tag("extended")
 class PushFloodFuzzTest {
     private static final int NEIGHBOUR_PUSHES_PER_ROUND = 10;
     private static final int STATE_BYTES = 4 << 20;
@@ -70,7 +71,6 @@ class PushFloodFuzzTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    @Tag("extended")
     void aFloodStaysWithinTheBudgetsAndDoesNotAffectAnotherOwner(long seed) {
         flood(seed, 6, 20_000);
     }

@@ -57,6 +57,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>For a longer search, set {@code -Dfuzz.seed} to the first seed and {@code -Dfuzz.runs} to the number of seeds.
  */
+@Tag("extended")
 class ReporterFuzzTest {
     private static final int APPLICATIONS = 6;
     private static final int STATE_BYTES = 4 << 20;
@@ -105,7 +106,6 @@ class ReporterFuzzTest {
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    @Tag("extended")
     void anAttackStaysWithinItsBoundsAndChangesNothingForAnotherPrincipal(long seed) throws Exception {
         attack(seed, 120);
     }
