@@ -101,7 +101,7 @@ public final class OtlpExport implements AutoCloseable {
                     .allMatch(key -> config.getString(key, "").isBlank())) {
                 overrides.put(exporter, "none");
             } else if (config.getString(exporter, "otlp").contains("otlp")) {
-                ClientKeyFormat.check(config, signal);
+                new ExporterFiles(config, signal).checkAtStart();
             }
         }
         return overrides;

@@ -4,8 +4,6 @@
  */
 package dev.clienttelemetry.cli.export;
 
-import dev.clienttelemetry.cli.tls.PemFiles;
-import dev.clienttelemetry.core.connection.FileContent;
 import dev.clienttelemetry.core.connection.ReloadedFiles;
 import io.opentelemetry.sdk.autoconfigure.spi.ConfigProperties;
 import io.opentelemetry.sdk.autoconfigure.spi.logs.ConfigurableLogRecordExporterProvider;
@@ -21,17 +19,12 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
-import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the SDK's OTLP exporters when their certificates or keys change, because an exporter reads these files only
@@ -47,7 +40,7 @@ final class RenewedExporters {
                 () -> otlp(ConfigurableMetricExporterProvider.class, ConfigurableMetricExporterProvider::getName)
                         .createExporter(config),
                 MetricExporter::shutdown,
-                TlsFiles.of(config, "metrics"),
+                new ExporterFiles(config, "metrics"),
                 log));
     }
 
@@ -58,7 +51,7 @@ final class RenewedExporters {
                 () -> otlp(ConfigurableLogRecordExporterProvider.class, ConfigurableLogRecordExporterProvider::getName)
                         .createExporter(config),
                 LogRecordExporter::shutdown,
-                TlsFiles.of(config, "logs"),
+                new ExporterFiles(config, "logs"),
                 log));
     }
 
@@ -70,46 +63,13 @@ final class RenewedExporters {
                 .orElseThrow();
     }
 
-    /** Names the files that the exporter of one signal uses. */
-    private record TlsFiles(
-            @Nullable Path trusted,
-            @Nullable Path chain,
-            @Nullable Path key) {
-        static TlsFiles of(ConfigProperties config, String signal) {
-            return new TlsFiles(
-                    path(config, signal, "certificate"),
-                    path(config, signal, "client.certificate"),
-                    path(config, signal, "client.key"));
-        }
-
-        private static @Nullable Path path(ConfigProperties config, String signal, String option) {
-            String specific = config.getString("otel.exporter.otlp." + signal + "." + option);
-            String file = specific != null ? specific : config.getString("otel.exporter.otlp." + option);
-            return file == null ? null : Path.of(file);
-        }
-
-        List<Path> paths() {
-            return Stream.of(trusted, chain, key).filter(Objects::nonNull).toList();
-        }
-
-        /** The SDK accepts an empty file of certificates, and the key of another certificate. */
-        void check(Function<Path, FileContent> contents) throws IOException {
-            if (trusted != null) {
-                PemFiles.certificates(contents.apply(trusted));
-            }
-            if (chain != null && key != null) {
-                new PemFiles(chain, key).load(contents);
-            }
-        }
-    }
-
     /** Holds the exporter that was created from the latest valid files. */
     private static final class Renewal<E> {
         private final Consumer<E> shutdown;
         private final ReloadedFiles<E> files;
         private volatile E exporter;
 
-        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, TlsFiles tls, SdkLog log) {
+        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, ExporterFiles tls, SdkLog log) {
             AtomicBoolean started = new AtomicBoolean();
             this.exporter = first;
             this.shutdown = shutdown;

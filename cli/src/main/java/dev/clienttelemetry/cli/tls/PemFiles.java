@@ -59,7 +59,8 @@ public record PemFiles(Path certificate, Path key) {
         Matcher pem = PKCS8.matcher(new String(files.apply(key).bytes(), StandardCharsets.ISO_8859_1));
         if (!pem.find()) {
             throw new IOException(key
-                    + " is not an unencrypted PKCS#8 key; convert it with: openssl pkcs8 -topk8 -nocrypt -in " + key);
+                    + " is not an unencrypted PKCS#8 key in PEM; convert it with: openssl pkcs8 -topk8 -nocrypt -in "
+                    + key);
         }
         Certificate[] chain = certificates(files.apply(certificate));
         try {

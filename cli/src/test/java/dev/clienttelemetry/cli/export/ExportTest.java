@@ -44,6 +44,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -317,6 +318,44 @@ class ExportTest {
             await().untilAsserted(() -> assertThat(requests).contains("CN=renewed /v1/metrics", "CN=renewed /v1/logs"));
         }
         assertThat(log).anyMatch(line -> line.contains("previous")).noneMatch(line -> line.contains("hunter2"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "another key, is not the key of",
+        "DER key, is not an unencrypted PKCS#8 key in PEM",
+        "empty authority, has no certificate"
+    })
+    void filesThatARenewalWouldRejectAreRejectedAtTheStart(String fault, String message, @TempDir Path directory)
+            throws IOException {
+        Certificates certificates = new Certificates(directory);
+        Certificates.Identity files = certificates.issue("first");
+        Path authority = certificates.authorityPem();
+        switch (fault) {
+            case "another key" ->
+                Files.write(
+                        files.key(),
+                        Files.readAllBytes(certificates.issue("other").key()));
+            case "DER key" ->
+                Files.write(
+                        files.key(),
+                        Base64.getMimeDecoder()
+                                .decode(Files.readString(files.key()).replaceAll("-----.*-----", "")));
+            default -> Files.writeString(authority, "");
+        }
+        Map<String, String> settings = Map.of(
+                ENDPOINT,
+                "https://localhost:1",
+                "otel.exporter.otlp.certificate",
+                authority.toString(),
+                "otel.exporter.otlp.client.certificate",
+                files.certificate().toString(),
+                "otel.exporter.otlp.client.key",
+                files.key().toString());
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> export(settings).close())
+                .withMessageContainingAll("OTEL_EXPORTER_OTLP_CERTIFICATE", "OTEL_EXPORTER_OTLP_CLIENT_KEY", message);
     }
 
     @Test
