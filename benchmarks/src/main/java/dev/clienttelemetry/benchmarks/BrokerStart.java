@@ -68,6 +68,8 @@ public final class BrokerStart {
                 "-XX:-UseSerialGC",
                 "-XX:+UseG1GC",
                 "-XX:TieredStopAtLevel=4",
+                // A test's broker without added jars records its classes, which would slow down only the baseline.
+                "-XX:ArchiveClassesAtExit=",
                 "-XX:SharedArchiveFile=" + Path.of(System.getProperty("java.home"), "lib", "server", "classes.jsa"));
         if (plugin.length > 0) {
             builder.property(

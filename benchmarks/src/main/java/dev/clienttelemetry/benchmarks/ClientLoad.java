@@ -31,6 +31,9 @@ import picocli.CommandLine.Option;
             ""
         })
 public final class ClientLoad implements Callable<Integer> {
+    /** Work that follows the broker's start would count as idle CPU time, and be subtracted from the result. */
+    private static final Duration STARTING = Duration.ofSeconds(20);
+
     private static final Duration IDLE = Duration.ofSeconds(10);
     /** The time to wait for the last clients' first pushes, and for batches that are still lingering. */
     private static final Duration SETTLING = Duration.ofSeconds(5);
@@ -123,6 +126,7 @@ public final class ClientLoad implements Callable<Integer> {
     /** Measures the broker while it is idle, and then for one push interval after each client has pushed once. */
     private int measure(String bootstrapServer, String jmxUrl) throws IOException {
         try (BrokerCost broker = new BrokerCost(jmxUrl)) {
+            pause(STARTING);
             long idleHeap = broker.heapAfterCollection();
             BrokerCost.Reading idleStart = broker.read();
             pause(IDLE);
