@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the rules that keep a panel from misleading, for every panel of every dashboard. */
+@Tag("extended")
 class PanelRulesTest {
     @Test
     void everyPanelHasADescriptionAndAQuery() {

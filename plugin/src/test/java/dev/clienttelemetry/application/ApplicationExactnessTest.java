@@ -15,11 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Checks that the exported increase equals the sum of the pushed deltas, with each push counted once, whatever clients
  * do.
  */
+@Tag("extended")
 class ApplicationExactnessTest {
     private static final int STEPS = 400;
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Application totals stay exact while client instances on 1,000 addresses overflow the state budget. */
+@Tag("extended")
 class FullStateBudgetTest {
     private static final String ANONYMOUS = "User:ANONYMOUS";
     private static final String COUNTER = "org.apache.kafka.counter";
@@ -37,7 +38,6 @@ class FullStateBudgetTest {
     /** With 50 applications, their series need more than half of the budget. */
     @ParameterizedTest(name = "{0} with {1} applications")
     @CsvSource({"User:alice, 10", "User:ANONYMOUS, 1", "User:ANONYMOUS, 10", "User:ANONYMOUS, 50"})
-    @Tag("extended")
     void totalsStayExact(String principal, int applications) {
         runFleet(principal, applications);
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests the limit on an owner's exported series with default settings, and compares it with the lines of a real scrape.
  */
+@Tag("extended")
 class SeriesLimitTest {
     private static final int DEFAULT_LIMIT = 100_000;
     private static final int SMALL_LIMIT = 2000;
@@ -46,7 +47,6 @@ class SeriesLimitTest {
     }
 
     @Test
-    @Tag("extended")
     void madeUpTopicsAreCappedAtTheLimitCountedAndLogged() {
         try (CapturedLog log = new CapturedLog()) {
             flood();
@@ -131,7 +131,6 @@ class SeriesLimitTest {
         "0, 0, 0, 330, 1",
         "660, 1000, 330, 330, 1"
     })
-    @Tag("extended")
     void anOwnersIntervalStaysBelow64MiB(int name, int key, int value, int labels, int series) {
         String attribute = "k".repeat(1 + key);
         String label = "€".repeat(labels);
@@ -166,7 +165,6 @@ class SeriesLimitTest {
 
     /** operations.md documents this capacity. */
     @Test
-    @Tag("extended")
     void tenThousandInstancesOfAThousandApplicationsFitUnderOnePrincipal() {
         List<byte[]> pushes =
                 List.of(TestPush.recorded("java-4.4.0-producer-2"), TestPush.recorded("java-4.4.0-consumer-1"));

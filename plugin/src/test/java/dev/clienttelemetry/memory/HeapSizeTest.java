@@ -10,11 +10,13 @@ import dev.clienttelemetry.testing.broker.JavaProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class HeapSizeTest {
     private static final int ABOVE_HALF_A_MEBIBYTE = 530_000;
 

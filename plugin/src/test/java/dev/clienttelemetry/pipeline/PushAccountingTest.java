@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Timeout;
  * and a receiver that gives every kind of response.
  */
 @Timeout(120)
+@Tag("extended")
 class PushAccountingTest {
     private static final int MAX_PAYLOAD_BYTES = 100_000;
     private static final List<String> EXPORTERS = List.of("otlp", "topic");
@@ -215,7 +216,6 @@ class PushAccountingTest {
     }
 
     @Test
-    @Tag("extended")
     void theCountersBalanceIfThePluginIsClosedDuringABufferOverflow() throws Exception {
         topicAnswers = false;
         start(1 << 20);

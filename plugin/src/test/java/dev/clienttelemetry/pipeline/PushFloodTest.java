@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that a flood of pushes creates no uncounted state, and takes neither memory nor time from another owner. */
+@Tag("extended")
 class PushFloodTest {
     private static final int BUFFER_BYTES = 8 << 20;
     private static final int NEIGHBOUR_PUSHES = 20;
@@ -66,7 +67,6 @@ class PushFloodTest {
     }
 
     @Test
-    @Tag("extended")
     void droppedTerminatingPushesRetainNothing() {
         fillTheBacklog();
         long before = Heap.retainedBytes();
@@ -155,7 +155,6 @@ class PushFloodTest {
     }
 
     @Test
-    @Tag("extended")
     void inFlightRequestsOfAFloodLeaveRoomForAnotherOwner() {
         pipeline.stallBackend();
         flood(i -> MALLORY, PushDropReason.BUFFER_FULL, HostilePushes.MANY_TOPICS.payload(0));

@@ -9,10 +9,12 @@ import static dev.clienttelemetry.cli.doctor.Offsets.steady;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("extended")
 class SlowSamplingTest {
     private final Story story = new Story();
 

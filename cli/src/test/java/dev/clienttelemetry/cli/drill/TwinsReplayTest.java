@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the doctor against what happened during {@code twins.recording}. Most of its consumers ran twice on Kafka 4.4.0, as
  * {@code NAME-push} and {@code NAME-nopush}. Times are in seconds since the consumers started.
  */
+@Tag("extended")
 class TwinsReplayTest {
     private static final long START_MS = 1_798_543_342_000L;
     private static final int PROMPTLY = 200;
@@ -98,7 +99,6 @@ class TwinsReplayTest {
     }
 
     @Test
-    @Tag("extended")
     void pushesDoNotHideAnIncidentFromMaxLag() throws IOException {
         RuleSettings rules = RuleSettings.parse("overrides: [{group: '*', max-lag: 5m}]");
 

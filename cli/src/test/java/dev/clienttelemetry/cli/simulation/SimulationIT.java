@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * Counts the doctor's false pages for healthy consumers, and then stops the consumers or slows them down. The results are
  * printed as tables.
  */
+@Tag("extended")
 class SimulationIT {
     private static final List<Long> SEEDS = Stream.of(
                     System.getProperty("simulation.seeds", "1").split(","))
@@ -93,7 +94,6 @@ class SimulationIT {
 
     /** Leaves out the kinds that only show which setting helps, and the weekly one, because they need many simulated days. */
     @Test
-    @Tag("extended")
     void healthyConsumersDoNotAlertAndStoppedOnesDo() {
         simulate(
                 kinds().filter(kind ->
@@ -103,21 +103,18 @@ class SimulationIT {
 
     /** Also checks that no finding fades while both lags grow, and that no slower consumer gets a milder verdict. */
     @Test
-    @Tag("extended")
     void slowConsumersAlert() {
         slowDown(2 * HOUR, 0.5, 0.01, 0);
     }
 
     @Test
     @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=DAYS")
-    @Tag("extended")
     void manyDays() {
         simulate(kinds(), Long.getLong("simulation") * DAY);
     }
 
     @Test
     @EnabledIfSystemProperty(named = "simulation", matches = "\\d+", disabledReason = "runs with -Dsimulation=DAYS")
-    @Tag("extended")
     void manySpeeds() {
         slowDown(8 * HOUR, 0.9, 0.5, 0.1, 0.01, 0);
     }

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.Test;
  * Checks the resources of {@code kubernetes.md} with the Java models of their APIs, and checks the references between
  * them. The command line's {@code ServiceIT} runs their settings against a real broker.
  */
+@Tag("extended")
 class StrimziResourcesTest {
     private static final Path PAGES = Path.of("../src/site/markdown");
     private static final Map<String, Class<?>> MODELS = Map.ofEntries(
@@ -268,7 +269,6 @@ class StrimziResourcesTest {
     }
 
     @Test
-    @Tag("extended")
     void kustomizeKeepsTheResourcesAndAddsTheSubscriptionsAndDashboards() throws Exception {
         String kustomize = System.getenv("KUSTOMIZE");
         assumeTrue(kustomize != null, "needs KUSTOMIZE: see CONTRIBUTING.md");

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and the protocol rules on the newest kafka-clients of all. Later runtimes are not available, so they cannot be tested
  * directly.
  */
+@Tag("extended")
 class NewerHostTest {
     private static final Path NEWER_HOST = Path.of("target", "newer-host").toAbsolutePath();
 
@@ -42,7 +43,6 @@ class NewerHostTest {
     Path directory;
 
     @Test
-    @Tag("extended")
     void theSameClassesServeANewerHost() throws Exception {
         assertThat(JavaProcess.run(directory, newerClassPath(), NewerHostProbe.class)
                         .lines())

@@ -56,6 +56,7 @@ import org.junit.jupiter.api.Test;
  * UNSUPPORTED_COMPRESSION_TYPE, because its condition joins two inequalities with "or". KIP-714 exempts such a request,
  * and so do later versions of Kafka and the gateway.
  */
+@Tag("extended")
 class ApacheKafkaDifferentialTest {
     private static final int STEPS = 28;
     private static final int MAX_BYTES = 1_000;
@@ -87,7 +88,6 @@ class ApacheKafkaDifferentialTest {
     }
 
     @Test
-    @Tag("extended")
     void generatedSequencesAreAnsweredAsApacheKafkaDoes() throws Exception {
         compare(1_200);
     }

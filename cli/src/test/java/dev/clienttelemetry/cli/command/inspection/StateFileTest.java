@@ -22,9 +22,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("extended")
 class StateFileTest {
     private final List<String> log = new ArrayList<>();
     private final Doctor doctor = new Doctor(RuleSettings.defaults());

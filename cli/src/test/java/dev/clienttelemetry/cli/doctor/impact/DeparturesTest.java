@@ -19,11 +19,13 @@ import dev.clienttelemetry.cli.finding.Severity;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks when a group is expected to keep consuming after its last member has left. */
+@Tag("extended")
 class DeparturesTest {
     private final Story story = new Story();
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how consumers that still commit are judged by their time lag. */
+@Tag("extended")
 class FallingBehindTest {
     private static final int MINUTE = 60;
     private static final int HOUR = 3600;
@@ -83,7 +84,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aConsumerThatReadsHalfOfItsInputAlertsAndStaysCriticalForADay() {
         story.group("billing", second -> 5 * second);
 
@@ -96,7 +96,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aConsumerThatCommitsOneRecordAMinuteAlerts() {
         story.group("billing", second -> second / MINUTE);
 
@@ -106,7 +105,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aConsumerThatIsThreePercentTooSlowWarnsAndThenAlerts() {
         story.group("billing", second -> 97 * second / 10);
 
@@ -118,7 +116,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"1, 5", "2, 5", "3, 8", "4, 9"})
-    @Tag("extended")
     void noisyInputCausesNoSecondAlert(int seed, int capacity) {
         consumes(noisy(seed, 10), second -> second < HOUR ? 30 : capacity);
 
@@ -129,7 +126,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 10})
-    @Tag("extended")
     void inputThatArrivesInBatchesCausesNoSecondAlert(int minutes) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : 5);
 
@@ -140,7 +136,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"15, 6", "30, 8", "60, 5", "60, 8"})
-    @Tag("extended")
     void anAlertDoesNotFadeBetweenLargeBatches(int minutes, int capacity) {
         consumes(second -> 10 * (second - second % (minutes * MINUTE)), second -> second < HOUR ? 1000 : capacity);
 
@@ -150,7 +145,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aRepairedConsumerOfBatchesIsSaidToRecoverBeforeTheNextBatch() {
         consumes(second -> 10 * (second - second % HOUR), second -> second < HOUR ? 1000 : second < 6 * HOUR ? 5 : 50);
 
@@ -161,7 +155,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {20, 300})
-    @Tag("extended")
     void aConsumerThatWouldNeedDaysForItsLagAlertsEvenIfTheInputStops(int secondsPerRecord) {
         consumes(
                 produced(second -> second < HOUR ? 10 : second < HOUR + MINUTE ? 1000 : 0),
@@ -175,7 +168,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aLagThatIsSkippedEveryHourAlertsUntilItHasBecomeNormal() {
         // The consumer jumps to the end once an hour, keeps up for ten minutes, and then processes half of its input.
         story.group("billing", second -> 10 * second - 5 * Math.max(0, second % HOUR - 10 * MINUTE));
@@ -186,7 +178,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    @Tag("extended")
     void aSlightlySlowConsumerThatLooksSteadyAtFirstSightStillAlerts(int seed) {
         // Its lag happens to stay level for the first quarter of an hour.
         double[] noise = new Random(seed).doubles(3 * DAY + 1, -5, 5).toArray();
@@ -199,7 +190,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {25, 40})
-    @Tag("extended")
     void aConsumerWithAFixedDelayDoesNotAlertAfterAGapInItsInput(int minutes) {
         LongUnaryOperator end = produced(second -> second > 2 * HOUR && second < 2 * HOUR + minutes * MINUTE ? 0 : 10);
         story.orders().end(end);
@@ -213,7 +203,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aConsumerWithALongFixedDelayDoesNotAlertOnASparseTopic() {
         Story.Consumers group = story.group("billing", second -> 0);
         Random random = new Random(1);
@@ -238,7 +227,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aSlowConsumerThatCommitsRarelyAlerts() {
         LongUnaryOperator position = consumed(TEN_A_SECOND, second -> second < 2 * HOUR ? 20 : 5);
         story.group("billing", second -> position.applyAsLong(second - second % (8 * MINUTE)));
@@ -250,7 +238,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @MethodSource
-    @Tag("extended")
     void oneSlowPartitionAlertsBesideBusyOnes(List<GroupMember> members) {
         Story.Consumers group = story.group("billing", second -> 5 * second).members(second -> members);
         for (int partition = 1; partition <= 3; partition++) {
@@ -283,7 +270,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aSlowConsumerThatReadsItsPartitionsInTurnAlerts() {
         // It reads 15 records/s from one partition for 90 s, and then turns to the other one.
         story.group("billing", consumed(TEN_A_SECOND, second -> second / 90 % 2 == 0 ? 15 : 0))
@@ -308,7 +294,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aSlightlySlowConsumerAlertsAlthoughTheLagOfEachPartitionFallsDuringItsTurn() {
         consumesInTurn(TEN_A_SECOND, MINUTE, second -> 29);
 
@@ -340,7 +325,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aWarningStaysOpenWhileAnotherPartitionOfADelayedConsumerWaitsForItsTurn() {
         // Both partitions are kept 30 minutes behind. Then the consumer slows down, and turns to each for 15 minutes.
         Story.Consumers group = story.group("billing", TEN_A_SECOND);
@@ -358,7 +342,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aWarningStaysOpenUntilTheTimeLagHasReturnedToTheUsualDelay() {
         // The consumer keeps a delay of 30 minutes. It falls 55 minutes behind, and then catches up to 40 minutes and
         // later to 30.
@@ -427,7 +410,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"5, 1", "10, 0", "15, 0"})
-    @Tag("extended")
     void aTimeLagThatIsOlderThanTheHistoryAlertsOnlyIfTheLagGrows(int rate, int alerts) {
         story.orders().end(second -> 1_000_000 + 10 * second);
         story.group("billing", second -> rate * second);
@@ -440,7 +422,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {5, 100})
-    @Tag("extended")
     void aRestartWithTheStateKeepsTheAlert(int commitSeconds) throws IOException {
         story.group("billing", second -> 5 * (second - second % commitSeconds));
 
@@ -474,7 +455,6 @@ class FallingBehindTest {
                 "rules: {lag-grows: {critical-lag-seconds: 1800}} | 3600",
                 "overrides: [{group: billing, max-lag: 1h}] | 7200"
             })
-    @Tag("extended")
     void theRulesFileChangesTheLimit(String rules, int second) {
         story.rules(rules).group("billing", now -> 5 * now);
 
@@ -496,7 +476,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aConsumerThatStopsCatchingUpKeepsItsAlert() {
         consumes(TEN_A_SECOND, second -> second > 2 * HOUR && second < 2 * HOUR + 30 * MINUTE ? 20 : 5);
 
@@ -506,7 +485,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aConsumerThatOnlyKeepsPaceAfterAnIncidentStaysCritical() {
         consumes(TEN_A_SECOND, second -> second > HOUR && second < 2 * HOUR ? 5 : 10);
 
@@ -534,7 +512,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
-    @Tag("extended")
     void aBackfillThatDrainsDoesNotAlertAndIsNotNormalOnTheNextDay(int seed) {
         LongUnaryOperator end = noisy(seed, 10);
         story.orders().end(end);
@@ -592,7 +569,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aResetToTheStartDoesNotAlert() {
         story.group(
                 "billing", second -> second < 2 * HOUR ? 10 * second : Math.min(10 * second, 15 * (second - 2 * HOUR)));
@@ -604,7 +580,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 300, 540})
-    @Tag("extended")
     void aBurstThatDrainsDoesNotAlert(int seconds) {
         LongUnaryOperator baseline = noisy(1, 10);
         consumes(
@@ -620,7 +595,6 @@ class FallingBehindTest {
 
     @ParameterizedTest
     @CsvSource({"1, 10, 900", "2, 10, 3600", "3, 10, 14400", "4, 0.02, 1800", "5, 0.002, 1800"})
-    @Tag("extended")
     void aFixedDelayNeverAlertsAndRaisesNoWarningOnceItIsKnown(int seed, double rate, int delay) {
         LongUnaryOperator end = noisy(seed, rate);
         story.orders().end(end);
@@ -635,7 +609,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aDailyPeakAlertsUntilItHasBeenSeenTwice() throws IOException {
         consumes(produced(second -> second % DAY / HOUR == 12 ? 30 : 10), second -> 20);
 
@@ -651,7 +624,6 @@ class FallingBehindTest {
     }
 
     @Test
-    @Tag("extended")
     void aPeriodicJobThatNeverReachesTheEndAlertsOnlyWhileItsCycleIsLearned() {
         // Each run takes five minutes, and reads what was there when it started.
         LongUnaryOperator end = noisy(1, 10);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that one outage does not raise the limits of a console that has little history. */
+@Tag("extended")
 class SecondOutageTest {
     private static final Duration PROMPTLY = ofSeconds(200);
 
@@ -71,7 +72,6 @@ class SecondOutageTest {
 
     @ParameterizedTest
     @CsvSource({"4, false", "9, true", "14, false", "14, true", "40, false"})
-    @Tag("extended")
     void itDoesNotMatterWhenTheHoursBeginOrWhetherTheMemberLeaves(int outageMinutes, boolean leaves) {
         for (int startMinute : new int[] {0, 35, 41, 47, 55}) {
             for (int healthyMinutes : new int[] {5, 60, 130}) {
