@@ -25,6 +25,7 @@ import org.apache.kafka.common.security.authenticator.DefaultLogin;
 import org.apache.kafka.common.security.authenticator.LoginManager;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.logging.log4j.Level;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +84,17 @@ class KafkaClientsTest {
                 .close();
 
         assertThat(EVENTS).containsExactly(event, event);
+    }
+
+    /** Kafka's TRACE message about a new login asks for the subject while Kafka holds its lock. */
+    @Test
+    void traceLoggingDoesNotMoveTheLoginUnderTheLock() {
+        try (CapturedLog log = new CapturedLog(LoginManager.class.getName(), Level.TRACE)) {
+            clients.admin(settings).close();
+
+            assertThat(log.lines("TRACE")).isNotEmpty();
+            assertThat(EVENTS).containsExactly("login");
+        }
     }
 
     @Test

@@ -138,6 +138,19 @@ class LastingFailureTest {
         }
     }
 
+    /** The token is valid for an hour, so only a new login requests another one. */
+    @ParameterizedTest
+    @CsvSource({"Kafka", "Strimzi"})
+    void theNextAdminClientDoesNotInheritTheTokenOfAFailedOne(String handler) throws Exception {
+        Map<String, String> settings = tokens.login(handler);
+        settings.put("request.timeout.ms", "200");
+        settings.put("default.api.timeout.ms", "200");
+
+        start(PluginClient.ADMIN, settings);
+
+        await().until(() -> tokens.issued.get() > 1);
+    }
+
     @Test
     void anUnansweredRefreshReleasesTheLockThatTheBrokersRefreshNeeds() throws Exception {
         startWithUnansweredRefresh(tokens.login("Kafka"));
@@ -187,7 +200,7 @@ class LastingFailureTest {
             SubscriptionSynchronizer synchronizer = SubscriptionSynchronizer.create(
                     new SynchronizerSettings(null, file.toString(), false, 100, IncludedMetrics.DEFAULT, broker));
             plugin = synchronizer;
-            synchronizer.start("1", new TelemetryMetrics(), () -> 0);
+            synchronizer.start("1", null, new TelemetryMetrics(), () -> 0);
         } else {
             Map<String, Object> producer = TopicSettings.producer(ClientSettings.of(kind, broker, CLIENT_ID), 1 << 20);
             TopicExporter exporter =

@@ -121,6 +121,20 @@ class TopicExporterTest {
     }
 
     @Test
+    void thePreparationBacksOffFurtherOnlyWhileAccessIsDenied() {
+        try (TopicProducer producer =
+                new TopicProducer("t", () -> null, () -> {}, topic::last, answers::add, 1_000, 10_000)) {
+            Exception rejectedToken = new SaslAuthenticationException("invalid_token");
+
+            assertThat(producer.nextBackoffMs(1_000, rejectedToken)).isEqualTo(2_000);
+            assertThat(producer.nextBackoffMs(16_000, rejectedToken)).isEqualTo(30_000);
+            assertThat(producer.nextBackoffMs(30_000, new TopicAuthorizationException("t")))
+                    .isEqualTo(30_000);
+            assertThat(producer.nextBackoffMs(30_000, new TimeoutException())).isEqualTo(10_000);
+        }
+    }
+
+    @Test
     void aWrongPasswordIsLoggedEvenAfterAnotherFailure() {
         aRefusalIsLoggedOnceWithItsRemedyEvenAfterAnotherFailure(
                 new SaslAuthenticationException("invalid credentials"), "client.telemetry.producer.sasl.jaas.config");

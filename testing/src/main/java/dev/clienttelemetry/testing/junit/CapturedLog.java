@@ -31,11 +31,16 @@ public final class CapturedLog implements AutoCloseable {
 
     /** Starts capturing the loggers of another package. */
     public CapturedLog(String name) {
+        this(name, Level.INFO);
+    }
+
+    /** Starts capturing the loggers of a package from another level than INFO. */
+    public CapturedLog(String name, Level level) {
         this.name = name;
         appender.start();
         Configuration configuration = context.getConfiguration();
-        LoggerConfig logger = new LoggerConfig(name, Level.INFO, true);
-        logger.addAppender(appender, Level.INFO, null);
+        LoggerConfig logger = new LoggerConfig(name, level, true);
+        logger.addAppender(appender, level, null);
         configuration.addLogger(name, logger);
         context.updateLoggers();
     }
