@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [collector, matrix, clients, drill, healthy-fleet, frameworks, retries, simulation, delivery]
+        part: [collector, matrix, migration, clients, drill, healthy-fleet, frameworks, retries, simulation, delivery]
     steps:
       - name: Install the build tools
         run: |

@@ -77,7 +77,9 @@ abstract class BrokerReporter implements MetricsReporter {
             case ZOOKEEPER_BROKER ->
                 LOG.warn(
                         "{} does nothing: this broker is in ZooKeeper mode, in which Kafka has no client telemetry. Migrate"
-                                + " the cluster to KRaft (process.roles), or remove the plugin from metric.reporters",
+                                + " the cluster to KRaft (process.roles), or remove the plugin from metric.reporters."
+                                + " The plugin applies subscriptions only after the migration is finalized. Do not"
+                                + " create any before then, because they stop the controller from updating ZooKeeper",
                         getClass().getName());
         }
     }

@@ -108,6 +108,7 @@ class HostKindTest {
         broker.put("client.telemetry.subscriptions.provider", "subscriptions");
 
         assertOnlyWarns(broker, "ZooKeeper mode");
+        assertThat(log.lines("only after the migration is finalized")).hasSize(1);
     }
 
     @Test

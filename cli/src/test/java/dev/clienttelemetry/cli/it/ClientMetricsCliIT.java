@@ -65,7 +65,7 @@ class ClientMetricsCliIT {
                 List<String> arguments = new ArrayList<>(command.arguments());
                 arguments.replaceAll(
                         argument -> argument.equals("localhost:9092") ? cluster.bootstrapServers() : argument);
-                Run run = run(arguments.toArray(String[]::new));
+                Run run = runOn(kafka, arguments.toArray(String[]::new));
                 assertThat(run.out()).as("%s, %s", command, run.err()).isEqualTo(command.output());
                 assertThat(run.err()).as("nothing but what the command says").isEmpty();
             }
@@ -73,6 +73,52 @@ class ClientMetricsCliIT {
             if (!kafka.version().isAtLeast(4, 5)) {
                 handlesAJavaOnlySelectorOfAnotherTool(cluster.bootstrapServers());
             }
+        }
+    }
+
+    /** Runs a command, and adds the flag that the guide prescribes for {@code apply} on Kafka 3.x. */
+    private Run runOn(KafkaDistribution kafka, String... arguments) throws Exception {
+        List<String> all = new ArrayList<>(List.of(arguments));
+        if (arguments[0].equals("apply") && !kafka.version().isAtLeast(4, 0)) {
+            all.add("--not-migrating");
+        }
+        return run(all.toArray(String[]::new));
+    }
+
+    @Test
+    @Tag("extended")
+    void beforeKafka4OnlyDeletionsNeedNoConfirmation() throws Exception {
+        Files.writeString(dir.resolve("first.yaml"), "subscriptions: [{name: first, metrics: [x]}]");
+        Files.writeString(dir.resolve("changed.yaml"), "subscriptions: [{name: first, metrics: [y]}]");
+        Files.writeString(dir.resolve("renamed.yaml"), "subscriptions: [{name: renamed, metrics: [x]}]");
+        Files.writeString(dir.resolve("none.yaml"), "subscriptions: []");
+        try (KafkaCluster cluster =
+                KafkaCluster.builder(KafkaDistribution.of("3.9.2")).start()) {
+            String server = "--bootstrap-server=" + cluster.bootstrapServers();
+            Run dry = run("apply", "first.yaml", "--dry-run", server);
+            assertThat(dry.exitCode()).isZero();
+            assertThat(dry.out()).contains("+ first", "add --not-migrating");
+            Run unconfirmed = run("apply", "first.yaml", server);
+            assertThat(unconfirmed.exitCode()).isEqualTo(1);
+            assertThat(unconfirmed.out())
+                    .contains("never used ZooKeeper", "add --not-migrating", "Nothing was changed");
+
+            Run confirmed = run("apply", "first.yaml", "--not-migrating", server);
+            assertThat(confirmed.exitCode()).isZero();
+            assertThat(confirmed.out()).endsWith("1 subscription changed\n");
+            await().until(() -> run("diff", "first.yaml", server).exitCode() == 0);
+
+            for (String file : List.of("changed.yaml", "renamed.yaml")) {
+                Run withheld = run("apply", file, "--prune", "--format=json", server);
+                assertThat(withheld.exitCode()).isEqualTo(1);
+                assertThat(withheld.out()).contains("\"applied\" : 0", "\"withheld\" : \"", "--not-migrating");
+            }
+            Run unchanged = run("apply", "first.yaml", "--prune", server);
+            assertThat(unchanged.exitCode()).isZero();
+            assertThat(unchanged.out()).endsWith("0 subscriptions changed\n");
+
+            assertThat(run("apply", "none.yaml", "--prune", server).exitCode()).isZero();
+            await().until(() -> run("export", server).out().equals("subscriptions: []\n"));
         }
     }
 
@@ -113,7 +159,7 @@ class ClientMetricsCliIT {
         Run dry = run("apply", "other.yaml", "--prune", "--dry-run", "--bootstrap-server", bootstrap);
         assertThat(dry.exitCode()).isZero();
         assertThat(dry.out()).contains("- billing-producers", "Nothing was changed");
-        Run apply = run("apply", "other.yaml", "--prune", "--bootstrap-server", bootstrap);
+        Run apply = runOn(kafka, "apply", "other.yaml", "--prune", "--bootstrap-server", bootstrap);
         assertThat(apply.exitCode()).as(apply.err()).isZero();
         assertThat(apply.out()).contains("- billing-producers", "2 subscriptions changed");
 

@@ -47,6 +47,11 @@ public record SubscriptionChange(String name, Kind kind, List<Field> fields) {
         fields = List.copyOf(fields);
     }
 
+    /** Returns whether the subscription is deleted, which is safe even during a migration from ZooKeeper. */
+    public boolean isDeletion() {
+        return kind == Kind.DELETE;
+    }
+
     /**
      * Returns the changes that make a cluster's subscriptions match a set. Values that mean the same to Kafka are
      * treated as equal: the order of a list is ignored, and an empty value or the default interval equals an absent
