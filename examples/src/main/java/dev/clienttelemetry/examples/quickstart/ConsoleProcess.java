@@ -87,6 +87,14 @@ final class ConsoleProcess implements AutoCloseable {
         return api("traffic").path(0).path("cross_zone_share").asDouble() > 0;
     }
 
+    long pushingInstances() throws IOException, InterruptedException {
+        long instances = 0;
+        for (JsonNode application : api("applications")) {
+            instances += application.path("instances").asLong();
+        }
+        return instances;
+    }
+
     /** Returns the rows of a collection, or none while the console is still loading. */
     private JsonNode api(String collection) throws IOException, InterruptedException {
         HttpResponse<String> response = http.send(

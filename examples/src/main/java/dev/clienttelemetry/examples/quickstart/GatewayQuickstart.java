@@ -101,7 +101,7 @@ public final class GatewayQuickstart implements Callable<Integer> {
                                 "localhost:" + port,
                                 options.endpoint == null ? received : () -> sent(metrics),
                                 () -> check(proxy),
-                                () -> LogEnd.of(proxy.log(), ""));
+                                proxy::log);
             }
         }
     }

@@ -15,26 +15,19 @@ import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
 
 /** Reads from the brokers' JMX ports what the plugin has sent to the user's own endpoint. */
-record PluginMetrics(List<KafkaNode> brokers) implements Delivery.Source {
-    @Override
-    public Delivery read() throws IOException {
+record PluginMetrics(List<KafkaNode> brokers) {
+    long pointsSent() throws IOException {
         long points = 0;
-        long instances = 0;
         for (KafkaNode broker : brokers) {
-            Delivery delivery = read(broker.jmxUrl());
-            points += delivery.points();
-            instances += delivery.instances();
+            points += pointsSent(broker.jmxUrl());
         }
-        return new Delivery(points, instances);
+        return points;
     }
 
     @SuppressWarnings("BanJNDI") // The URL names a broker that this process started.
-    private static Delivery read(String jmxUrl) throws IOException {
+    private static long pointsSent(String jmxUrl) throws IOException {
         try (JMXConnector connector = JMXConnectorFactory.connect(new JMXServiceURL(jmxUrl))) {
-            MBeanServerConnection server = connector.getMBeanServerConnection();
-            return new Delivery(
-                    value(server, "ClientMetricsPointSentCount,exporter=otlp"),
-                    value(server, "ClientMetricsActiveInstanceCount"));
+            return value(connector.getMBeanServerConnection(), "ClientMetricsPointSentCount,exporter=otlp");
         } catch (JMException e) {
             throw new IOException("cannot read the plugin's metrics over JMX: " + e.getMessage(), e);
         }

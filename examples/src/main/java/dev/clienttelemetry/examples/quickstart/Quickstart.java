@@ -107,7 +107,7 @@ public final class Quickstart implements Callable<Integer> {
             try (ConsoleProcess console = ConsoleProcess.start(path("cli"), cluster)) {
                 awaitSubscriptions(cluster);
                 screen.say("\nConsole: " + console.address());
-                screen.say("  It will find a poison pill and a hot partition in a minute or two.");
+                screen.say("  It will find a poison pill and a hot partition within about three minutes.");
                 screen.say("  Cross-zone traffic: " + console.address().resolve("traffic") + "\n");
                 screen.say("In another terminal, try top, topics, traffic or doctor:");
                 screen.say("  java -jar " + Path.of("").toAbsolutePath().relativize(path("cli"))
@@ -115,11 +115,26 @@ public final class Quickstart implements Callable<Integer> {
                 new ShopRun(options, screen)
                         .run(
                                 cluster.bootstrapServers(),
-                                options.endpoint == null ? received : new PluginMetrics(cluster.brokers()),
+                                options.endpoint == null ? received : () -> sent(cluster, console),
                                 () -> check(cluster, console),
-                                () -> LogEnd.of(cluster.node(1).log(), PLUGIN_LOG));
+                                () -> pluginLog(cluster));
             }
         }
+    }
+
+    /** Takes the instances from the console, because both brokers count a client that has pushed to both. */
+    private static Delivery sent(KafkaCluster cluster, ConsoleProcess console)
+            throws IOException, InterruptedException {
+        return new Delivery(new PluginMetrics(cluster.brokers()).pointsSent(), console.pushingInstances());
+    }
+
+    /** Returns the plugin's lines of all brokers' logs, in the order of their timestamps. */
+    private static String pluginLog(KafkaCluster cluster) {
+        return cluster.brokers().stream()
+                .flatMap(broker -> broker.log().lines())
+                .filter(line -> line.contains(PLUGIN_LOG))
+                .sorted()
+                .collect(Collectors.joining("\n"));
     }
 
     private boolean check(KafkaCluster cluster, ConsoleProcess console) throws IOException, InterruptedException {

@@ -33,8 +33,11 @@ final class RunOptions {
             names = "--endpoint",
             paramLabel = "URL",
             converter = EndpointText.class,
-            description = "Send to your own collector, for example http://localhost:4317, instead of the built-in"
-                    + " receiver.")
+            description = {
+                "Send to your own collector, for example http://localhost:4317, instead of the built-in receiver.",
+                "Over HTTP, /v1/metrics is appended. For Prometheus, use:",
+                "--protocol http/protobuf --endpoint http://localhost:9090/api/v1/otlp"
+            })
     @Nullable
     URI endpoint;
 

@@ -45,7 +45,7 @@ final class ShopRun {
     /**
      * Runs the shop.
      *
-     * @param log supplies the log lines that explain a failure
+     * @param log supplies the log of the plugin or the proxy
      */
     void run(String bootstrapServers, Delivery.Source source, Check check, Supplier<String> log)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
@@ -55,6 +55,7 @@ final class ShopRun {
         Shop shop = Shop.start(bootstrapServers);
         long start = System.nanoTime();
         Delivery delivery = new Delivery(0, 0);
+        EndpointWarnings warnings = new EndpointWarnings(screen);
         try (shop) {
             boolean finished = false;
             boolean samplesShown = false;
@@ -63,16 +64,22 @@ final class ShopRun {
                 boolean complete = check.isComplete();
                 delivery = source.read();
                 samplesShown = samplesShown || (delivery.hasAllInstances() && show(source.samples()));
+                if (options.endpoint != null) {
+                    warnings.printNew(log.get());
+                }
                 screen.progress(summary(delivery));
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
                 if (!keep && (duration == null || elapsed.compareTo(duration) >= 0)) {
+                    if (warnings.endpointHasFailed(delivery)) {
+                        throw new IOException("the endpoint has accepted nothing; see the warning above");
+                    }
                     boolean arrived = options.endpoint == null ? samplesShown : delivery.hasAllInstances();
                     finished = arrived && (complete || duration != null);
                     if (!finished && elapsed.compareTo(TIMEOUT) > 0) {
                         throw new TimeoutException((arrived
                                         ? "the console did not find both faults and the cross-zone traffic"
                                         : "the endpoint did not get the metrics of all clients")
-                                + ". From the log:\n" + log.get());
+                                + ". From the log:\n" + LogEnd.of(log.get(), ""));
                     }
                 }
             }
