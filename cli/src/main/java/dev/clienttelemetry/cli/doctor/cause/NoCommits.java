@@ -28,9 +28,8 @@ final class NoCommits implements Cause {
             + "application does commit, look for failed commits in its log." + OFFSETS_ELSEWHERE;
 
     /** Never advises auto-commit, which would skip a record that the application is holding back because it has failed. */
-    private static final String MISSING_COMMITS =
-            "Look in the application's log for failed commits, and for a record at or after"
-                    + " this offset that keeps failing.";
+    private static final String MISSING_COMMITS = "Look in the application's log for failed commits, and for a record "
+            + StoppedPartitions.AT_OR_AFTER_OFFSET + " that keeps failing.";
 
     private static final String NO_MEMBER =
             "The consumer is no longer a member of its group. Check its log to see whether its"
@@ -62,7 +61,8 @@ final class NoCommits implements Cause {
                     Severity.WARNING,
                     "The consumer is fetching later records and is committing its other partitions, but it does not commit"
                             + " past this offset.",
-                    "Look in the application's log for a record at or after this offset that keeps failing or is never"
+                    "Look in the application's log for a record "
+                            + StoppedPartitions.AT_OR_AFTER_OFFSET + " that keeps failing or is never"
                             + " completed. Fix the cause, or send that record to a dead-letter topic.");
         }
         return new Explanation(

@@ -31,7 +31,8 @@ final class Rereading implements Cause {
                                 Severity.WARNING,
                                 "The consumer keeps consuming the same records.",
                                 "The application is seeking back after a failure, so look for the exception in its"
-                                        + " log. The record that fails is at or after this offset. Fix the cause, or"
+                                        + " log. The record that fails is "
+                                        + StoppedPartitions.AT_OR_AFTER_OFFSET + ". Fix the cause, or"
                                         + " limit the retries and send the record to a dead-letter topic.")
                         .at(partition));
     }

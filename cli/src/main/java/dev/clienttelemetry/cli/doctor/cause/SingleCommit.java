@@ -36,7 +36,8 @@ final class SingleCommit implements Cause {
                         "However, the offset has advanced only once, to " + (long) partition.offset()
                                 + ", so the consumer could be stuck again.",
                         "If the offset keeps advancing, the stall is over. If it stays the same, scaling out will not help: look in the"
-                                + " application's log for a record that fails at or after this offset."));
+                                + " application's log for a record that fails "
+                                + StoppedPartitions.AT_OR_AFTER_OFFSET + "."));
     }
 
     private static boolean lastCommitEndedStall(Symptoms symptoms, ConsumedPartition partition) {

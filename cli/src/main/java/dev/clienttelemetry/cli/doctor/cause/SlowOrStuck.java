@@ -34,7 +34,8 @@ final class SlowOrStuck implements Cause {
                                         + " That is too short to tell whether the consumer is slow or stuck.",
                                 "Watch the group for longer, with 'doctor --for 5m' or the console. If the offset"
                                         + " stays the same, scaling out will not help: look in the application's log"
-                                        + " for a record that fails at or after this offset.")
+                                        + " for a record that fails "
+                                        + StoppedPartitions.AT_OR_AFTER_OFFSET + ".")
                         .at(partition));
     }
 

@@ -21,8 +21,11 @@ import java.util.regex.Pattern;
  * show which of them has that record. An operator who skipped a record in the wrong partition would lose it, and repair nothing.
  */
 final class StoppedPartitions {
-    /** Matches the words with which a remedy locates a failing record, and captures the rest of their sentence. */
-    private static final Pattern AT_THIS_OFFSET = Pattern.compile("at or after this offset([^.]*\\.)");
+    /** The words with which a remedy must locate a failing record, so that they are replaced if several partitions have stopped. */
+    static final String AT_OR_AFTER_OFFSET = "at or after this offset";
+
+    /** Matches those words, and captures the rest of their sentence. */
+    private static final Pattern AT_THIS_OFFSET = Pattern.compile(Pattern.quote(AT_OR_AFTER_OFFSET) + "([^.]*\\.)");
 
     private static final String IN_ANY_PARTITION =
             "at or after the offset of a stopped partition$1 A failing record can be in any of the stopped"

@@ -72,7 +72,8 @@ final class StuckPartition implements Cause {
                                         + " waiting for another input (max.task.idle.ms) or is retrying after a"
                                         + " timeout."
                                 : "Typically, one record keeps failing, or the partition was paused and not resumed. If the"
-                                        + " application's log has an exception for a record at or after this offset, fix or skip"
+                                        + " application's log has an exception for a record "
+                                        + StoppedPartitions.AT_OR_AFTER_OFFSET + ", fix or skip"
                                         + " that record. Otherwise look for pause() without resume(), and check that the principal still has READ on"
                                         + " the topic.")
                 .at(partition));

@@ -113,7 +113,8 @@ final class UnexplainedImpact {
                 "No client metrics show the cause.",
                 ConnectTasks.remedy(symptoms)
                                 .orElse("Take a thread dump and check the consumer's log to see whether it is"
-                                        + " hanging, is failing on a record at or after this offset, or has paused the"
+                                        + " hanging, is failing on a record "
+                                        + StoppedPartitions.AT_OR_AFTER_OFFSET + ", or has paused the"
                                         + " partition.")
                         + (partition.pushed().isEmpty()
                                 ? " A healthy read_committed consumer also looks stuck if only aborted records follow this offset."
