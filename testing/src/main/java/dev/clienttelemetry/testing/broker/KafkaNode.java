@@ -138,11 +138,6 @@ public final class KafkaNode {
         return process == null ? "" : process.err();
     }
 
-    /** Returns the file behind {@link #log()}. */
-    public Path logFile() {
-        return directory.resolve("kafka.log");
-    }
-
     /** Returns whether the process is running. */
     public boolean isAlive() {
         return process != null && process.isAlive();
