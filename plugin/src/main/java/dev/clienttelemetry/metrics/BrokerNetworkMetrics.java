@@ -156,8 +156,9 @@ final class BrokerNetworkMetrics {
                     "Kafka rejected pushes as too large or malformed (" + rejected
                             + " since startup), so the metrics of their clients are missing. If Kafka logged 'Error"
                             + " exporting client metrics' without TelemetryTooLargeException, a push was malformed."
-                            + " Otherwise the usual cause is a Java consumer with several hundred partitions: raise"
-                            + " telemetry.max.bytes to 8 KiB per partition, then restart the brokers and that client");
+                            + " Otherwise the usual cause is a Java consumer with several hundred partitions, or a"
+                            + " producer with about 900 topics or more: raise telemetry.max.bytes to 8 KiB per partition"
+                            + " of the consumer or topic of the producer, then restart the brokers and that client");
         }
     }
 
