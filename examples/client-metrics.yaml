@@ -1,12 +1,14 @@
-# The recommended subscriptions. They cover the clients that can push safely, and all metrics that client-metrics, the
-# dashboards and the alerts read.
+# The recommended subscriptions. They cover all metrics that client-metrics, the dashboards and the alerts read, and omit
+# the client versions with the defects named below. They include Kafka Streams 4.0.0 to 4.4.0, which a push can crash if it
+# uses RocksDB (KAFKA-10025), so keep its interval at 60 seconds or more: see "Before you install" in installation.md.
 #
 #     client-metrics apply client-metrics.yaml --bootstrap-server localhost:9092
 #
-# If one Java consumer reads more than 200 partitions, first raise telemetry.max.bytes: see "Large pushes" in subscriptions.md.
+# If one Java consumer reads more than 200 partitions, or one producer writes to several hundred topics, first raise
+# telemetry.max.bytes: see "Large pushes" in subscriptions.md.
 subscriptions:
   # Includes Spring, Kafka Connect, MirrorMaker 2 and Kafka Streams. Omits the many metrics of state stores and processor nodes.
-  # Omits the versions that a subscription can harm:
+  # Omits these versions, which a subscription can harm:
   # - 3.7.0, 3.7.1, 3.8.0, and Confluent's 7.7 and 7.8, whose consumers can hang in close() for 30 seconds.
   # - 3.8.1 to 3.9.1, 4.0.0, Confluent's 7.9 and 8.0, and unknown versions, where poll() and send() fail if zstd cannot be loaded.
   # Versions 7 and 8.0 are taken for Confluent's, so this selector will need a change for Apache Kafka 7.
