@@ -126,6 +126,18 @@ class LastingFailureTest {
         assertThat(log.lines("s3cret")).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"ADMIN, Kafka", "ADMIN, Strimzi", "PRODUCER, Kafka", "PRODUCER, Strimzi"})
+    void theWarningOmitsCredentialsThatTheTokenEndpointRepeats(PluginClient kind, String handler) throws Exception {
+        tokens.state = TokenEndpoint.State.REJECTS;
+
+        start(kind, tokens.login(handler));
+
+        await().until(() -> !log.lines("invalid_client").isEmpty());
+        assertThat(log.lines("s3cret")).isEmpty();
+        assertThat(log.lines("invalid_client").get(0)).contains("WARN", "Cannot obtain an OAuth token", " 401 ");
+    }
+
     @Test
     void aFailedLoginDoesNotRepeatItsRequestWithStackTraces() throws Exception {
         tokens.state = TokenEndpoint.State.DISCONNECTS;

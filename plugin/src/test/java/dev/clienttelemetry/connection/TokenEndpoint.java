@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 
-/** An OAuth token endpoint that can leave requests unanswered. */
+/** An OAuth token endpoint that can reject requests or leave them unanswered. */
 final class TokenEndpoint implements AutoCloseable {
     final AtomicInteger issued = new AtomicInteger();
     final List<HttpExchange> unanswered = new CopyOnWriteArrayList<>();
@@ -33,6 +33,7 @@ final class TokenEndpoint implements AutoCloseable {
     enum State {
         HEALTHY,
         HANGS,
+        REJECTS,
         DISCONNECTS
     }
 
@@ -41,6 +42,8 @@ final class TokenEndpoint implements AutoCloseable {
             switch (state) {
                 case HEALTHY -> issue(exchange);
                 case HANGS -> unanswered.add(exchange);
+                case REJECTS ->
+                    respond(exchange, 401, "{\"error\":\"invalid_client\",\"error_description\":\"not s3cret\"}");
                 case DISCONNECTS -> exchange.close();
             }
         });
@@ -75,14 +78,17 @@ final class TokenEndpoint implements AutoCloseable {
         String token = base64("{\"alg\":\"RS256\"}") + "."
                 + base64("{\"sub\":\"a\",\"iat\":" + now + ",\"exp\":" + (now + lifetimeSeconds) + "}") + "."
                 + base64("signature");
-        byte[] body = ("{\"access_token\":\"" + token + "\",\"expires_in\":" + lifetimeSeconds + "}")
-                .getBytes(StandardCharsets.UTF_8);
+        respond(exchange, 200, "{\"access_token\":\"" + token + "\",\"expires_in\":" + lifetimeSeconds + "}");
+        issued.incrementAndGet();
+    }
+
+    private static void respond(HttpExchange exchange, int status, String json) throws IOException {
+        byte[] body = json.getBytes(StandardCharsets.UTF_8);
         try (exchange) {
             exchange.getResponseHeaders().set("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, body.length);
+            exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }
-        issued.incrementAndGet();
     }
 
     private static String base64(String text) {

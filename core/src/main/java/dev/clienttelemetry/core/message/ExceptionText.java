@@ -11,12 +11,18 @@ import org.apache.kafka.common.KafkaException;
 
 /** Formats an exception with its causes as one line without secrets. */
 public final class ExceptionText {
-    private static final int MAX_DEPTH = 10;
+    static final int MAX_DEPTH = 10;
+
     /** Matches the generic message that Kafka uses for every failure to create a client. */
     private static final Pattern NO_REASON = Pattern.compile("Failed (to )?create new .*");
+    /**
+     * Matches a package name with its final dot. Without the bounds, a remote server's text could overflow the stack or
+     * take quadratic time.
+     */
+    private static final String PACKAGE = "(?:[a-z]\\w{0,63}+\\.){1,12}+";
     /** Matches an exception's class name, which the JDK often includes when a message repeats its cause. */
     private static final Pattern CLASS_NAME =
-            Pattern.compile("\\b(?:[a-z]\\w*\\.)+[A-Z][\\w$]*(?:Exception|Error)(?:: |$)");
+            Pattern.compile("(?<!\\w)" + PACKAGE + "[A-Z][\\w$]*(?:Exception|Error)(?:: |$)");
 
     private static final String CAUSED_BY = "\nCaused by: ";
 
@@ -24,9 +30,13 @@ public final class ExceptionText {
 
     /**
      * Returns the messages of an exception and its causes, outermost first. Omits a message that another one contains
-     * or that names only the cause's class.
+     * or that names only the cause's class. For a failed OAuth login, it returns only {@link TokenFailure#reason}.
      */
     public static String text(Throwable thrown) {
+        return TokenFailure.in(thrown).map(TokenFailure::reason).orElseGet(() -> joinedMessages(thrown));
+    }
+
+    private static String joinedMessages(Throwable thrown) {
         List<String> messages = new ArrayList<>();
         Throwable at = thrown;
         for (int depth = 0; at != null && depth < MAX_DEPTH; depth++, at = at.getCause()) {
@@ -58,13 +68,14 @@ public final class ExceptionText {
                 .replaceAll("")
                 .strip();
         // Hide secrets before truncating the message, because a secret may be recognizable only by its end.
-        message = Secrets.hidden(message);
-        String text = message.endsWith(".") && !message.endsWith("...")
-                ? message.substring(0, message.length() - 1)
-                : message;
+        String text = withoutFinalPeriod(Secrets.hidden(message));
         // Some JDK exceptions have only a name as their message, as in "NoSuchFileException: /etc/keys".
         boolean sentence = text.isEmpty() || at instanceof KafkaException || text.indexOf(' ') > 0;
         return sentence ? text : at.getClass().getSimpleName() + ": " + text;
+    }
+
+    static String withoutFinalPeriod(String text) {
+        return text.endsWith(".") && !text.endsWith("...") ? text.substring(0, text.length() - 1) : text;
     }
 
     /** Reduces a stack trace to its root cause. JAAS uses the whole trace of a login module's failure as a message. */
@@ -73,7 +84,7 @@ public final class ExceptionText {
         int start = cause < 0 ? 0 : cause + CAUSED_BY.length();
         int frames = message.indexOf("\n\t", start);
         return message.contains("\n\tat ") && frames >= 0
-                ? message.substring(start, frames).replaceFirst("^(?:[a-z]\\w*\\.)+", "")
+                ? message.substring(start, frames).replaceFirst("^" + PACKAGE, "")
                 : message;
     }
 }

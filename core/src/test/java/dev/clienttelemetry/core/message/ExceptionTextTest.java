@@ -15,6 +15,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ExceptionTextTest {
@@ -55,6 +56,23 @@ class ExceptionTextTest {
                                 + " properly padded");
     }
 
+    @Test
+    void keepsTheHostAndThePathOfAUrl() {
+        assertThat(ExceptionText.text(new IOException("No https://u:p@host:1/$a?b=c: try SSL://other:2")))
+                .isEqualTo("No https://(hidden)@host:1/$a?(hidden): try SSL://other:2");
+    }
+
+    /** A pattern that recurses would overflow the stack, and a quadratic pattern would run for hours. */
+    @ParameterizedTest
+    @CsvSource({"token=\", a", "token=\", \\\"", "'', a.", "'', token", "'', ://", "a, \u0301"})
+    void shortensAMegabyteOfRepetitions(String start, String repeated) {
+        String trace = start + repeated.repeat((1 << 20) / repeated.length()) + "\n\tat a.B.c(B.java)";
+
+        assertThat(ExceptionText.text(new KafkaException("It failed", new IOException(trace))))
+                .startsWith("It failed: ")
+                .hasSizeLessThan(400);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -63,6 +81,9 @@ class ExceptionTextTest {
                 "Invalid value a required password=\"b\\\"s3cret\"; for configuration x",
                 "Invalid value a required user=b password='s3cret c",
                 "Invalid value clientSecret = s3cret;",
+                "Cannot read https://u:s3cret@host/path?key=s3cret",
+                "Cannot read https://u:s3cret?s3cret@host",
+                "Cannot read https://host?user=a@s3cret",
                 "Invalid control flag 's3cret' in JAAS config",
                 "Value not specified for key 'it's3cret' in JAAS config",
             })
