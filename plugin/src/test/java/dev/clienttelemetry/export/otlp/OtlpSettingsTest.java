@@ -109,6 +109,8 @@ class OtlpSettingsTest {
     @ValueSource(
             strings = {
                 "s3cr3t",
+                "s3cr3t==",
+                "a=b, s3cr3t====",
                 "a=b,s3cr3t",
                 "a=b,=s3cr3t",
                 "a b=s3cr3t",
