@@ -600,13 +600,19 @@ class ExportTest {
     @Order(1)
     void aRejectedKeyIsLoggedOnceAndHidden() {
         rejectsKey = true;
+        // The SDK truncates the response within the second word.
+        String key = "hunter%2B2%20" + "long.hunter.".repeat(170);
 
         try (OtlpExport export =
-                export(Map.of(ENDPOINT, address, "otel.exporter.otlp.headers", "Authorization=Bearer%20hunter%2B2"))) {
+                export(Map.of(ENDPOINT, address, "otel.exporter.otlp.headers", "Authorization=Bearer%20" + key))) {
             await().until(() -> requestSizes.size() >= 3);
         }
 
-        assertThat(log).filteredOn(line -> line.contains("401")).hasSize(1);
+        assertThat(log)
+                .filteredOn(line -> line.contains("401"))
+                .singleElement()
+                .asString()
+                .contains("no such key");
         assertThat(log).noneMatch(line -> line.contains("hunter"));
     }
 }

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
@@ -93,7 +94,7 @@ final class CallTrace extends EventListener {
         status = response.code();
     }
 
-    ExportResult failed(IOException failure, OtlpSettings settings) {
+    ExportResult failed(IOException failure, OtlpSettings settings, KnownSecrets secrets) {
         if (status == HttpURLConnection.HTTP_PROXY_AUTH) {
             // OkHttp throws an exception if this status does not come from a proxy.
             return OtlpResponses.http(status, null, "", Instant.EPOCH);
@@ -113,7 +114,7 @@ final class CallTrace extends EventListener {
             return ExportResult.of(
                     Outcome.STALE_CONNECTION, TIMEOUT, "an earlier request on the connection got no response" + within);
         }
-        return explain(stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, failure, settings);
+        return explain(stale ? Outcome.STALE_CONNECTION : Outcome.RETRY, failure, settings, secrets);
     }
 
     /**
@@ -135,11 +136,13 @@ final class CallTrace extends EventListener {
                 + " (set in the JVM): " + detail);
     }
 
-    private ExportResult explain(Outcome outcome, IOException failure, OtlpSettings settings) {
+    private ExportResult explain(Outcome outcome, IOException failure, OtlpSettings settings, KnownSecrets secrets) {
         String reason = causes(failure)
                 .map(Throwable::getMessage)
                 .filter(Objects::nonNull)
                 .reduce((outer, inner) -> inner)
+                // OkHttp quotes a response that it cannot parse.
+                .map(secrets::hidden)
                 .map(Quoted::line)
                 .orElse(failure.getClass().getSimpleName());
         String cause = evidentCause(failure, reason, settings);

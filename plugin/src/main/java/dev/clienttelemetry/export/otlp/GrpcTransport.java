@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
@@ -74,7 +75,7 @@ final class GrpcTransport extends OtlpTransport {
     }
 
     @Override
-    ExportResult interpret(Response response) throws IOException {
+    ExportResult interpret(Response response, KnownSecrets secrets) throws IOException {
         if (response.code() != 200) {
             return notGrpc(response);
         }
@@ -92,7 +93,8 @@ final class GrpcTransport extends OtlpTransport {
                             ExportResult.Outcome.ENDPOINT_REJECTS,
                             "UNKNOWN",
                             "the endpoint answered in " + response.protocol() + " with content type "
-                                    + Quoted.line(response.header("content-type")) + ", not in gRPC. If it speaks "
+                                    + secrets.hidden(Quoted.line(response.header("content-type")))
+                                    + ", not in gRPC. If it speaks "
                                     + OtlpProtocol.HTTP_PROTOBUF.description()
                                     + ", set otel.exporter.otlp.protocol=http/protobuf");
         }
@@ -100,12 +102,12 @@ final class GrpcTransport extends OtlpTransport {
         if (code != 0) {
             return OtlpResponses.grpc(
                     code,
-                    OtlpResponses.grpcMessage(trailers.get("grpc-message")),
+                    secrets.hidden(OtlpResponses.grpcMessage(trailers.get("grpc-message"))),
                     trailers.get("grpc-status-details-bin"));
         }
         // The status indicates success. An invalid message only leaves it unknown whether some points were rejected.
         return PartialSuccess.isResponse(message)
-                ? PartialSuccess.parse(message).answer()
+                ? PartialSuccess.parse(message).answer(secrets)
                 : ExportResult.accepted(0, "(the response is not an ExportMetricsServiceResponse)");
     }
 

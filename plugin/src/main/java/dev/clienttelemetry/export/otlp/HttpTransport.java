@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
@@ -77,9 +78,9 @@ final class HttpTransport extends OtlpTransport {
     }
 
     @Override
-    ExportResult interpret(Response response) throws IOException {
+    ExportResult interpret(Response response, KnownSecrets secrets) throws IOException {
         if (response.isSuccessful()) {
-            return success(response, bounded(response.body().source()));
+            return success(response, bounded(response.body().source()), secrets);
         }
         if (response.isRedirect()) {
             HttpUrl target = settings().url().resolve(response.header("location", ""));
@@ -87,11 +88,16 @@ final class HttpTransport extends OtlpTransport {
                     ExportResult.Outcome.ENDPOINT_REJECTS,
                     Integer.toString(response.code()),
                     "HTTP " + response.code() + ": redirected to "
-                            + (target == null ? "an invalid URL" : Quoted.line(OtlpSettings.shown(target)))
+                            + (target == null
+                                    ? "an invalid URL"
+                                    : secrets.hidden(Quoted.line(OtlpSettings.shown(target))))
                             + "; set otel.exporter.otlp.endpoint to that address");
         }
         return OtlpResponses.http(
-                response.code(), response.header("retry-after"), errorMessage(response), clock.instant());
+                response.code(),
+                response.header("retry-after"),
+                secrets.hidden(errorMessage(response)),
+                clock.instant());
     }
 
     /**
@@ -99,7 +105,7 @@ final class HttpTransport extends OtlpTransport {
      * text such as {@code OK}, because login pages and proxies also return 200. An empty body of any type is a valid
      * response, and so is a JSON object.
      */
-    private ExportResult success(Response response, byte[] body) {
+    private ExportResult success(Response response, byte[] body, KnownSecrets secrets) {
         if (body.length == 0) {
             return ExportResult.accepted(0, "");
         }
@@ -108,22 +114,23 @@ final class HttpTransport extends OtlpTransport {
         if (lower.startsWith("application/json")) {
             PartialSuccess partial = JsonPartialSuccess.parse(body);
             if (partial != null) {
-                return partial.answer();
+                return partial.answer(secrets);
             }
         } else if ((lower.isEmpty() || lower.startsWith("application/x-protobuf"))
                 && (body.length == MAX_RESPONSE_BYTES || PartialSuccess.isResponse(body))) {
-            return PartialSuccess.parse(body).answer();
+            return PartialSuccess.parse(body).answer(secrets);
         }
         if (body.length <= MAX_ACKNOWLEDGEMENT_BYTES) {
             String text = new String(body, StandardCharsets.UTF_8);
             if (PLAIN_TEXT.matcher(text).matches()) {
-                return acknowledged(response, text);
+                return acknowledged(response, secrets.hidden(text));
             }
         }
         return ExportResult.of(
                 ExportResult.Outcome.ENDPOINT_REJECTS,
                 ExportResult.INVALID_RESPONSE,
-                "HTTP " + response.code() + " with " + (lower.isEmpty() ? "no content type" : Quoted.line(type))
+                "HTTP " + response.code() + " with "
+                        + (lower.isEmpty() ? "no content type" : secrets.hidden(Quoted.line(type)))
                         + " and a body that is not an OTLP response" + OtlpResponses.CHECK_ADDRESS);
     }
 

@@ -4,6 +4,7 @@
  */
 package dev.clienttelemetry.export.otlp;
 
+import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.export.ExportResult;
 
@@ -35,8 +36,8 @@ record PartialSuccess(long rejectedPoints, String message) {
     }
 
     /** Returns the result of a request that the backend accepted with this response. */
-    ExportResult answer() {
-        return ExportResult.accepted(rejectedPoints, message);
+    ExportResult answer(KnownSecrets secrets) {
+        return ExportResult.accepted(rejectedPoints, secrets.hidden(message));
     }
 
     /** Returns whether bytes are a valid {@code ExportMetricsServiceResponse}. An empty body is valid. */

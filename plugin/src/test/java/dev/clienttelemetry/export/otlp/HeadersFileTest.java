@@ -144,7 +144,7 @@ class HeadersFileTest extends OtlpTransportFixture {
                 new Answer.Http(401, Map.of(), "invalid: " + request.headers().get("authorization")));
         try (OtlpExporter exporter = open(OtlpProtocol.HTTP_PROTOBUF)) {
             assertThat(send(exporter, payload()).detail())
-                    .contains("invalid: Bearer [hidden]")
+                    .contains("invalid: Bearer (hidden)")
                     .doesNotContain("s3cret");
         }
     }

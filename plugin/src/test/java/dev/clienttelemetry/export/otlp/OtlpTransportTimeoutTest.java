@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.clienttelemetry.core.message.KnownSecrets;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.Reachability;
 import dev.clienttelemetry.testing.receiver.Answer.Stall;
@@ -72,7 +73,7 @@ class OtlpTransportTimeoutTest extends OtlpTransportFixture {
         assertThat(client.callTimeoutMillis()).isBetween(timeoutMs + 1, timeoutMs + 1_000);
         assertThat(client.connectTimeoutMillis()).isEqualTo(Math.min(timeoutMs, 10_000));
         assertThat(new CallTrace(new OtlpSocketFactory(settings.timeout()))
-                        .failed(new SocketTimeoutException(), settings)
+                        .failed(new SocketTimeoutException(), settings, KnownSecrets.NONE)
                         .detail())
                 .isEqualTo("no connection within " + client.connectTimeoutMillis() + " ms");
     }
