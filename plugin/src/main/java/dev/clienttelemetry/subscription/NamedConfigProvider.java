@@ -6,6 +6,7 @@ package dev.clienttelemetry.subscription;
 
 import dev.clienttelemetry.connection.ConfigText;
 import dev.clienttelemetry.core.message.ExceptionText;
+import dev.clienttelemetry.core.message.Secrets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ public final class NamedConfigProvider {
             provider.configure(parameters);
             return provider;
         } catch (ConfigException e) {
-            throw e;
+            throw new ConfigException(Secrets.hidden(String.valueOf(e.getMessage())));
         } catch (ClassNotFoundException | RuntimeException | LinkageError e) {
             throw new ConfigException(classKey, className, "The provider cannot be created: " + ExceptionText.text(e));
         }

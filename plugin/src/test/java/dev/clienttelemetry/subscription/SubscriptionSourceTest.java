@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigData;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.provider.ConfigProvider;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SubscriptionSourceTest {
@@ -62,6 +64,76 @@ class SubscriptionSourceTest {
             assertThatThrownBy(source::read)
                     .isInstanceOf(InvalidSourceException.class)
                     .hasMessageContaining("no connection");
+        }
+    }
+
+    static Stream<RuntimeException> failuresWithAPassword() {
+        return Stream.of(
+                new ConfigException("denied for password=s3cret"),
+                new IllegalStateException("denied for password=s3cret"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failuresWithAPassword")
+    void aPasswordIsHiddenIfAProviderCannotReadOrClose(RuntimeException failure) {
+        ConfigProvider provider = new Failing() {
+            @Override
+            public ConfigData get(String path) {
+                throw failure;
+            }
+
+            @Override
+            public void close() {
+                throw failure;
+            }
+        };
+        try (CapturedLog log = new CapturedLog()) {
+            try (SubscriptionSource source = new SubscriptionSource(provider, "p", 1000)) {
+                assertThatThrownBy(source::read)
+                        .hasMessageEndingWith("denied for password=(hidden)")
+                        .hasNoCause();
+            }
+            assertThat(log.lines("Failed to close"))
+                    .singleElement()
+                    .asString()
+                    .contains("denied for password=(hidden)");
+            assertThat(log.lines("s3cret")).isEmpty();
+        }
+    }
+
+    @Test
+    void aPasswordIsHiddenIfAProviderRejectsItsParameters() {
+        assertThatThrownBy(() -> NamedConfigProvider.ofClass(
+                        "k", QuotingParameters.class.getName(), Map.of("password", "s3cret")))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageContaining("no address in")
+                .hasMessageNotContaining("s3cret")
+                .hasNoCause();
+    }
+
+    /** A provider that quotes the parameters that it rejects. */
+    public static class QuotingParameters extends Failing {
+        /** Kafka calls this constructor. */
+        public QuotingParameters() {
+            super();
+        }
+
+        @Override
+        public void configure(Map<String, ?> configs) {
+            throw new ConfigException("no address in " + configs);
+        }
+    }
+
+    @Test
+    void aSelectorThatLooksLikeASecretIsQuotedWithItsPlaceAndTheReason() throws Exception {
+        Path yaml = Files.writeString(
+                dir.resolve("s.yaml"), "subscriptions:\n- {name: a, metrics: [x], match: {client_id: 'token=.*'}}\n");
+        Path properties =
+                Files.writeString(dir.resolve("s.properties"), "names=a\na.metrics=x\na.match=client_id=token=.*\n");
+        try (SubscriptionSource own = source(configs(ClientMetricsConfigProvider.class), yaml);
+                SubscriptionSource other = source(configs(FileConfigProvider.class), properties)) {
+            assertThatThrownBy(own::readNow).hasMessageContainingAll(yaml + ":2:", "token=.*", "expected no '='");
+            assertThatThrownBy(other::readNow).hasMessageContainingAll(properties + ":", "token=.*", "expected no '='");
         }
     }
 

@@ -7,6 +7,7 @@ package dev.clienttelemetry.export.topic;
 import dev.clienttelemetry.connection.ClientCreationException;
 import dev.clienttelemetry.connection.PluginClient;
 import dev.clienttelemetry.core.message.Quoted;
+import dev.clienttelemetry.core.message.Secrets;
 import dev.clienttelemetry.export.ExportResult;
 import dev.clienttelemetry.export.ExportResult.Outcome;
 import java.util.Objects;
@@ -119,7 +120,8 @@ final class TopicFailures {
         String message = Objects.requireNonNullElse(
                 failure.getMessage(), failure.getClass().getSimpleName());
         // The plugin's own messages end with the remedy, which must not be truncated.
-        String text = failure instanceof ClientCreationException ? message : Quoted.line(message.strip());
+        String text =
+                failure instanceof ClientCreationException ? message : Quoted.line(Secrets.hidden(message.strip()));
         return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
     }
 }
