@@ -604,7 +604,7 @@ class ExportTest {
         String key = "hunter%2B2%20" + "long.hunter.".repeat(170);
 
         try (OtlpExport export =
-                export(Map.of(ENDPOINT, address, "otel.exporter.otlp.headers", "Authorization=Bearer%20" + key))) {
+                export(Map.of(ENDPOINT, address, "otel.exporter.otlp.headers", "authorization=Bearer%20" + key))) {
             await().until(() -> requestSizes.size() >= 3);
         }
 
@@ -612,7 +612,7 @@ class ExportTest {
                 .filteredOn(line -> line.contains("401"))
                 .singleElement()
                 .asString()
-                .contains("no such key");
+                .contains("Unauthorized", "no such key");
         assertThat(log).noneMatch(line -> line.contains("hunter"));
     }
 }

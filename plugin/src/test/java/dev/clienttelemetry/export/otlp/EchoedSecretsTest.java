@@ -73,6 +73,17 @@ class EchoedSecretsTest extends OtlpTransportFixture {
     }
 
     @Test
+    void aParameterOfAHeaderIsHidden() {
+        receiver.answerWith(request -> new Answer.Http(401, Map.of(), "bad key s3cret-key"));
+        Map<String, String> header =
+                Map.of("otel.exporter.otlp.headers", "authorization=Token%20token=%22s3cret-key%22");
+
+        assertThat(sendOnce(OtlpProtocol.HTTP_PROTOBUF, header).detail())
+                .contains("bad key")
+                .doesNotContain("s3cret");
+    }
+
+    @Test
     void aHeaderIsHiddenInAGrpcStatus() {
         receiver.answerWith(
                 request -> new Answer.Grpc(Status.UNAUTHENTICATED.withDescription("s3cret-key has expired"), null));
