@@ -154,6 +154,19 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- The tests' OTLP backend, which negotiates HTTP/2 over TLS. -->
+        <dependency>
+            <groupId>org.eclipse.jetty.http2</groupId>
+            <artifactId>jetty-http2-server</artifactId>
+            <version>${jetty.version}</version>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>org.eclipse.jetty</groupId>
+            <artifactId>jetty-alpn-java-server</artifactId>
+            <version>${jetty.version}</version>
+            <scope>test</scope>
+        </dependency>
         <!-- The tests' KDC. -->
         <dependency>
             <groupId>org.apache.kerby</groupId>

@@ -19,8 +19,10 @@ import io.opentelemetry.sdk.metrics.data.MetricData;
 import io.opentelemetry.sdk.metrics.export.MetricExporter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.ServiceLoader;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,9 +30,16 @@ import java.util.function.Supplier;
 
 /**
  * Replaces the SDK's OTLP exporters when their certificates or keys change, because an exporter reads these files only
- * when it is created. Thread-safe.
+ * when it is created. It also replaces an exporter after a request without a response, because the SDK keeps using a dead
+ * HTTP/2 connection until TCP gives up. An export therefore blocks the SDK's thread until its request has ended.
+ * Thread-safe.
  */
 final class RenewedExporters {
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The time that an exporter gets to report its result after its timeout. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
     private RenewedExporters() {}
 
     /** Returns an exporter of metrics that starts with {@code first} and uses the current files for each request. */
@@ -41,6 +50,7 @@ final class RenewedExporters {
                         .createExporter(config),
                 MetricExporter::shutdown,
                 new ExporterFiles(config, "metrics"),
+                maxWaitMs(config, "metrics"),
                 log));
     }
 
@@ -52,6 +62,7 @@ final class RenewedExporters {
                         .createExporter(config),
                 LogRecordExporter::shutdown,
                 new ExporterFiles(config, "logs"),
+                maxWaitMs(config, "logs"),
                 log));
     }
 
@@ -63,16 +74,35 @@ final class RenewedExporters {
                 .orElseThrow();
     }
 
+    /** Limits the wait for a request, because the SDK's timeout does not end a write that is blocked on a full socket. */
+    private static long maxWaitMs(ConfigProperties config, String signal) {
+        Duration timeout = config.getDuration(
+                "otel.exporter.otlp." + signal + ".timeout",
+                config.getDuration("otel.exporter.otlp.timeout", DEFAULT_TIMEOUT));
+        return timeout.isZero() ? Long.MAX_VALUE : timeout.plus(GRACE).toMillis();
+    }
+
+    /** The SDK's exception has a cause only if the request has failed without a response. */
+    private static boolean isUnanswered(CompletableResultCode result) {
+        if (!result.isDone()) {
+            return true;
+        }
+        Throwable failure = result.getFailureThrowable();
+        return failure != null && failure.getCause() != null;
+    }
+
     /** Holds the exporter that was created from the latest valid files. */
     private static final class Renewal<E> {
         private final Consumer<E> shutdown;
         private final ReloadedFiles<E> files;
+        private final long maxWaitMs;
         private volatile E exporter;
 
-        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, ExporterFiles tls, SdkLog log) {
+        Renewal(E first, Supplier<E> factory, Consumer<E> shutdown, ExporterFiles tls, long maxWaitMs, SdkLog log) {
             AtomicBoolean started = new AtomicBoolean();
             this.exporter = first;
             this.shutdown = shutdown;
+            this.maxWaitMs = maxWaitMs;
             this.files = new ReloadedFiles<>(
                     tls.paths(),
                     contents -> {
@@ -86,7 +116,16 @@ final class RenewedExporters {
             renewed();
         }
 
-        synchronized E renewed() {
+        /** Sends a request and waits for it. If it has no response, the next request opens a new connection. */
+        CompletableResultCode send(Function<E, CompletableResultCode> request) {
+            CompletableResultCode result = request.apply(renewed()).join(maxWaitMs, TimeUnit.MILLISECONDS);
+            if (isUnanswered(result)) {
+                files.expire();
+            }
+            return result;
+        }
+
+        private synchronized E renewed() {
             E previous = exporter;
             try {
                 exporter = files.current();
@@ -103,7 +142,7 @@ final class RenewedExporters {
     private record Metrics(Renewal<MetricExporter> renewal) implements MetricExporter {
         @Override
         public CompletableResultCode export(Collection<MetricData> metrics) {
-            return renewal.renewed().export(metrics);
+            return renewal.send(exporter -> exporter.export(metrics));
         }
 
         @Override
@@ -135,7 +174,10 @@ final class RenewedExporters {
     private record Logs(Renewal<LogRecordExporter> renewal) implements LogRecordExporter {
         @Override
         public CompletableResultCode export(Collection<LogRecordData> records) {
-            return renewal.renewed().export(records);
+            // Records are rare, so a load balancer may have forgotten the idle connection. No later export repeats
+            // them.
+            CompletableResultCode first = renewal.send(exporter -> exporter.export(records));
+            return isUnanswered(first) ? renewal.send(exporter -> exporter.export(records)) : first;
         }
 
         @Override

@@ -31,7 +31,10 @@ public final class ReloadedFiles<T> {
     private Map<Path, FileContent> lastRead = Map.of();
 
     @GuardedBy("this")
-    private Map<Path, FileContent> lastLoaded = Map.of();
+    private @Nullable Map<Path, FileContent> lastLoaded;
+
+    @GuardedBy("this")
+    private boolean invalid;
 
     @GuardedBy("this")
     private @Nullable T value;
@@ -74,6 +77,13 @@ public final class ReloadedFiles<T> {
         return reload(true);
     }
 
+    /** Makes the next call create a new value even if the files have not changed, unless they are known to be invalid. */
+    public synchronized void expire() {
+        if (!invalid) {
+            lastLoaded = null;
+        }
+    }
+
     private synchronized T reload(boolean onlyIfSettled) throws IOException {
         Map<Path, FileContent> read = new HashMap<>();
         paths.forEach(path -> read.put(path, FileContent.of(path)));
@@ -87,7 +97,9 @@ public final class ReloadedFiles<T> {
         try {
             latest = loader.load(path -> Objects.requireNonNull(read.get(path)));
             value = latest;
+            invalid = false;
         } catch (IOException | RuntimeException e) {
+            invalid = true;
             if (latest == null) {
                 throw e;
             }

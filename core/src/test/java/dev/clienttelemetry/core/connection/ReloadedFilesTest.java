@@ -88,4 +88,18 @@ class ReloadedFilesTest {
 
         assertThat(List.of(number.settled(), number.settled())).containsExactly(1, 23);
     }
+
+    @Test
+    void anExpiredValueIsLoadedAgainOnlyWhileTheFilesAreValid() throws IOException {
+        for (String content : List.of("1", "one", "2")) {
+            Files.writeString(file, content);
+            number.current();
+            number.expire();
+            number.current();
+            number.current();
+        }
+
+        assertThat(loaded).containsExactly("1", "1", "one", "2", "2");
+        assertThat(failures).hasSize(1);
+    }
 }
