@@ -52,7 +52,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The console cannot read or examine a part of the cluster. See "Not checked" and its log.
+          summary: The console cannot read or examine a part of the cluster, or cannot write its state file. See "Not checked" and its log.
           runbook_url: '{{ $labels.url }}findings'
 
       # Kafka omits what a principal may not describe, so a lost permission only shows in the names that clients push.

@@ -274,7 +274,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The console cannot read or examine a part of the cluster. See "Not checked" and its log.
+            summary: The console cannot read or examine a part of the cluster, or cannot write its state file. See "Not checked" and its log.
             runbook_url: '{{ $labels.url }}findings'
         - alert: KafkaClientConsoleHiddenResources
           expr: group by (job, url) (client_metrics_console_gaps{kind="hidden"})

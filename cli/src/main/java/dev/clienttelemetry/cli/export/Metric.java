@@ -71,7 +71,10 @@ record Metric(
                     "1 if the evaluation is recent and the cluster can be read.",
                     MetricPoints::readiness),
             gauge("console.gaps", "Parts of the cluster that cannot be read.", MetricPoints::gaps),
-            counter("console.errors", "Internal errors.", MetricPoints::errorCount),
+            counter(
+                    "console.errors",
+                    "Internal errors, and evaluations while the state file cannot be written.",
+                    MetricPoints::errorCount),
             gauge("console.evaluation.timestamp.seconds", "Time of the last evaluation.", MetricPoints::evaluationTime),
             gauge(
                     "console.source.last_success.timestamp.seconds",

@@ -35,7 +35,25 @@ public final class Payloads {
 
     /** Returns a copy that holds this object's last push and the given OTLP payload. */
     public Payloads plus(byte[] push) {
-        return new Payloads(last, Zstd.compress(push, FASTEST_LEVEL));
+        return new Payloads(last, compress(push));
+    }
+
+    /** Keeps a push as it is if zstd cannot be loaded, because a topic with gzip can still be read. */
+    private static byte[] compress(byte[] push) {
+        try {
+            return Zstd.compress(push, FASTEST_LEVEL);
+        } catch (LinkageError e) {
+            return push;
+        }
+    }
+
+    private static byte[] decompress(byte[] compressed) {
+        try {
+            return Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
+        } catch (LinkageError e) {
+            // The JVM does not load a class again after a failure, so the push has not been compressed either.
+            return compressed;
+        }
     }
 
     long bytes() {
@@ -54,8 +72,7 @@ public final class Payloads {
         if (compressed.length == 0) {
             return values;
         }
-        byte[] push = Zstd.decompress(compressed, (int) Zstd.getFrameContentSize(compressed));
-        for (PushedMetric metric : metricsOf(push)) {
+        for (PushedMetric metric : metricsOf(decompress(compressed))) {
             String name = ClientStrings.truncate(metric.name().toString());
             boolean isNumber = metric.isNumber();
             for (PushedPoint point = metric.firstPoint(); point != null; point = point.next()) {

@@ -59,4 +59,9 @@ public record CoverageGap(Kind kind, String message) {
     public boolean isFailure() {
         return kind == Kind.UNAVAILABLE || kind == Kind.DENIED;
     }
+
+    /** Returns whether the failure lasts until the process is restarted, even if its cause is removed. */
+    public boolean needsRestart() {
+        return message.contains(CompressionLibraries.FAILURE);
+    }
 }

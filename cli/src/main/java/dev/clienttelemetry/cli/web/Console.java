@@ -52,6 +52,7 @@ public final class Console implements AutoCloseable {
     private String loggedFailures = "";
     private long loggedRestrictions;
     private Instant lastFailureLog = Instant.EPOCH;
+    private boolean topicMissing;
     private @Nullable Instant loadingSince;
     private Instant lastLoadingLog = Instant.EPOCH;
 
@@ -97,6 +98,7 @@ public final class Console implements AutoCloseable {
         ConsoleState previous = state;
         Coverage coverage = snapshot.coverage();
         logFailures(coverage);
+        logTopic(coverage.topic());
         logLoading(coverage);
         Diagnosis diagnosis = null;
         try {
@@ -136,9 +138,11 @@ public final class Console implements AutoCloseable {
         lastFailureLog = clock.instant();
         String restrictions = messages(coverage, isRestriction);
         if (!failures.isEmpty()) {
-            log.accept(("A read has failed. Open findings stay open, and the console keeps trying. " + failures + " "
-                            + restrictions)
-                    .strip());
+            String outlook = coverage.gaps().stream().anyMatch(CoverageGap::needsRestart)
+                    ? ". "
+                    : ", and the console keeps trying. ";
+            log.accept(
+                    ("A read has failed. Open findings stay open" + outlook + failures + " " + restrictions).strip());
         } else if (restrictions.isEmpty()) {
             log.accept("All reads succeed again.");
         } else if (hadFailed) {
@@ -154,6 +158,17 @@ public final class Console implements AutoCloseable {
                 .map(CoverageGap::message)
                 .distinct()
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Logs when a missing topic has appeared. A missing topic is not a failed read, so no other line says so. */
+    private void logTopic(Coverage.SourceState topic) {
+        CoverageGap gap = topic.failure();
+        if (gap != null && !gap.isFailure()) {
+            topicMissing = true;
+        } else if (topicMissing && topic.current()) {
+            topicMissing = false;
+            log.accept("The telemetry topic can now be read.");
+        }
     }
 
     /** Logs what is still loading at most once a minute, and logs when that has ended. */
@@ -198,6 +213,11 @@ public final class Console implements AutoCloseable {
     /** Returns the page that shows a finding. The link works until a day after the finding has resolved. */
     public URI link(Finding finding) {
         return externalUrl.resolve(FindingsPage.locate(finding.subject()).href());
+    }
+
+    /** Counts an error that the caller logs itself. The metric includes it after the next {@link #update}. */
+    public void countError() {
+        errors++;
     }
 
     private void countError(String subject, RuntimeException error) {

@@ -11,6 +11,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.finding.RuleSettings;
+import dev.clienttelemetry.cli.history.PushBytes;
+import dev.clienttelemetry.cli.history.Records;
+import dev.clienttelemetry.cli.source.recording.Recording;
 import dev.clienttelemetry.testing.backend.Prometheus;
 import dev.clienttelemetry.testing.broker.FreePorts;
 import dev.clienttelemetry.testing.broker.KafkaCluster;
@@ -54,6 +57,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the packaged console as a service of a secured cluster, with the SASL settings from {@code command-line.md} and
@@ -201,28 +206,85 @@ class ServiceIT {
         awaitMetrics("group_id=\"billing\"");
     }
 
-    @Test
-    void namesTheTemporaryDirectoryIfPushesCannotBeDecompressed() throws Exception {
-        admin.createTopics(List.of(new NewTopic("compressed", 1, (short) 1)))
-                .all()
-                .get();
+    private static void writePush(String topic, String compression) throws Exception {
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+        long nowMs = System.currentTimeMillis();
+        byte[] push = PushBytes.recorded("java-4.4.0-producer-1");
         try (KafkaProducer<byte[], byte[]> producer = new KafkaProducer<>(
-                Map.of("bootstrap.servers", cluster.bootstrapServers(), "compression.type", "zstd"),
+                Map.of("bootstrap.servers", cluster.bootstrapServers(), "compression.type", compression),
                 new ByteArraySerializer(),
                 new ByteArraySerializer())) {
-            producer.send(new ProducerRecord<>("compressed", new byte[100])).get();
+            producer.send(Records.of(1, "checkout").toTopic(topic, nowMs, push)).get();
         }
+    }
+
+    private Map<String, String> withUnusableTemporaryDirectory() throws IOException {
         // Permissions would not stop root.
         Path unusable = Files.createFile(directory.resolve("file")).resolve("tmp");
         Map<String, String> environment = new HashMap<>(environment("PLAIN", SECRET));
         environment.put("CLIENT_METRICS_OPTS", "-Djava.io.tmpdir=" + unusable);
+        return environment;
+    }
+
+    @Test
+    void namesTheTemporaryDirectoryIfPushesCannotBeDecompressed() throws Exception {
+        writePush("compressed", "zstd");
+        Map<String, String> environment = withUnusableTemporaryDirectory();
 
         ClientMetricsScript.Run run =
                 ClientMetricsScript.in(directory).run(environment, "doctor", "--topic=compressed", "--for=0");
+        startConsole(environment, "--topic=compressed");
 
         assertThat((run.out() + run.err()).replaceAll("\\s+", " "))
                 .contains("CLIENT_METRICS_OPTS=-Djava.io.tmpdir=")
                 .doesNotContain("--command-config");
+        assertThat(awaitLog("java.io.tmpdir"))
+                .contains("restart client-metrics")
+                .doesNotContain("keeps trying");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"console --port=0 --record=new", "doctor --for=0 --record=new", "doctor --replay=recording"})
+    void namesTheTemporaryDirectoryIfARecordingNeedsIt(String command) throws Exception {
+        new Recording(directory.resolve("recording"), new Recording.Start(1, new byte[0]), 1000, line -> {}).close();
+
+        ClientMetricsScript.Run run =
+                ClientMetricsScript.in(directory).run(withUnusableTemporaryDirectory(), command.split(" "));
+
+        assertThat(run.err())
+                .contains("CLIENT_METRICS_OPTS=-Djava.io.tmpdir=")
+                .doesNotContain("Internal error", "\tat ");
+        assertThat(run.exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void readsGzipWithoutATemporaryDirectoryAndLogsThatALateTopicCanBeRead() throws Exception {
+        startConsole(withUnusableTemporaryDirectory(), "--topic=late");
+        awaitLog("there is no topic");
+
+        writePush("late", "gzip");
+
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> get(port, "/api/v1/instances").contains("checkout"));
+        assertThat(get(port, "/instance?id=" + Records.id(1) + "&metrics.q=send.total"))
+                .contains("producer.record.send.total");
+        assertThat(awaitLog("can now be read")).containsOnlyOnce("can now be read");
+    }
+
+    @Test
+    void countsAnErrorInEachEvaluationWhileTheStateCannotBeSaved() throws Exception {
+        startConsole(environment("PLAIN", SECRET), "--state=missing/state");
+        awaitMetrics("console_errors_total");
+
+        // The state is saved only once a minute, so this number would take ten minutes if only those attempts counted.
+        await().atMost(Duration.ofMinutes(3)).until(() -> get(port, "/metrics")
+                .lines()
+                .anyMatch(line -> line.matches("client_metrics_console_errors_total.* [1-9]\\d+(\\.0)?")));
+
+        assertThat(awaitLog("cannot be written"))
+                .containsOnlyOnce("cannot be written")
+                .doesNotContain("Internal error");
     }
 
     @Test

@@ -155,6 +155,9 @@ public final class ConsoleCommand implements Callable<Integer> {
                             .forEach(change -> export.emit(change, console.link(change.finding()), snapshot));
                     if (state != null) {
                         state.update(diagnosis, snapshot.timeMs());
+                        if (state.isFailing()) {
+                            console.countError();
+                        }
                     }
                 });
                 if (!loaded && snapshot.coverage().loaded()) {

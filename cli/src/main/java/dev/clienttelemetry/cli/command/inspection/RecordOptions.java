@@ -8,6 +8,7 @@ import dev.clienttelemetry.cli.command.option.SettingsException;
 import dev.clienttelemetry.cli.doctor.Doctor;
 import dev.clienttelemetry.cli.history.FleetReader;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.CompressionLibraries;
 import dev.clienttelemetry.cli.source.recording.Recording;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
@@ -36,10 +37,10 @@ final class RecordOptions {
             Recording.Start start = new Recording.Start(settings.window().toMillis(), doctor.save());
             try {
                 reader.record(new Recording(file, start, Recording.MAX_BYTES, log));
-            } catch (IOException e) {
+            } catch (IOException | LinkageError e) {
                 reader.close();
-                throw new SettingsException(
-                        "cannot write --record " + Quoted.text(file.toString()) + ": " + ExceptionText.text(e));
+                String reason = e instanceof LinkageError ? CompressionLibraries.explain(e) : ExceptionText.text(e);
+                throw new SettingsException("cannot write --record " + Quoted.text(file.toString()) + ": " + reason);
             }
         }
         return reader;

@@ -13,6 +13,7 @@ import dev.clienttelemetry.cli.finding.Finding;
 import dev.clienttelemetry.cli.fleet.Snapshot;
 import dev.clienttelemetry.cli.history.FleetHistory;
 import dev.clienttelemetry.cli.history.FleetSettings;
+import dev.clienttelemetry.cli.source.CompressionLibraries;
 import dev.clienttelemetry.cli.source.recording.Playback;
 import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
@@ -66,6 +67,8 @@ final class Replay {
         } catch (IOException | RuntimeException e) {
             // The model trusts its sources, so it throws if a forged entry lacks a value.
             throw new SettingsException("cannot read " + name + ": " + ExceptionText.text(e));
+        } catch (LinkageError e) {
+            throw new SettingsException("cannot read " + name + ": " + CompressionLibraries.explain(e));
         }
     }
 

@@ -74,6 +74,11 @@ final class StateFile implements AutoCloseable {
         }
     }
 
+    /** Returns whether the last attempt to save the state has failed. */
+    boolean isFailing() {
+        return failing;
+    }
+
     private void save() {
         if (!clusterId.isEmpty() && !clusterId.equals(doctor.clusterId())) {
             log.accept(name + " belongs to the cluster " + Quoted.text(clusterId) + ", but this is the cluster "
@@ -95,7 +100,7 @@ final class StateFile implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             if (!failing) {
                 log.accept(name + " cannot be written: " + ExceptionText.text(e)
-                        + ". A restart would lose the open findings.");
+                        + ". A restart would lose the open findings and the baselines.");
             }
             failing = true;
         }

@@ -5,6 +5,7 @@
 package dev.clienttelemetry.cli.source.topic;
 
 import dev.clienttelemetry.cli.source.ClockSteps;
+import dev.clienttelemetry.cli.source.CompressionLibraries;
 import dev.clienttelemetry.cli.source.CoverageGap;
 import dev.clienttelemetry.cli.source.Observation;
 import dev.clienttelemetry.cli.source.TopicRecord;
@@ -14,7 +15,6 @@ import dev.clienttelemetry.cli.source.admin.TopicSampler;
 import dev.clienttelemetry.cli.source.connection.ClusterClock;
 import dev.clienttelemetry.cli.source.connection.Connection;
 import dev.clienttelemetry.cli.source.connection.TicketCache;
-import dev.clienttelemetry.core.message.ExceptionText;
 import dev.clienttelemetry.core.message.Quoted;
 import dev.clienttelemetry.core.topic.MalformedRecordException;
 import dev.clienttelemetry.core.topic.TelemetryRecord;
@@ -288,11 +288,7 @@ public final class TopicFollower implements AutoCloseable {
         }
         if (isNativeLibraryFailure(failure)) {
             return new CoverageGap(
-                    CoverageGap.Kind.UNAVAILABLE,
-                    "Cannot read pushes: a compression library cannot be loaded. It is unpacked into java.io.tmpdir, which is "
-                            + Quoted.text(System.getProperty("java.io.tmpdir"))
-                            + ". Set CLIENT_METRICS_OPTS=-Djava.io.tmpdir=DIRECTORY to a writable directory that is"
-                            + " not mounted with noexec. The cause is: " + ExceptionText.text(failure));
+                    CoverageGap.Kind.UNAVAILABLE, "Cannot read pushes: " + CompressionLibraries.explain(failure));
         }
         return new CoverageGap(
                 CoverageGap.Kind.UNAVAILABLE,

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param loading the latest snapshot until the replay has ended, which provides only metrics
  * @param coverage the current state of the sources; absent before the first snapshot
  * @param updated when a snapshot was last processed without failure
- * @param errors the number of internal errors since the start
+ * @param errors the number of internal errors since the start, and of evaluations while the state file could not be written
  */
 public record ConsoleState(
         @Nullable Evaluation evaluation,
