@@ -8,6 +8,7 @@ import dev.clienttelemetry.cli.doctor.evidence.Trends;
 import dev.clienttelemetry.cli.finding.Limits;
 import dev.clienttelemetry.cli.finding.Severity;
 import dev.clienttelemetry.cli.fleet.Instance;
+import dev.clienttelemetry.cli.fleet.Partition;
 import dev.clienttelemetry.cli.fleet.Series;
 import dev.clienttelemetry.cli.fleet.Signal;
 import dev.clienttelemetry.cli.fleet.Snapshot;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * Assesses the impact on one producer, which means records that fail or are delayed.
@@ -179,6 +181,18 @@ record ProducerImpact(Snapshot snapshot, Instance producer, Rivals rivals) {
                 .filter(entry -> entry.getValue().increase() > 0)
                 .max(Comparator.comparingDouble(entry -> entry.getValue().increase()))
                 .map(Map.Entry::getKey);
+    }
+
+    /** Returns the partitions of {@link #topic} that have no leader, or none if the metadata is not current. */
+    List<TopicPartition> partitionsWithoutLeader() {
+        if (!snapshot.coverage().admin().current()) {
+            return List.of();
+        }
+        return topic().map(snapshot.topics()::get).stream()
+                .flatMap(topic -> topic.partitions().values().stream())
+                .filter(partition -> partition.leader() < 0)
+                .map(Partition::id)
+                .toList();
     }
 
     /** Returns the recent values of a gauge, or none if they are too few or the last push lacks it. */

@@ -14,6 +14,7 @@ import dev.clienttelemetry.cli.fleet.Signal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.apache.kafka.common.TopicPartition;
 
 /** Explains why the records of a producer fail or are delayed. A cause never changes the severity. */
 final class SendCauses {
@@ -26,6 +27,7 @@ final class SendCauses {
             SendCauses::quota,
             SendCauses::missingTopic,
             SendCauses::tooLarge,
+            SendCauses::leaderless,
             SendCauses::retried,
             SendCauses::bufferFull,
             SendCauses::rejected,
@@ -95,6 +97,22 @@ final class SendCauses {
                 .get("max.message.bytes"));
     }
 
+    /** Records for a partition without a leader are never sent, so the counters alone would suggest a rejection. */
+    private static Optional<Explanation> leaderless(ProducerImpact impact) {
+        List<TopicPartition> offline = impact.partitionsWithoutLeader();
+        if (!impact.fails() || offline.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Explanation(
+                Rule.SEND_ERRORS,
+                "The topic has partitions with no leader, whose records stay in the buffer until they expire: "
+                        + HumanFormat.list(offline) + ".",
+                "Restore the leaders first; 'kafka-topics.sh --describe --unavailable-partitions' lists the affected"
+                        + " partitions. If records still fail, look at the exception from send(). Typical causes are that"
+                        + " the principal lacks WRITE on the topic, that the topic rejects these records, that partitions"
+                        + " are below min.insync.replicas, or that a quota plugin has stopped the producers."));
+    }
+
     private static Optional<Explanation> retried(ProducerImpact impact) {
         Instance producer = impact.producer();
         boolean expire = producer.series(Signal.RECORD_RETRIES).increase()
@@ -126,13 +144,14 @@ final class SendCauses {
         return explainIf(
                 impact.fails() && impact.isNearlyAll(Signal.RECORD_ERRORS, sent.orElse(Series.EMPTY)),
                 Rule.SEND_ERRORS,
-                "All records for this topic fail, without retries.",
+                "A large share of the records for this topic have failed without retries.",
                 TYPICAL_CAUSES + "that the principal lacks WRITE on the topic, or that the topic rejects these records,"
                         + " for example because "
                         + (maxMessageBytes(impact).isEmpty() ? "they exceed its max.message.bytes, or because " : "")
                         + "it is compacted and they have no key. With retries=0, which Kafka Connect"
                         + " uses for its status topic, a change of leader is enough. Records can also expire because a"
-                        + " quota plugin has stopped the producers, for example while a disk is nearly full.");
+                        + " partition had no leader, or because a quota plugin has stopped the producers, for example"
+                        + " while a disk is nearly full.");
     }
 
     private static Optional<Explanation> lostTopic(ProducerImpact impact) {
@@ -152,8 +171,8 @@ final class SendCauses {
                 "The producer's log has the cause.",
                 "Log the exception that send() passes to its callback. Typical causes are a missing ACL, records"
                         + " above max.request.size or the topic's max.message.bytes, invalid records, aborted"
-                        + " transactions, and expiry after delivery.timeout.ms. If records are only delayed, check"
-                        + " linger.ms.");
+                        + " transactions, and expiry after delivery.timeout.ms, for example because a partition had no"
+                        + " leader. If records are only delayed, check linger.ms.");
     }
 
     private static Optional<Explanation> explainIf(boolean applies, Rule rule, String evidence, String remedy) {

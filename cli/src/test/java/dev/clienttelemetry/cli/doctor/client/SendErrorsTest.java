@@ -7,12 +7,17 @@ package dev.clienttelemetry.cli.doctor.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.clienttelemetry.cli.finding.Finding;
+import dev.clienttelemetry.cli.source.ClusterSample;
+import dev.clienttelemetry.cli.source.ClusterSample.PartitionSample;
 import dev.clienttelemetry.cli.source.ClusterSample.TopicSample;
+import dev.clienttelemetry.cli.source.CoverageGap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SendErrorsTest {
     private final Scene scene = new Scene();
@@ -125,6 +130,61 @@ class SendErrorsTest {
         assertThat(scene.only(180).remedy())
                 .startsWith("The exception from send()")
                 .contains("Typical causes", cause);
+    }
+
+    /** Two of four partitions have no leader in the sample at the second 150. */
+    private Finding afterLostLeaders(String signals, Runnable then) {
+        sampleLeaders(150, -1);
+        then.run();
+        scene.client("billing").pushes(4, signals);
+        return scene.findings(180).stream()
+                .filter(finding -> finding.rule().equals("send-errors"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void sampleLeaders(long second, int leaderOfEvenPartitions) {
+        PartitionSample[] partitions = IntStream.range(0, 4)
+                .mapToObj(i -> new PartitionSample(i, i % 2 == 0 ? leaderOfEvenPartitions : 1, 0, 9, 9, Map.of(), null))
+                .toArray(PartitionSample[]::new);
+        scene.sample(second, List.of(Scene.topic("orders", partitions), Scene.topic("other", 9)), List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TOPIC_RECORDS_SENT@orders=+9", "TOPIC_RECORDS_SENT@orders=+90", "BUFFER_EXHAUSTED=+1"})
+    void partitionsWithoutALeaderComeBeforeTheOtherCauses(String signal) {
+        Finding finding = afterLostLeaders("RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9; " + signal, () -> {});
+
+        assertThat(finding.evidence()).contains("no leader", "orders-0, orders-2");
+        assertThat(finding.remedy()).startsWith("Restore the leaders").contains("lacks WRITE", "min.insync.replicas");
+    }
+
+    @Test
+    void thePartitionsOfAnotherTopicExplainNothing() {
+        Finding finding = afterLostLeaders("RECORD_ERRORS=+9; TOPIC_ERRORS@other=+9", () -> {});
+
+        assertThat(finding.evidence()).doesNotContain("leader");
+    }
+
+    @Test
+    void staleMetadataExplainsNothing() {
+        Finding finding = afterLostLeaders(
+                "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9",
+                () -> scene.add(
+                        ClusterSample.failed(Scene.ms(165), new CoverageGap(CoverageGap.Kind.UNAVAILABLE, "Down."))));
+
+        assertThat(finding.evidence()).doesNotContain("leader");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"+9", "+90"})
+    void afterTheLeadersHaveReturnedALostLeaderIsOneOfTheCauses(String sent) {
+        Finding finding = afterLostLeaders(
+                "RECORD_ERRORS=+9; TOPIC_ERRORS@orders=+9; TOPIC_RECORDS_SENT@orders=" + sent,
+                () -> sampleLeaders(165, 1));
+
+        assertThat(finding.evidence()).doesNotContainIgnoringCase("all records").doesNotContain("leader");
+        assertThat(finding.remedy()).contains("had no leader");
     }
 
     @Test
